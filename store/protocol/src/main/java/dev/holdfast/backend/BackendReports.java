@@ -68,6 +68,12 @@ public record BackendReports(TreePMap<String, PlannerReport> byPlanner) {
     return byPlanner.values().stream().anyMatch(report -> report.results().containsKey(check));
   }
 
+  /// Whether a report that counts at `now` has this check.
+  public boolean has(String check, Instant now) {
+    return byPlanner.values().stream()
+        .anyMatch(report -> !report.isExpired(now) && report.results().containsKey(check));
+  }
+
   /// The checks of all reports that follow `check`, in their order.
   public Stream<String> checksAfter(String check) {
     return Stream.iterate(next(check), Optional::isPresent, last -> next(last.orElseThrow()))

@@ -30,6 +30,13 @@ public record Reporter(String planner, String caller) {
     return next != null && next.startsWith(prefix);
   }
 
+  /// Whether `key` is this planner as an early release has stored it, without its caller.
+  public boolean replaces(String key) {
+    return !caller.isEmpty()
+        && !key.endsWith(")")
+        && beforeCaller(key).equals(beforeCaller(planner));
+  }
+
   public static Reporter of(String key) {
     int end = key.indexOf(BEFORE_CALLER);
     return end < 0 || !key.endsWith(")")

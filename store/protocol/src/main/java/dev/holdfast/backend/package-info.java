@@ -1,6 +1,6 @@
-/// The health of backends as planners report it.
+/// The health of backends: what planners report, and what the store has concluded from that.
 ///
-/// Several planners check the same backends. A backend counts as down only while more than half of
-/// the planners that check it say so, so that the network trouble of one planner changes no answer.
-/// Invariant: only reports that have not expired count.
+/// Several planners check the same backends. A backend is down only while more than half of their
+/// votes say so, so that the network trouble of one planner changes no answer. [BackendReports]
+/// expire, and show who is checking. [Verdicts] last, and decide the answers.
 package dev.holdfast.backend;

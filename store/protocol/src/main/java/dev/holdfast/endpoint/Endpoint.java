@@ -97,6 +97,18 @@ public record Endpoint(
     return edits <= Math.max(2, limit / 2) ? oldestRefresh : past.size() - 1;
   }
 
+  /// This endpoint with its edits and only the newest `most` fail-overs in its history.
+  public Endpoint keepingFailOvers(int most) {
+    List<Live> kept = new ArrayList<>(history.size());
+    int failOvers = 0;
+    for (Live past : history) {
+      if (!past.change().isRefresh() || ++failOvers <= most) {
+        kept.add(past);
+      }
+    }
+    return failOvers <= most ? this : new Endpoint(live, kept, removals, provenance, pools);
+  }
+
   /// The entry that brought what is wanted; the live one if the history no longer has it.
   public Live lastEdit() {
     return live.change().isRefresh()

@@ -110,7 +110,15 @@ public enum Feature {
 
   /// The store keeps the newest version of the plan files of each source, and retires the names
   /// that it lacks.
-  SOURCES(8);
+  SOURCES(8),
+  /// The store keeps a verdict on each backend, which only a new result or a lost vote changes.
+  VERDICTS(8),
+  /// A history keeps only its last fail-over, and ALIAS records follow their target in slices.
+  FAIL_OVER_ROOM(8),
+  /// An edit waits while its answer would be dead, and failing closed has its own permission.
+  /// Guards keep addresses at the weight of healthy ones, and names with stored pools get
+  /// definitions.
+  WORKING_ANSWERS(8);
 
   private final int format;
 

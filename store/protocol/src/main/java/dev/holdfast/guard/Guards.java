@@ -36,6 +36,13 @@ public final class Guards {
   /// A record set does not lose its variants to a writer that may not know of them.
   public static final String KEEP_VARIANTS = "keep-variants";
 
+  /// A plan waits at a name while it would turn a working answer into a dead one.
+  public static final String DEAD_ANSWER = "dead-answer";
+
+  /// An override of this rule permits names with the policy `fail-closed` to lose their last
+  /// address when their backends die. It permits no edit, and is never used up.
+  public static final String FAIL_CLOSED = "fail-closed";
+
   /// The rules that judge a zone as a whole. Their refusals name the apex.
   public static final Set<String> OF_ZONES = Set.of(MaxEndpointsChanged.RULE, RollOutPolicy.RULE);
 
@@ -44,6 +51,8 @@ public final class Guards {
       Stream.concat(
               OF_ENDPOINTS.stream().map(Guard::rule),
               Stream.of(
+                  DEAD_ANSWER,
+                  FAIL_CLOSED,
                   KEEP_VARIANTS,
                   MaxEndpointsChanged.RULE,
                   RollOutPolicy.RULE,

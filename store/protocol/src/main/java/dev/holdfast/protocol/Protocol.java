@@ -19,6 +19,7 @@ import dev.holdfast.protocol.state.Routine;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.verdicts.Voting;
 import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.protocol.write.Provenances;
 import dev.holdfast.record.DomainName;
@@ -36,8 +37,19 @@ public final class Protocol {
 
   /// The state once an entry of `format` is in the log.
   public static State reaching(State state, int format) {
-    return (Feature.DEFINITIONS.isIn(format) ? Provenances.withStoredMarks(state) : state)
-        .reaching(format);
+    if (format <= state.rules().format()) {
+      return state;
+    }
+    State next =
+        (Feature.DEFINITIONS.isIn(format) ? Provenances.withStoredMarks(state) : state)
+            .reaching(format);
+    if (next.has(Feature.VERDICTS) && !state.has(Feature.VERDICTS)) {
+      next = Voting.begun(next);
+    }
+    if (next.has(Feature.FAIL_OVER_ROOM) && !state.has(Feature.FAIL_OVER_ROOM)) {
+      next = Refreshes.withTrimmedHistories(next);
+    }
+    return next;
   }
 
   /// Applies one request.
@@ -90,7 +102,10 @@ public final class Protocol {
     Transition done = Refreshes.withAliases(state, CommandTable.carryOut(state, command, change));
     State counted =
         HeadLiveness.withDoubts(
-            state, PlanEffects.updated(state, done.state(), command), command, change);
+            state,
+            PlanEffects.updated(state, Voting.withRoles(state, done.state()), command),
+            command,
+            change);
     return counted == done.state() ? done : new Transition(counted, done.outcome(), done.events());
   }
 

@@ -6,6 +6,8 @@ import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.guard.GuardOverride;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.plan.Plan;
@@ -78,13 +80,24 @@ public final class Restoration {
             saved
                 .sources()
                 .revised(it -> it.with(it.head().moved(by.revision(), 0), by).doubted(by)))
-        .withOverrides(TreePMap.empty())
+        .withOverrides(permissionsToFailClosed())
         .with(audit());
   }
 
   /// The one generation that everything live has from now on.
   private long generation() {
     return saved.lastGeneration() + leap;
+  }
+
+  /// These overrides are never used up, and a name without one would keep a dead backend.
+  private TreePMap<Long, GuardOverride> permissionsToFailClosed() {
+    return saved
+        .overrides()
+        .minusAll(
+            saved.overrides().values().stream()
+                .filter(it -> !it.rules().equals(List.of(Guards.FAIL_CLOSED)))
+                .map(GuardOverride::id)
+                .toList());
   }
 
   private Counters counters() {

@@ -10,6 +10,8 @@
 /// The subpackages build on each other in this order:
 ///
 /// - `state` has the state, commands, outcomes and refusals.
+/// - `verdicts` turns the reports of planners into verdicts on backends.
+/// - `selection` selects the answer of a name from its definition, the verdicts and the drains.
 /// - `write` makes contents live, behind the fence, the freezes and the guards.
 /// - `sources` orders plan files, and retires the names that leave them.
 /// - `plans` opens, enacts, previews, rolls back and cleans up plans.

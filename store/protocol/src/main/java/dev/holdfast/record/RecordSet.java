@@ -182,6 +182,12 @@ public record RecordSet(
     return new RecordSet(type, ttlSeconds, variant.rdata(), variant.weights());
   }
 
+  /// The variant of this set for the clients that have variant `number` among `others`. It is the
+  /// catch-all if this set has no variant for exactly them.
+  public RecordSet forClientsOf(List<Clients> others, int number) {
+    return variant(number == 0 ? 0 : conditions().indexOf(others.get(number - 1)) + 1);
+  }
+
   /// The catch-all and the variants as sets of their own, by number.
   public List<RecordSet> split() {
     return hasVariants()

@@ -70,6 +70,16 @@ public record Definition(List<PooledSet> pooled, List<Alias> aliases) {
     return pooled.isEmpty() && aliases.isEmpty();
   }
 
+  /// Whether some record set has the policy `fail-closed`.
+  public boolean failsClosed() {
+    for (PooledSet set : pooled) {
+      if (set.policy().action() == FailurePolicy.Action.FAIL_CLOSED) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   public boolean has(RecordType type) {
     return pooled(type).isPresent() || alias(type).isPresent();
   }

@@ -28,7 +28,7 @@ public record FailurePolicy(int minHealthyPercent, Action action) {
     }
   }
 
-  boolean hasEnough(long healthyWeight, long weight) {
+  public boolean hasEnough(long healthyWeight, long weight) {
     return healthyWeight > 0 && 100 * healthyWeight >= minHealthyPercent * weight;
   }
 }

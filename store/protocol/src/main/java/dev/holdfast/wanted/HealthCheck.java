@@ -11,6 +11,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// What is checked at a backend. Equal checks of several names are one.
 public record HealthCheck(Target target, Options options) {
@@ -131,6 +132,10 @@ public record HealthCheck(Target target, Options options) {
   /// The most characters of a [#key].
   public static final int LONGEST_KEY = 1_000;
 
+  private static final String CAPACITY_IN_KEY = ", capacity at port ";
+  private static final Pattern SCHEDULE_IN_KEY =
+      Pattern.compile(", (every \\d+ ms, )?rise \\d+, fall \\d+(?=$|" + CAPACITY_IN_KEY + ")");
+
   private static final int LONGEST_DAYS = 366;
   private static final int V4_OCTETS = 4;
 
@@ -198,5 +203,17 @@ public record HealthCheck(Target target, Options options) {
         : text.substring(0, LONGEST_KEY / 2)
             + "... "
             + Digest.ofContent(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /// The [#key] of the same check with the standard schedule. Reports have only the keys of checks.
+  public static String withoutSchedule(String key) {
+    return key.contains(", fall ") ? SCHEDULE_IN_KEY.matcher(key).replaceFirst("") : key;
+  }
+
+  /// The text with which the keys of this check begin under all but the standard schedule.
+  public static String beforeSchedule(String key) {
+    String plain = withoutSchedule(key);
+    int capacity = plain.indexOf(CAPACITY_IN_KEY);
+    return (capacity < 0 ? plain : plain.substring(0, capacity)) + ", ";
   }
 }

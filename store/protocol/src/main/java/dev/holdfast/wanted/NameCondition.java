@@ -11,7 +11,10 @@ import java.util.stream.IntStream;
 ///
 /// @param values all that the name may answer with
 /// @param guard the rule's name if the obstacle is [Obstacle#GUARD]; otherwise empty
-public record NameCondition(Kind kind, List<Value> values, Obstacle obstacle, String guard) {
+/// @param choices the steps that select the answer from the present facts. A freeze, a guard or a
+///   pending refresh can keep the name from having that answer
+public record NameCondition(
+    Kind kind, List<Value> values, Obstacle obstacle, String guard, List<Choice> choices) {
   /// A name has the last of these that applies to it.
   public enum Kind {
     NORMAL,
@@ -19,7 +22,7 @@ public record NameCondition(Kind kind, List<Value> values, Obstacle obstacle, St
     DEGRADED,
     /// Some clients get values from outside their first pool.
     ON_FALLBACK,
-    /// A check has no result, or an ALIAS has no addresses to follow.
+    /// A check has no verdict or only an old one, or an ALIAS has no addresses to follow.
     UNCHECKED,
     ANSWERS_DRAINED,
     ANSWERS_DEAD,
@@ -37,15 +40,23 @@ public record NameCondition(Kind kind, List<Value> values, Obstacle obstacle, St
     /// The record's failure policy asks for this answer.
     POLICY,
     /// A drain spares the last working value.
-    LAST_VALUE
+    LAST_VALUE,
+    /// The name has only the pools of a planner of release 0.2.0, so the store cannot select for
+    /// it.
+    NO_DEFINITION
   }
+
+  /// @param variant the number of the rule whose clients it concerns; 0 for all others
+  /// @param sparesDrained whether the step had to ignore drains to find a working value
+  public record Choice(RecordType type, int variant, SelectionStep step, boolean sparesDrained) {}
 
   public record Value(RecordType type, Rdata value, Fact fact, boolean isAnswered) {}
 
   /// The condition of a name that has the answer which its facts ask for.
   ///
   /// @param isUnresolved whether its ALIAS has no addresses to follow
-  public static NameCondition of(Wanted live, List<Value> values, boolean isUnresolved) {
+  public static NameCondition of(
+      Wanted live, List<Value> values, List<Choice> choices, boolean isUnresolved) {
     Kind kind = isUnresolved ? Kind.UNCHECKED : Kind.NORMAL;
     for (Value value : values) {
       kind = worse(kind, kind(value));
@@ -59,7 +70,12 @@ public record NameCondition(Kind kind, List<Value> values, Obstacle obstacle, St
           case ANSWERS_DRAINED -> Obstacle.LAST_VALUE;
           case ANSWERS_DEAD, WITHDRAWN -> Obstacle.POLICY;
         };
-    return new NameCondition(kind, List.copyOf(values), obstacle, "");
+    return new NameCondition(kind, List.copyOf(values), obstacle, "", List.copyOf(choices));
+  }
+
+  /// The condition of a name for which no answer can be selected.
+  public static NameCondition unchecked(Obstacle obstacle) {
+    return new NameCondition(Kind.UNCHECKED, List.of(), obstacle, "", List.of());
   }
 
   private static Kind worse(Kind one, Kind other) {
@@ -71,7 +87,7 @@ public record NameCondition(Kind kind, List<Value> values, Obstacle obstacle, St
     if (value.isAnswered() && fact.isOut()) {
       return fact.isDown() ? Kind.ANSWERS_DEAD : Kind.ANSWERS_DRAINED;
     }
-    if (fact.health() == Fact.Health.UNCHECKED) {
+    if (fact.isUnchecked()) {
       return Kind.UNCHECKED;
     }
     return fact.isOut() ? Kind.DEGRADED : Kind.NORMAL;
@@ -96,11 +112,11 @@ public record NameCondition(Kind kind, List<Value> values, Obstacle obstacle, St
   }
 
   public NameCondition because(Obstacle cause) {
-    return new NameCondition(kind, values, cause, "");
+    return new NameCondition(kind, values, cause, "", choices);
   }
 
   public NameCondition heldBy(String rule) {
-    return new NameCondition(kind, values, Obstacle.GUARD, rule);
+    return new NameCondition(kind, values, Obstacle.GUARD, rule, choices);
   }
 
   public boolean isNormal() {

@@ -41,7 +41,7 @@ public record Pool(String name, List<Member> members) {
   }
 
   /// The members that may be in an answer, and that `test` accepts.
-  List<Member> where(Predicate<Member> test) {
+  public List<Member> where(Predicate<Member> test) {
     List<Member> found = new ArrayList<>(members.size());
     for (Member member : members) {
       if (member.status() != Status.DOWN && test.test(member)) {

@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A record set whose values come from pools, as health and drains allow.
@@ -109,7 +112,39 @@ public record PooledSet(
 
   /// The answer while everything is healthy.
   public RecordSet whole() {
-    return Selection.of(this, Map.of(), Optional.empty(), _ -> true).orElseThrow();
+    return RecordSet.joined(
+        IntStream.rangeClosed(0, rules.size()).mapToObj(this::usual).toList(), conditions());
+  }
+
+  /// The answer of one variant while everything is healthy.
+  public RecordSet usual(int variant) {
+    return poolsOf(variant).stream()
+        .flatMap(pool -> answer(pool, _ -> true, Pool.Member::weight).stream())
+        .findFirst()
+        .orElse(lastResort);
+  }
+
+  /// The answer with those members of `pool` that `isChosen` accepts; empty if there are none.
+  ///
+  /// A pool of equal weights gives a record set without weights, so that each response has all
+  /// addresses. A response has only one target of a CNAME, so several always have weights.
+  public Optional<RecordSet> answer(
+      Pool pool, Predicate<Pool.Member> isChosen, ToIntFunction<Pool.Member> weight) {
+    List<Pool.Member> chosen = pool.where(isChosen);
+    if (chosen.isEmpty()) {
+      return Optional.empty();
+    }
+    int usual = weight.applyAsInt(pool.members().getFirst());
+    boolean isWeighted =
+        type().isAddress()
+            ? pool.members().stream().anyMatch(member -> weight.applyAsInt(member) != usual)
+            : chosen.size() > 1;
+    return Optional.of(
+        new RecordSet(
+            type(),
+            lastResort.ttlSeconds(),
+            Pool.valuesOf(chosen),
+            isWeighted ? chosen.stream().map(weight::applyAsInt).toList() : List.of()));
   }
 
   /// Whether `answer` has the TTL and the variants of this record, and only its values.

@@ -17,6 +17,10 @@ import java.util.stream.Stream;
 public record Wanted(RecordSets contents, Definition definition) {
   public static final Wanted NONE = of(RecordSets.NONE);
 
+  public Wanted {
+    contents = Placeholder.removedFrom(contents, definition);
+  }
+
   /// Static record sets.
   public static Wanted of(RecordSets contents) {
     return new Wanted(contents, Definition.NONE);
@@ -89,8 +93,9 @@ public record Wanted(RecordSets contents, Definition definition) {
     if (definition.isEmpty() || next.isEmpty()) {
       return of(next);
     }
-    Wanted kept = new Wanted(next, definition.only(isKept));
-    return kept.isValid() ? kept : of(next);
+    RecordSets stated = Placeholder.removedFrom(next, definition);
+    Wanted kept = new Wanted(stated, definition.only(isKept));
+    return kept.isValid() ? kept : of(stated);
   }
 
   /// Whether some facts would lead to these records. An earlier release has stored only them.

@@ -4,7 +4,7 @@
 /// |---|---|---|
 /// | [Wanted] | static record sets, and a [Definition] of the others | plans, puts and undo |
 /// | [Fact] | the health and the drains of one value | reports and drains |
-/// | the answer | the live record sets | only [Selection] |
+/// | the answer | the live record sets | only the steps of [SelectionStep] |
 ///
 /// The fence, the budget, stages and undo concern what is wanted, and never the facts. So a
 /// fail-over is not held back as an edit, an edit cannot pass as a fail-over, and an undo does not

@@ -2,6 +2,7 @@ package dev.holdfast.wanted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.protocol.selection.Selection;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;

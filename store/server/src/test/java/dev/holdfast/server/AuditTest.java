@@ -230,7 +230,8 @@ class AuditTest {
                 empty.audit().with(broken),
                 empty.planners(),
                 empty.drains(),
-                empty.sources()));
+                empty.sources(),
+                empty.verdicts()));
     apply(1);
 
     List<AuditEntry> entries = entries(after(0));

@@ -60,7 +60,8 @@ record StateBuilder(SpecState seen, InitialState setting) {
         start.audit(),
         start.planners(),
         start.drains(),
-        start.sources());
+        start.sources(),
+        start.verdicts());
   }
 
   private Zone zone() {

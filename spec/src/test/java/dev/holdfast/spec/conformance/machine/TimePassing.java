@@ -72,6 +72,7 @@ final class TimePassing {
         state.audit(),
         state.planners(),
         state.drains(),
-        state.sources());
+        state.sources(),
+        state.verdicts());
   }
 }

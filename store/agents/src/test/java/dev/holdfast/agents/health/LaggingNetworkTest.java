@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agents.health.BackendState.Health;
 import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.protocol.selection.Selection;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
@@ -15,7 +16,6 @@ import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.HealthCheck.Schedule;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
-import dev.holdfast.wanted.Selection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.holdfast.agents.health;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.protocol.selection.Selection;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -15,7 +16,6 @@ import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.HealthCheck.Schedule;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
-import dev.holdfast.wanted.Selection;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashMap;

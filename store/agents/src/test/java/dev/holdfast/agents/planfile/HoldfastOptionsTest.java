@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.health.TestPools;
+import dev.holdfast.protocol.selection.Selection;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -16,7 +17,6 @@ import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.HealthCheck.Schedule;
 import dev.holdfast.wanted.PooledSet;
-import dev.holdfast.wanted.Selection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

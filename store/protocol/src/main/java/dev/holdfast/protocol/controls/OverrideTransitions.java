@@ -29,6 +29,9 @@ public final class OverrideTransitions {
         Guards.LIFTABLE.stream()
             .filter(rule -> state.has(Feature.VARIANTS) || !rule.equals(Guards.KEEP_VARIANTS))
             .filter(rule -> state.has(Feature.ROLL_OUTS) || !rule.equals(RollOutPolicy.RULE))
+            .filter(rule ->
+                state.has(Feature.WORKING_ANSWERS)
+                    || !List.of(Guards.DEAD_ANSWER, Guards.FAIL_CLOSED).contains(rule))
             .toList();
     Optional<String> unknown =
         command.rules().stream().filter(rule -> !liftable.contains(rule)).findFirst();
@@ -43,7 +46,10 @@ public final class OverrideTransitions {
             state, new Refusal.TooManyOverrides(state.most(Limit.OVERRIDES), granted.size()));
       }
     }
-    long names = command.forEnactors() ? namesForEnactors(state) + command.endpoints().size() : 0;
+    // No refresh could name the permission to fail closed.
+    boolean forEnactors =
+        command.forEnactors() || command.rules().equals(List.of(Guards.FAIL_CLOSED));
+    long names = forEnactors ? namesForEnactors(state) + command.endpoints().size() : 0;
     if (names > Limit.NAMES_FOR_ENACTORS.sharedBy(change.author(), state)) {
       return Transition.refused(
           state, new Refusal.TooManyNamesForEnactors(state.most(Limit.NAMES_FOR_ENACTORS), names));
@@ -59,7 +65,7 @@ public final class OverrideTransitions {
                 : state.clock().plus(command.validFor()),
             command.uses(),
             change,
-            command.forEnactors(),
+            forEnactors,
             List.of());
     return Transition.of(
         state.with(state.counters().drawingOverride()).withOverrides(granted.plus(id, override)),

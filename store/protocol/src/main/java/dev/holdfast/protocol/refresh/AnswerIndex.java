@@ -5,6 +5,7 @@ import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.Drains;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.format.Feature;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.AnswerWriter;
@@ -44,10 +45,14 @@ public final class AnswerIndex {
 
   private final Consumer<RuntimeException> onFailure;
   private final DefinedNames defined = new DefinedNames();
+  private final UnusedChecks unused = new UnusedChecks(defined);
   private final RefreshQueue due = new RefreshQueue();
 
   /// The names that a freeze or a guard holds.
   private final Set<DomainName> held = new LinkedHashSet<>();
+
+  /// The names that have stored pools and no definition.
+  private final Set<DomainName> undefined = new LinkedHashSet<>();
 
   private SortedTable<DomainName, NameCondition> abnormal = SortedTable.empty();
   private State state = State.EMPTY;
@@ -83,10 +88,12 @@ public final class AnswerIndex {
     causes.addAll(
         List.of(
             ofDrains(before),
+            ofPlans(before),
             written,
             proposed,
             ofObstacles(before),
             Refreshes.followers(before.zones(), state.zones(), targets)));
+    unused.moveTo(state);
     proposed = List.of();
     causes.removeIf(List::isEmpty);
     if (!causes.isEmpty()) {
@@ -100,9 +107,12 @@ public final class AnswerIndex {
     boolean hasWork =
         !proposed.isEmpty()
             || state.drains().byId().values().stream().anyMatch(it -> it.isExpired(state.clock()));
-    return hasWork && state.has(Feature.DEFINITIONS)
-        ? Optional.of(new Command.Refresh(proposed))
-        : Optional.empty();
+    if (hasWork && state.has(Feature.DEFINITIONS)) {
+      return Optional.of(new Command.Refresh(proposed));
+    }
+    return Optional.of(unused.first(SLICE / 2, state))
+        .filter(it -> !it.isEmpty())
+        .map(it -> new Command.Refresh(List.of(), it));
   }
 
   /// The number of names whose refresh is due.
@@ -131,7 +141,7 @@ public final class AnswerIndex {
             (owner, gone, added) -> {
               Definition old = gone.map(it -> it.live().definition()).orElse(Definition.NONE);
               Definition next = added.map(it -> it.live().definition()).orElse(Definition.NONE);
-              if (!old.isEmpty() || !next.isEmpty()) {
+              if (!old.isEmpty() || !next.isEmpty() || hasPools(gone) || hasPools(added)) {
                 redefine(
                     before,
                     (was.isPresent() ? before : state.zones()).nameIn(apex, owner),
@@ -143,6 +153,10 @@ public final class AnswerIndex {
                 targets.add(new EndpointUpdate(new NameState(owner, was, gone), added.get()));
               }
             });
+  }
+
+  private static boolean hasPools(Optional<Endpoint> endpoint) {
+    return endpoint.isPresent() && !endpoint.get().pools().isEmpty();
   }
 
   /// The endpoints of an outer zone get other names when a zone within it is created or deleted.
@@ -166,7 +180,7 @@ public final class AnswerIndex {
       Zones before, DomainName was, DomainName is, boolean hasChanged, List<DomainName> written) {
     for (DomainName owner : was.equals(is) ? List.of(is) : List.of(was, is)) {
       if (hasChanged) {
-        defined.remove(owner, before.at(owner).definition());
+        unused.suspect(defined.remove(owner, before.at(owner).definition()));
         defined.add(owner, definitionAt(owner));
       }
       written.add(owner);
@@ -182,19 +196,32 @@ public final class AnswerIndex {
     return zone.map(Zone::endpoints).orElseGet(SortedTable::empty);
   }
 
-  /// The names of each check of which a result has changed or expired.
+  /// The names of each check that has news.
   private List<List<DomainName>> ofReports(State before) {
+    Set<String> checks = CheckNews.touched(before, state);
+    unused.suspect(checks);
     if (before.access().enabled() != state.access().enabled()
-        || before.access().grants() != state.access().grants()) {
-      return List.of(defined.where(_ -> true));
+        || before.access().grants() != state.access().grants()
+        || before.rules().format() != state.rules().format()) {
+      return List.of(defined.where(_ -> true), List.copyOf(undefined));
     }
-    Set<String> checks = new LinkedHashSet<>();
-    before
-        .backends()
-        .withoutExpired(before.clock())
-        .differences(
-            state.backends().withoutExpired(state.clock()), (_, check) -> checks.add(check));
-    return checks.stream().map(defined::checkedBy).toList();
+    return checks.stream()
+        .filter(it -> CheckNews.matters(it, before, state))
+        .map(defined::checkedBy)
+        .toList();
+  }
+
+  /// The names without a definition at which a new plan waits.
+  private List<DomainName> ofPlans(State before) {
+    if (undefined.isEmpty() || before.plans() == state.plans()) {
+      return List.of();
+    }
+    return state.plans().sealedNewestFirst().stream()
+        .filter(
+            plan -> !(before.plans().find(plan.generation()).orElse(null) instanceof Plan.Sealed))
+        .flatMap(plan -> plan.contents().endpoints().keySet().stream())
+        .filter(undefined::contains)
+        .toList();
   }
 
   /// The names that a drain may concern which has begun, ended or expired.
@@ -280,7 +307,7 @@ public final class AnswerIndex {
       } catch (RuntimeException cause) {
         onFailure.accept(
             new IllegalStateException("no answer could be selected for " + name.owner(), cause));
-        return new NameCondition(NameCondition.Kind.UNCHECKED, List.of(), Obstacle.NONE, "");
+        return NameCondition.unchecked(Obstacle.NONE);
       }
     }
 
@@ -288,7 +315,12 @@ public final class AnswerIndex {
       // A writer remembers what it has computed, which must not grow with the store.
       writer = seen.size() % SLICE == 0 ? new AnswerWriter(state) : writer;
       NameState name = names.at(owner);
-      boolean isDefined = name.owner().equals(owner) && !name.definition().isEmpty();
+      boolean isDefined = name.owner().equals(owner) && writer.hasCondition(name);
+      if (hasPools(name.endpoint())) {
+        undefined.add(owner);
+      } else {
+        undefined.remove(owner);
+      }
       if (isDefined && state.zones().aliases().followers() > 0) {
         targets.add(new EndpointUpdate(name, name.endpoint().orElseThrow()));
       }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 public final class Conditions {
   private Conditions() {}
 
-  /// Empty if the name has no definition.
+  /// Empty if the name has neither a definition nor pools.
   public static Optional<NameCondition> of(State state, DomainName owner, Instant now) {
     return reader(state, now).apply(owner);
   }
@@ -23,8 +23,6 @@ public final class Conditions {
     AnswerWriter writer = new AnswerWriter(state.at(now));
     NameLookup names = new NameLookup(state.zones());
     return owner ->
-        Optional.of(names.at(owner))
-            .filter(name -> !name.definition().isEmpty())
-            .map(writer::condition);
+        Optional.of(names.at(owner)).filter(writer::hasCondition).map(writer::condition);
   }
 }

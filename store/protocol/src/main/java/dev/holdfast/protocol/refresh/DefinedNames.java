@@ -1,7 +1,9 @@
 package dev.holdfast.protocol.refresh;
 
+import dev.holdfast.backend.Verdicts;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.HealthCheck;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,14 +21,32 @@ final class DefinedNames {
 
   void add(DomainName owner, Definition definition) {
     if (!definition.isEmpty() && add(byDefinition, definition, owner)) {
-      definition.checks().forEach(check -> add(byCheck, check.key().hashCode(), definition));
+      definition.checks().forEach(check -> add(byCheck, hash(check.key()), definition));
     }
   }
 
-  void remove(DomainName owner, Definition definition) {
-    if (!definition.isEmpty() && remove(byDefinition, definition, owner)) {
-      definition.checks().forEach(check -> remove(byCheck, check.key().hashCode(), definition));
+  /// Returns the checks of the definition if it has lost its last name.
+  List<String> remove(DomainName owner, Definition definition) {
+    if (definition.isEmpty() || !remove(byDefinition, definition, owner)) {
+      return List.of();
     }
+    List<String> keys = definition.checks().stream().map(HealthCheck::key).toList();
+    keys.forEach(key -> remove(byCheck, hash(key), definition));
+    return keys;
+  }
+
+  /// Checks that differ only in their schedules can stand in for each other.
+  private static int hash(String key) {
+    return HealthCheck.withoutSchedule(key).hashCode();
+  }
+
+  /// Whether a name has this check, or has it with another schedule and without a verdict.
+  boolean needsVerdict(String key, Verdicts verdicts) {
+    return byCheck.getOrDefault(hash(key), Set.of()).stream()
+        .flatMap(it -> it.checks().stream())
+        .map(HealthCheck::key)
+        .anyMatch(used ->
+            used.equals(key) || hash(used) == hash(key) && verdicts.ballots(used).isEmpty());
   }
 
   /// Returns whether the key is new. A single value takes a much smaller set than several do.
@@ -54,7 +74,7 @@ final class DefinedNames {
   }
 
   List<DomainName> checkedBy(String key) {
-    return byCheck.getOrDefault(key.hashCode(), Set.of()).stream()
+    return byCheck.getOrDefault(hash(key), Set.of()).stream()
         .flatMap(it -> byDefinition.get(it).stream())
         .toList();
   }

@@ -2,12 +2,15 @@ package dev.holdfast.protocol.refresh;
 
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.verdicts.Voting;
 import dev.holdfast.protocol.write.AffectedAliases;
 import dev.holdfast.protocol.write.AnswerWriter;
 import dev.holdfast.protocol.write.LiveWriter;
@@ -15,12 +18,15 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Aliases;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,11 +35,19 @@ public final class Refreshes {
   /// Enough for `max-removal` to take a large pool down in steps.
   private static final int PREVIEW_ROUNDS = 100;
 
+  /// How many ALIAS records follow a change in its own step. [AnswerIndex] finds the others.
+  public static final int ALIASES_AT_ONCE = 100;
+
   private Refreshes() {}
 
   /// Only a refresh without names removes expired drains. The leader sends it last, so that the
   /// histories of all names before it can give the expiry as their cause.
   public static Transition refresh(State state, Command.Refresh command) {
+    if (!command.unusedChecks().isEmpty()) {
+      return Transition.of(
+          Voting.forgetting(state, command.unusedChecks()),
+          new Outcome.Refreshed(0, List.of(), List.of(), List.of()));
+    }
     if (command.names().isEmpty()) {
       List<Long> expired =
           state.drains().byId().values().stream()
@@ -85,6 +99,7 @@ public final class Refreshes {
                     .toList())
             .stream()
             .filter(owner -> !zones.at(owner).definition().aliases().isEmpty())
+            .limit(before.has(Feature.FAIL_OVER_ROOM) ? ALIASES_AT_ONCE : Long.MAX_VALUE)
             .toList();
     Transition all = done;
     for (int link = 0; link < Aliases.LONGEST_CHAIN && !followers.isEmpty(); link++) {
@@ -132,6 +147,24 @@ public final class Refreshes {
     return events.stream()
         .filter(Event.EndpointChanged.class::isInstance)
         .map(Event.EndpointChanged.class::cast);
+  }
+
+  /// `state` with only the last fail-over in each history, which frees a store that they have
+  /// filled.
+  public static State withTrimmedHistories(State state) {
+    List<EndpointUpdate> trimmed = new ArrayList<>();
+    for (Zone zone : state.zones().all()) {
+      zone.endpoints()
+          .forEach((owner, endpoint) -> {
+            Endpoint rest = endpoint.keepingFailOvers(1);
+            if (rest != endpoint) {
+              trimmed.add(
+                  new EndpointUpdate(
+                      new NameState(owner, Optional.of(zone), Optional.of(endpoint)), rest));
+            }
+          });
+    }
+    return trimmed.isEmpty() ? state : state.with(state.zones().with(trimmed));
   }
 
   /// The state once these names have followed the facts of `state` as far as they may at `now`.

@@ -11,6 +11,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.verdicts.Voting;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public final class BackendTransitions {
     Instant now = state.clock();
     BackendReports reports = state.backends().withoutExpired(now);
     if (command.unchanged()) {
-      return repeat(state, reports, command.planner());
+      return repeat(state, reports, command);
     }
     SortedTable<String, CheckResult> earlier = reports.resultsOf(command.planner());
     SortedMap<String, CheckResult> sent = new TreeMap<>();
@@ -61,7 +62,16 @@ public final class BackendTransitions {
     long most = state.most(Limit.PLANNERS);
     return after.byPlanner().size() > most
         ? Transition.refused(state, new Refusal.TooManyPlanners(most, after.byPlanner().size()))
-        : Transition.of(state.with(after), new Outcome.BackendsReported(changed));
+        : counted(state.with(after), command, earlier, changed);
+  }
+
+  private static Transition counted(
+      State state,
+      Command.ReportBackends command,
+      SortedTable<String, CheckResult> earlier,
+      int changed) {
+    Voting.Result result = Voting.afterReport(state, command, earlier);
+    return Transition.of(result.state(), new Outcome.BackendsReported(changed + result.turned()));
   }
 
   private static SortedTable<String, CheckResult> changed(
@@ -76,13 +86,14 @@ public final class BackendTransitions {
     return results;
   }
 
-  private static Transition repeat(State state, BackendReports reports, String planner) {
+  private static Transition repeat(
+      State state, BackendReports reports, Command.ReportBackends command) {
+    String planner = command.planner();
     return reports
         .find(planner)
         .map(last -> new PlannerReport(state.clock(), last.results(), last.isInParts()))
         .map(report ->
-            Transition.of(
-                state.with(reports.with(planner, report)), new Outcome.BackendsReported(0)))
+            counted(state.with(reports.with(planner, report)), command, report.results(), 0))
         .orElseGet(() -> Transition.refused(state, new Refusal.NoBackendReport(planner)));
   }
 }

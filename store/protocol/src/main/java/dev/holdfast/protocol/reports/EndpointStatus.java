@@ -100,7 +100,7 @@ public record EndpointStatus(
           owner,
           name.generation(),
           name.endpoint().map(it -> it.lastEdit().change().revision()).orElse(0L),
-          name.contents(),
+          name.wanted().contents(),
           provenances.of(name),
           waiting.map(plan ->
               new Waiting(

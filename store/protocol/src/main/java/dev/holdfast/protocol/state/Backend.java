@@ -14,12 +14,23 @@ import java.util.Optional;
 /// @param weight that the backend reports of itself; 0 if it reports none
 /// @param pools the pools it belongs to, as people know them
 /// @param found the addresses of a name that the planner has looked up; absent while it is unsure
+/// @param checkedAfter a revision that the planner knew before it began the `rise` or `fall` checks
+///   behind this result; 0 if it does not say
+/// @param isTentative whether the result rests on fewer checks than that
 public record Backend(
     String check,
     String problem,
     @Stored(4) int weight,
     @Stored(3) List<String> pools,
-    @Since(value = Feature.DEFINITIONS, dispensable = true) Optional<List<Rdata>> found) {
+    @Since(value = Feature.DEFINITIONS, dispensable = true) Optional<List<Rdata>> found,
+    @Since(value = Feature.VERDICTS, dispensable = true) long checkedAfter,
+    @Since(value = Feature.VERDICTS, dispensable = true) boolean isTentative) {
+
+  public Backend(
+      String check, String problem, int weight, List<String> pools, Optional<List<Rdata>> found) {
+    this(check, problem, weight, pools, found, 0, false);
+  }
+
   public Backend(String check, String problem, int weight, List<String> pools) {
     this(check, problem, weight, pools, Optional.empty());
   }

@@ -422,9 +422,16 @@ public sealed interface Command {
   /// Selects the answers of names anew, from the facts of this step. Only the leader proposes it.
   ///
   /// @param names none to remove the drains that have expired
+  /// @param unusedChecks checks that no name uses. If there are any, the command only forgets their
+  ///   verdicts
   @Stored(40)
   @Since(Feature.DEFINITIONS)
-  record Refresh(List<DomainName> names) implements Command, Urgent {}
+  record Refresh(List<DomainName> names, @Since(Feature.VERDICTS) List<String> unusedChecks)
+      implements Command, Urgent {
+    public Refresh(List<DomainName> names) {
+      this(names, List.of());
+    }
+  }
 
   /// Ends the changes by hand at names. Their planner then plans them as it would any edit.
   @Stored(41)
@@ -490,8 +497,8 @@ public sealed interface Command {
 
   /// Permits named guards to be broken at named endpoints.
   ///
-  /// @param validFor how long the override lasts. An override that only lets DHCP leases end may
-  ///   have the value [Limits#WITHOUT_END]
+  /// @param validFor how long the override lasts. An override that only lets DHCP leases end or
+  ///   names fail closed may have the value [Limits#WITHOUT_END]
   /// @param forEnactors whether enactments use it without naming it
   @Stored(9)
   record GrantOverride(

@@ -23,9 +23,16 @@ public final class Formats {
   /// The rules that an override can lift only since a feature has brought them.
   private static final Map<String, Feature> NEW_RULES =
       Map.of(
-          Guards.SIGNED_ZONE, Feature.SIGNED_IMPORTS,
-          Guards.KEEP_VARIANTS, Feature.VARIANTS,
-          RollOutPolicy.RULE, Feature.ROLL_OUTS);
+          Guards.SIGNED_ZONE,
+          Feature.SIGNED_IMPORTS,
+          Guards.KEEP_VARIANTS,
+          Feature.VARIANTS,
+          RollOutPolicy.RULE,
+          Feature.ROLL_OUTS,
+          Guards.DEAD_ANSWER,
+          Feature.WORKING_ANSWERS,
+          Guards.FAIL_CLOSED,
+          Feature.WORKING_ANSWERS);
 
   private Formats() {}
 

@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.state;
 
+import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.wanted.HealthCheck;
@@ -47,6 +48,10 @@ public final class Limits {
 
   /// The most addresses that a planner reports for one name.
   public static final int FOUND_ADDRESSES = 1_000;
+
+  /// How many addresses of each family an ALIAS takes from a target outside the store. No plan
+  /// shows them in advance, so its memory is reserved for this many.
+  public static final int ADDRESSES_OF_OUTSIDE_TARGET = 32;
 
   public static final int PROBLEM = 200;
   public static final int POOL_NAME = 400;
@@ -110,8 +115,10 @@ public final class Limits {
     }
     if (!validFor.equals(WITHOUT_END)) {
       checkValidity("an override", validFor);
-    } else if (!rules.equals(List.of(NeverEmpty.RULE))) {
-      throw new IllegalArgumentException("only an override of never-empty can be without end");
+    } else if (!rules.equals(List.of(NeverEmpty.RULE))
+        && !rules.equals(List.of(Guards.FAIL_CLOSED))) {
+      throw new IllegalArgumentException(
+          "only an override of never-empty or fail-closed can be without end");
     }
   }
 

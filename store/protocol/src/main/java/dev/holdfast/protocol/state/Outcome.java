@@ -205,7 +205,8 @@ public sealed interface Outcome {
   @Stored(17)
   record TargetForgotten(String target) implements Outcome {}
 
-  /// @param changed backends that the planner had reported otherwise
+  /// @param changed backends that the planner had reported otherwise, and verdicts that lost votes
+  ///   have turned
   @Stored(30)
   record BackendsReported(int changed) implements Outcome {}
 

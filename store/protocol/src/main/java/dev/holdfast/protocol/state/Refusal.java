@@ -1303,6 +1303,22 @@ public sealed interface Refusal {
     }
   }
 
+  /// The plan waits at the name until one of the backends that it would answer with works.
+  ///
+  /// @param dead the first few of those backends
+  @Stored(150)
+  @Since(Feature.WORKING_ANSWERS)
+  record DeadAnswer(DomainName name, List<String> dead) implements Refusal, OfEndpoint {
+    @Override
+    public Text text() {
+      return new Text(
+          Guards.DEAD_ANSWER,
+          name.toString(),
+          "a working value for all clients that have one",
+          "down: " + String.join(", ", dead));
+    }
+  }
+
   @Stored(142)
   @Since(Feature.SOURCES)
   record NotNewer(DomainName zone, String source, Standing standing) implements Refusal {

@@ -16,6 +16,7 @@ public final class Routine {
       case Command.ReportOrphans _ ->
           !(outcome instanceof Outcome.OrphansReported it) || it.retired().isEmpty();
       case Command.Retire _ -> outcome instanceof Outcome.Retired it && it.names().isEmpty();
+      case Command.Refresh refresh when !refresh.unusedChecks().isEmpty() -> true;
       case Command.JoinSource _ -> !changed && outcome.refusals().isEmpty();
       case Command.OfferVersions _ ->
           outcome instanceof Outcome.VersionsOffered it && it.chosen() == 0 && it.marked() == 0;
@@ -51,7 +52,11 @@ public final class Routine {
   /// name.
   public static boolean isOutOfTurn(Refusal refusal) {
     return switch (refusal) {
-      case Refusal.StaleVerdict _, Refusal.NoRunningRollOut _, Refusal.Unchecked _ -> true;
+      case Refusal.StaleVerdict _,
+          Refusal.NoRunningRollOut _,
+          Refusal.Unchecked _,
+          Refusal.DeadAnswer _ ->
+          true;
       case Refusal.GuardBroken broken -> broken.rule().equals(RollOutPolicy.RULE);
       default -> false;
     };

@@ -2,6 +2,7 @@ package dev.holdfast.protocol.state;
 
 import dev.holdfast.access.Access;
 import dev.holdfast.backend.BackendReports;
+import dev.holdfast.backend.Verdicts;
 import dev.holdfast.drain.Drains;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.format.Feature;
@@ -31,6 +32,7 @@ import org.pcollections.TreePMap;
 /// @param planners what planners report about their zones and drift
 /// @param drains the networks that operators have taken out of pools
 /// @param sources the newest plan files that the store has accepted
+/// @param verdicts what the planners have agreed about backends
 public record State(
     Rules rules,
     Counters counters,
@@ -45,7 +47,8 @@ public record State(
     AuditLog audit,
     Planners planners,
     Drains drains,
-    Sources sources) {
+    Sources sources,
+    Verdicts verdicts) {
 
   /// The state of a new cluster.
   public static final State EMPTY =
@@ -63,7 +66,8 @@ public record State(
           AuditLog.EMPTY,
           Planners.NONE,
           Drains.NONE,
-          Sources.NONE);
+          Sources.NONE,
+          Verdicts.NONE);
 
   /// The empty state of a log that begins in a format version.
   public static State begunIn(int format) {
@@ -139,25 +143,25 @@ public record State(
   public State with(Rules changed) {
     return new State(
         changed, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains, sources);
+        audit, planners, drains, sources, verdicts);
   }
 
   public State with(Counters changed) {
     return new State(
         rules, changed, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains, sources);
+        audit, planners, drains, sources, verdicts);
   }
 
   public State with(Zones changed) {
     return new State(
         rules, counters, changed, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains, sources);
+        audit, planners, drains, sources, verdicts);
   }
 
   public State with(Plans changed) {
     return new State(
         rules, counters, zones, changed, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains, sources);
+        audit, planners, drains, sources, verdicts);
   }
 
   public State with(Plan changed) {
@@ -167,25 +171,25 @@ public record State(
   public State with(Targets changed) {
     return new State(
         rules, counters, zones, plans, changed, backends, freezes, overrides, access, requests,
-        audit, planners, drains, sources);
+        audit, planners, drains, sources, verdicts);
   }
 
   public State with(BackendReports changed) {
     return new State(
         rules, counters, zones, plans, targets, changed, freezes, overrides, access, requests,
-        audit, planners, drains, sources);
+        audit, planners, drains, sources, verdicts);
   }
 
   public State with(Planners changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, changed, drains, sources);
+        audit, changed, drains, sources, verdicts);
   }
 
   public State with(Drains changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, changed, sources);
+        audit, planners, changed, sources, verdicts);
   }
 
   public State with(Sources changed) {
@@ -193,19 +197,27 @@ public record State(
         ? this
         : new State(
             rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-            audit, planners, drains, changed);
+            audit, planners, drains, changed, verdicts);
+  }
+
+  public State with(Verdicts changed) {
+    return changed == verdicts
+        ? this
+        : new State(
+            rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
+            audit, planners, drains, sources, changed);
   }
 
   public State with(Freezes changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, changed, overrides, access, requests,
-        audit, planners, drains, sources);
+        audit, planners, drains, sources, verdicts);
   }
 
   public State withOverrides(TreePMap<Long, GuardOverride> changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, changed, access, requests, audit,
-        planners, drains, sources);
+        planners, drains, sources, verdicts);
   }
 
   /// This state with access control switched off, for trying a change regardless of its caller.
@@ -216,18 +228,18 @@ public record State(
   public State with(Access changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, changed, requests,
-        audit, planners, drains, sources);
+        audit, planners, drains, sources, verdicts);
   }
 
   public State with(RequestTable changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, changed,
-        audit, planners, drains, sources);
+        audit, planners, drains, sources, verdicts);
   }
 
   public State with(AuditLog changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        changed, planners, drains, sources);
+        changed, planners, drains, sources, verdicts);
   }
 }

@@ -4,15 +4,21 @@ import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Pools;
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.selection.Answer;
+import dev.holdfast.protocol.selection.Answers;
+import dev.holdfast.protocol.selection.RemovalLimit;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.wanted.NameCondition.Obstacle;
+import dev.holdfast.wanted.Placeholder;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import java.util.HashMap;
@@ -33,7 +39,7 @@ public final class AnswerWriter {
   /// What the guards allow of an answer.
   private record Allowed(Answer answer, RemovalLimit.Result result) {}
 
-  private record Verdict(NameCondition condition, Optional<Allowed> allowed) {}
+  private record Judgement(NameCondition condition, Optional<Allowed> allowed) {}
 
   /// What the names that change alike share.
   private record Label(Change change, Basis basis) {}
@@ -43,6 +49,7 @@ public final class AnswerWriter {
   private final State state;
   private final long generation;
   private final Answers answers;
+  private final Provenances provenances;
   private final OverrideUse overrides;
   private final Draft draft;
   private final Change unexplained;
@@ -53,27 +60,65 @@ public final class AnswerWriter {
     this.state = state;
     this.generation = state.lastGeneration() + 1;
     this.answers = new Answers(state);
+    this.provenances = new Provenances(state);
     this.overrides = OverrideUse.ofEnactment(state, List.of(), generation);
     this.draft = new Draft(state.zones());
     this.unexplained = change(Change.Cause.HEALTH, "the backends have changed");
   }
 
-  /// The condition of a name that has a definition. This writes nothing.
+  /// Whether the name has a definition, or needs one to fail over.
+  public boolean hasCondition(NameState name) {
+    return !name.definition().isEmpty()
+        || state.has(Feature.WORKING_ANSWERS)
+            && name.endpoint().filter(LiveDefinition::isMissing).isPresent();
+  }
+
+  /// The condition of a name that [has one][#hasCondition]. This writes nothing.
   public NameCondition condition(NameState name) {
+    if (name.definition().isEmpty()) {
+      return NameCondition.unchecked(
+          liveDefinition(name).isPresent() ? Obstacle.REFRESH_DUE : Obstacle.NO_DEFINITION);
+    }
     return judge(name, overrides.fork()).condition();
   }
 
   public void refresh(NameState name) {
-    if (!name.definition().isEmpty() && !draft.has(name.owner())) {
-      OverrideUse needed = overrides.fork();
-      judge(name, needed)
-          .allowed()
-          .ifPresent(it -> {
-            draft.makeLive(
-                proposal(name, it.result(), label(name, it.answer(), it.result().contents())));
-            overrides.adopt(needed);
-          });
+    if (!hasCondition(name) || draft.has(name.owner())) {
+      return;
     }
+    if (name.definition().isEmpty()) {
+      liveDefinition(name).ifPresent(it -> define(name, it));
+      return;
+    }
+    OverrideUse needed = overrides.fork();
+    judge(name, needed)
+        .allowed()
+        .ifPresent(it -> {
+          draft.makeLive(
+              proposal(name, it.result(), label(name, it.answer(), it.result().contents())));
+          overrides.adopt(needed);
+        });
+  }
+
+  private Optional<Definition> liveDefinition(NameState name) {
+    return provenances.waiting(name).flatMap(plan -> LiveDefinition.of(name, plan));
+  }
+
+  /// The name keeps its answer and its fence, so the edit goes on waiting.
+  private void define(NameState name, Definition definition) {
+    Endpoint defined =
+        name.endpoint()
+            .orElseThrow()
+            .with(new Basis(definition, name.basis().fence(), List.of()))
+            .with(Pools.NONE);
+    draft.makeLive(new Proposal(new EndpointUpdate(name, defined), true, ChangeKind.RESTATED));
+  }
+
+  /// The records that the name has with this answer.
+  private RecordSets stored(NameState name, RecordSets answer) {
+    return state.has(Feature.WORKING_ANSWERS)
+        ? Placeholder.ifEmpty(answer, name.definition())
+        : answer;
   }
 
   public LiveWriter.Result conclude() {
@@ -81,7 +126,9 @@ public final class AnswerWriter {
         draft.size() == 0
             ? state
             : overrides.consumed(
-                state.drawingGeneration().with(draft.withNextSerials(state, draft.zones())));
+                state
+                    .drawingGeneration()
+                    .with(draft.withNextSerials(state, draft.zones().with(draft.restated()))));
     return new LiveWriter.Result(
         next,
         EndpointEvents.of(draft.changed().all()),
@@ -92,38 +139,39 @@ public final class AnswerWriter {
         false);
   }
 
-  private Verdict judge(NameState name, OverrideUse needed) {
+  private Judgement judge(NameState name, OverrideUse needed) {
     Answer answer = answers.refreshed(name);
     NameCondition condition = answer.condition();
-    if (answer.contents().equals(name.contents())) {
-      return new Verdict(condition, Optional.empty());
+    if (stored(name, answer.contents()).equals(name.contents())) {
+      return new Judgement(condition, Optional.empty());
     }
     if (state.freezes().holding(name.zone().orElseThrow().name(), name.owner()).isPresent()) {
-      return new Verdict(condition.because(Obstacle.FROZEN), Optional.empty());
+      return new Judgement(condition.because(Obstacle.FROZEN), Optional.empty());
     }
-    Verdict verdict = withinGuards(name, answer, needed);
-    if (verdict.allowed().isPresent() || answer.contents().hasSameTypesAs(name.contents())) {
-      return verdict;
+    Judgement judgement = withinGuards(name, answer, needed);
+    if (judgement.allowed().isPresent() || answer.contents().hasSameTypesAs(name.contents())) {
+      return judgement;
     }
     // A record set that may not be withdrawn must not keep the other family from failing over.
-    Verdict rest = withinGuards(name, answer.withdrawingNothingOf(name.wanted()), needed);
-    return rest.allowed().isPresent() ? rest : verdict;
+    Judgement rest = withinGuards(name, answer.withdrawingNothingOf(name.wanted()), needed);
+    return rest.allowed().isPresent() ? rest : judgement;
   }
 
-  private Verdict withinGuards(NameState name, Answer answer, OverrideUse needed) {
+  private Judgement withinGuards(NameState name, Answer answer, OverrideUse needed) {
     NameCondition condition = answer.condition();
     RemovalLimit.Result allowed =
-        RemovalLimit.apply(name, name.definition(), answer, needed, state.clock());
-    if (allowed.contents().equals(name.contents())) {
-      return new Verdict(
+        RemovalLimit.apply(
+            name, name.definition(), answer, rule -> needed.lift(rule, name.owner()), state);
+    if (stored(name, allowed.contents()).equals(name.contents())) {
+      return new Judgement(
           allowed.guard().map(condition::heldBy).orElse(condition), Optional.empty());
     }
     // No guard reads the label, so only a write has to make the real one.
     Proposal proposal = proposal(name, allowed, new Label(unexplained, name.basis()));
     return refusal(proposal, needed)
-        .map(refusal -> new Verdict(condition.heldBy(refusal.rule()), Optional.empty()))
+        .map(refusal -> new Judgement(condition.heldBy(refusal.rule()), Optional.empty()))
         .orElseGet(() ->
-            new Verdict(
+            new Judgement(
                 condition.because(Obstacle.REFRESH_DUE),
                 Optional.of(new Allowed(answer, allowed))));
   }
@@ -140,12 +188,16 @@ public final class AnswerWriter {
   }
 
   private Proposal proposal(NameState name, RemovalLimit.Result allowed, Label label) {
+    Endpoint before = name.endpoint().orElseThrow();
+    if (state.has(Feature.FAIL_OVER_ROOM)) {
+      // No plan has paid for the memory of fail-overs. The live answer is about to join the
+      // history.
+      before = before.keepingFailOvers(before.live().change().isRefresh() ? 0 : 1);
+    }
     Endpoint after =
-        name.endpoint()
-            .orElseThrow()
-            .enact(
-                new Live(generation, allowed.contents(), label.change(), label.basis()),
-                name.zone().orElseThrow().settings().historyLimit());
+        before.enact(
+            new Live(generation, stored(name, allowed.contents()), label.change(), label.basis()),
+            name.zone().orElseThrow().settings().historyLimit());
     return new Proposal(
         new EndpointUpdate(name, after.with(allowed.removals())), false, ChangeKind.FAIL_OVER);
   }
@@ -154,9 +206,15 @@ public final class AnswerWriter {
   private Optional<Refusal> refusal(Proposal proposal, OverrideUse needed) {
     EndpointUpdate update = proposal.update();
     Optional<Refusal> invalid = new ContentRules(state, WRITER, needed).refusal(proposal);
+    Definition definition = update.before().definition();
+    boolean bringsUnjudgedAddresses =
+        definition.has(RecordType.CNAME)
+            || !definition.aliases().isEmpty()
+                && update.before().settings().allowedNetworks().isPresent();
+    boolean mayBreakGuard =
+        state.has(Feature.FAIL_OVER_ROOM) ? bringsUnjudgedAddresses : definition.hasTargets();
     if (invalid.isPresent()
-        || !update.before().definition().hasTargets()
-            && update.contents().hasSameTypesAs(update.before().contents())) {
+        || !mayBreakGuard && update.contents().hasSameTypesAs(update.before().contents())) {
       return invalid;
     }
     Draft.Trial trial = draft.tryOut(proposal);
@@ -212,8 +270,6 @@ public final class AnswerWriter {
   }
 
   private static String text(NameCondition.Value it) {
-    return it.type().isAddress()
-        ? Network.addressText(it.value())
-        : DomainName.fromWire(it.value().toBytes()).toString();
+    return Answer.text(it.type(), it.value());
   }
 }

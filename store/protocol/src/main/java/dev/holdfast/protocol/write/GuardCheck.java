@@ -12,6 +12,8 @@ import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Velocity;
+import dev.holdfast.protocol.selection.AliasResolver;
+import dev.holdfast.protocol.selection.Facts;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -20,6 +22,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Fact;
 import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
@@ -52,6 +55,9 @@ final class GuardCheck {
   /// The removals of the names that `velocity` guards, as they are after the checked changes.
   private final Map<DomainName, Removals> counted = new TreeMap<>();
 
+  /// Whether the changes are a refresh in which a record set fails closed.
+  private boolean failsClosed;
+
   /// What the guards on removals do not count.
   ///
   /// @param back the addresses that health plans bring back
@@ -81,6 +87,12 @@ final class GuardCheck {
 
   /// The refusals of `changes`, which are made together.
   List<Refusal.GuardBroken> refusals(ChangesByOwner changes) {
+    failsClosed =
+        writer instanceof Writer.Refresh
+            && changes.all().stream()
+                .allMatch(it ->
+                    it.before().definition().pooled().stream()
+                        .anyMatch(set -> !it.contents().has(set.type())));
     List<Refusal.GuardBroken> refusals = new ArrayList<>();
     for (EndpointUpdate change : changes.all()) {
       judge(change, refusals);
@@ -265,7 +277,7 @@ final class GuardCheck {
                 guard.judge(change.withAlso(definition.addresses()));
             case Guard _ -> guard.judge(change);
           };
-      if (found.isPresent() && !isLifted(guard.rule(), name.owner(), change)) {
+      if (found.isPresent() && !isLifted(guard.rule(), name, change)) {
         refusals.add(
             new Refusal.GuardBroken(
                 name.owner(), found.get(), setBy(guard, name), Optional.empty()));
@@ -275,7 +287,19 @@ final class GuardCheck {
 
   /// Whether the writer, the change itself or an override lets a broken rule pass. Overrides come
   /// last, so that none is used without need.
-  private boolean isLifted(String rule, DomainName owner, GuardedChange change) {
+  private boolean isLifted(String rule, NameState name, GuardedChange change) {
+    DomainName owner = name.owner();
+    if (rule.equals(NeverEmpty.RULE) && state.has(Feature.WORKING_ANSWERS)) {
+      if (failsClosed && overrides.mayFailClosed(name)) {
+        return true;
+      }
+      // An override for enactors at such a name was granted so that it can fail closed.
+      if (writer instanceof Writer.OfPlan
+          && name.definition().failsClosed()
+          && hasHealthyBackend(name)) {
+        return overrides.liftByOwn(rule, owner);
+      }
+    }
     boolean isReplacement =
         state.has(Feature.EXEMPT_REMOVALS)
             && Guards.OF_REMOVALS.contains(rule)
@@ -287,6 +311,17 @@ final class GuardCheck {
     return !writer.rules().guarded().isBy(rule, state)
         || isReplacement
         || overrides.lift(rule, owner, isLease);
+  }
+
+  private boolean hasHealthyBackend(NameState name) {
+    Facts facts = new Facts(state);
+    return name.definition().pooled().stream()
+        .anyMatch(set -> {
+          Map<Rdata, Fact> known = facts.of(name.owner(), set);
+          return set.allPools().stream()
+              .flatMap(pool -> pool.values().stream())
+              .anyMatch(it -> !known.get(it).isDown());
+        });
   }
 
   private static Refusal.SetBy setBy(Guard guard, NameState name) {

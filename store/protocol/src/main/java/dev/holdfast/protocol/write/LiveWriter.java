@@ -2,6 +2,7 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -125,17 +126,25 @@ public final class LiveWriter {
   /// Records the refusals of a proposal, and returns whether there are none. The guards judge an
   /// atomic command only in [#conclude], because its endpoints change together.
   private boolean guardsPass(Proposal proposal) {
+    OverrideUse needed = overrides.fork();
     Optional<Refusal> invalid =
-        contentRules.refusal(proposal).or(() -> proposals.unchecked(proposal));
+        contentRules
+            .refusal(proposal)
+            .or(() -> proposals.unchecked(proposal))
+            .or(() ->
+                proposals
+                    .dead(proposal)
+                    .filter(_ -> !needed.lift(Guards.DEAD_ANSWER, proposal.update().owner())));
     if (invalid.isPresent()) {
       refuse(invalid.get());
       return false;
     }
-    if (mode == Command.Mode.ATOMIC) {
-      return true;
-    }
-    List<? extends Refusal> broken = guards.judgeAlone(proposal, draft);
+    List<? extends Refusal> broken =
+        mode == Command.Mode.ATOMIC ? List.of() : guards.judgeAlone(proposal, draft);
     refusals.addAll(broken);
+    if (broken.isEmpty()) {
+      overrides.adopt(needed);
+    }
     return broken.isEmpty();
   }
 

@@ -8,6 +8,7 @@ import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;

@@ -1,10 +1,12 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.guard.GuardOverride;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.pcollections.TreePMap;
 
 /// The overrides that a command brings, and which of them it needed. A command uses an override at
@@ -94,6 +97,24 @@ public final class OverrideUse {
     Optional<GuardOverride> found = offered.flatMap(all -> all.lifting(rule, endpoint, isLease));
     found.ifPresent(override -> used.add(override.id()));
     return found.isPresent();
+  }
+
+  /// As [#lift], but without the overrides for enactors.
+  boolean liftByOwn(String rule, DomainName endpoint) {
+    Optional<GuardOverride> own =
+        brought.stream().filter(it -> !it.forEnactors() && it.lifts(rule, endpoint)).findFirst();
+    own.ifPresent(it -> used.add(it.id()));
+    return own.isPresent();
+  }
+
+  /// Whether the name, or a name above it in its zone, has the permission to fail closed.
+  boolean mayFailClosed(NameState name) {
+    return offered.isPresent()
+        && IntStream.rangeClosed(
+                name.zone().orElseThrow().name().labelCount(), name.owner().labelCount())
+            .mapToObj(name.owner()::ancestor)
+            .flatMap(above -> offered.get().at(above).stream())
+            .anyMatch(it -> it.rules().contains(Guards.FAIL_CLOSED));
   }
 
   /// `state` with one use taken from each override that was needed. A used-up override is kept

@@ -2,6 +2,7 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.selection.Answers;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -55,7 +56,7 @@ public record PlannedChange(
             : edit.wanted();
     boolean redefines = !after.definition().equals(name.definition());
     return new PlannedChange(
-        !after.contents().equals(name.contents()),
+        !after.contents().equals(name.wanted().contents()),
         redefines || !edit.pools().equals(name.pools()),
         name.endpoint().isPresent()
             && (redefines && !ChangeKind.isFirstDefinition(name, after)

@@ -5,13 +5,16 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.selection.Answer;
+import dev.holdfast.protocol.selection.Answers;
+import dev.holdfast.protocol.selection.RemovalLimit;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Fact;
-import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Placeholder;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
@@ -129,10 +132,13 @@ final class Proposals {
                   name,
                   definition,
                   answer.withdrawingNothingOf(name.wanted(), wanted),
-                  OverrideUse.none(),
-                  state.clock())
+                  _ -> false,
+                  state)
               .contents();
       drained = answer.drainedFrom(contents);
+    }
+    if (state.has(Feature.WORKING_ANSWERS)) {
+      contents = Placeholder.ifEmpty(contents, definition);
     }
     // A plan that passes the fence may be older than a fail-over. The answer's generation must
     // rise.
@@ -174,10 +180,41 @@ final class Proposals {
     if (proposal.holds() || next.isEmpty() || next.equals(name.definition()) || writer.undoes()) {
       return Optional.empty();
     }
-    List<HealthCheck> checks = answers().unchecked(name, next);
-    return !checks.isEmpty()
+    int checks = answers().unchecked(name, next).size();
+    if (checks == 0 && state.has(Feature.VERDICTS)) {
+      checks = enteringOnOldVerdicts(proposal.update(), next);
+    }
+    return checks > 0
             && (writer instanceof Writer.PlannerPlan || removesHealthyValue(proposal.update()))
-        ? Optional.of(new Refusal.Unchecked(name.owner(), checks.size()))
+        ? Optional.of(new Refusal.Unchecked(name.owner(), checks))
+        : Optional.empty();
+  }
+
+  private int enteringOnOldVerdicts(EndpointUpdate update, Definition next) {
+    // All checks of a name without a definition are new, and have been looked at.
+    if (update.before().definition().isEmpty()) {
+      return 0;
+    }
+    Set<Rdata> entering = Answer.valuesIn(update.contents());
+    entering.removeAll(Answer.valuesIn(update.before().contents()));
+    return (int)
+        next.pooled().stream()
+            .flatMap(set -> answers().facts().of(update.owner(), set).entrySet().stream())
+            .filter(it -> it.getValue().isOld() && entering.contains(it.getKey()))
+            .count();
+  }
+
+  /// A plan also waits at a name while it would turn a working answer into a dead one.
+  Optional<Refusal> dead(Proposal proposal) {
+    NameState name = proposal.update().before();
+    Live next = proposal.update().after().live();
+    boolean isJudged =
+        state.has(Feature.WORKING_ANSWERS)
+            && writer instanceof Writer.OfPlan
+            && !proposal.holds()
+            && !next.definition().equals(name.definition());
+    return isJudged
+        ? DeadAnswers.refusal(state.zones(), answers(), name, next.wanted())
         : Optional.empty();
   }
 
@@ -185,6 +222,9 @@ final class Proposals {
     Set<Rdata> next = Answer.valuesIn(update.contents());
     return answers().refreshed(update.before()).condition().values().stream()
         .anyMatch(it ->
-            it.isAnswered() && it.fact().health() == Fact.Health.UP && !next.contains(it.value()));
+            it.isAnswered()
+                && it.fact().health() == Fact.Health.UP
+                && !it.fact().isOld()
+                && !next.contains(it.value()));
   }
 }

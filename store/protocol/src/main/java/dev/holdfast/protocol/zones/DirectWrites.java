@@ -2,6 +2,7 @@ package dev.holdfast.protocol.zones;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.PlanDigest;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -16,6 +17,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Placeholder;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,7 +54,7 @@ public final class DirectWrites {
       DomainName endpoint = put.endpoint(state);
       WantedContents before = wanted(state, endpoint, wanted);
       try {
-        wanted.put(endpoint, before.with(before.contents().with(put.recordSet())));
+        wanted.put(endpoint, before.with(before.stated().with(put.recordSet())));
       } catch (InvalidRecordException problem) {
         refusals.add(
             put.recordSet().type().equals(RecordType.SOA)
@@ -68,7 +70,8 @@ public final class DirectWrites {
     for (Command.Deletion deletion : deletions) {
       DomainName endpoint = deletion.endpoint(state);
       WantedContents before = wanted(state, endpoint, wanted);
-      RecordSets left = deletion.type().map(before.contents()::without).orElse(RecordSets.NONE);
+      RecordSets left =
+          deletion.type().map(type -> before.without(type, state)).orElse(RecordSets.NONE);
       wanted.put(endpoint, before.with(left));
     }
   }
@@ -86,7 +89,7 @@ public final class DirectWrites {
     delete(state, command.deletions(), wanted);
     int deleted = 0;
     for (WantedContents one : wanted.values()) {
-      deleted += one.before().contents().size() - one.contents().size();
+      deleted += one.before().wanted().contents().size() - one.stated().size();
     }
     wanted.values().removeIf(one -> !one.isChange());
     if (refusals.isEmpty() && wanted.isEmpty()) {
@@ -231,6 +234,21 @@ public final class DirectWrites {
 
     WantedContents with(RecordSets changed) {
       return new WantedContents(before, changed);
+    }
+
+    RecordSets stated() {
+      return Placeholder.removedFrom(contents, before.definition());
+    }
+
+    /// A name that has failed closed keeps its pools when it loses its last static record set.
+    RecordSets without(RecordType type, State state) {
+      boolean isClosed =
+          state.has(Feature.WORKING_ANSWERS)
+              && !contents.isEmpty()
+              && before.definition().types().stream().noneMatch(before.contents()::has);
+      return isClosed
+          ? Placeholder.ifEmpty(contents.without(type), before.definition())
+          : contents.without(type);
     }
 
     boolean isChange() {

@@ -50,7 +50,8 @@ final class ItemCodec {
     POOLS,
     ROLL_OUT,
     INTENT,
-    SOURCE
+    SOURCE,
+    VERDICT
   }
 
   private ItemCodec() {}

@@ -2,8 +2,11 @@ package dev.holdfast.replica.codec;
 
 import dev.holdfast.access.Access;
 import dev.holdfast.backend.BackendReports;
+import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
+import dev.holdfast.backend.Verdicts;
+import dev.holdfast.backend.Voter;
 import dev.holdfast.collection.RecentValues;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drains;
@@ -105,6 +108,9 @@ final class StateBuilder {
   private final SortedMap<String, PlannerInProgress> planners = new TreeMap<>();
   private Targets targets = Targets.NONE;
   private final SortedMap<String, ReportInProgress> reports = new TreeMap<>();
+  private final SortedMap<String, Voter> voters = new TreeMap<>();
+  private final SortedMap<String, List<Ballot>> ballots = new TreeMap<>();
+  private final Map<List<Ballot>, List<Ballot>> sharedBallots = new HashMap<>();
   private Freezes freezes = Freezes.NONE;
   private Drains drains = Drains.NONE;
   private Sources sources = Sources.NONE;
@@ -155,6 +161,9 @@ final class StateBuilder {
           head(it.source(), it.zone()).marks().add(it.owner(), it.mark());
       case StateRecord.RolledBackName it ->
           head(it.source(), it.zone()).rolledBack().add(it.owner(), it.revision());
+      case StateRecord.KnownVoter it -> voters.put(it.planner(), it.voter());
+      case StateRecord.Ballots it ->
+          ballots.put(it.check(), sharedBallots.computeIfAbsent(it.ballots(), List::copyOf));
       case StateRecord.Effect it -> effects.add(it);
       case StateRecord.RollOutHead it -> rollOut(it);
       case StateRecord.RollOutCopy it -> copy(it);
@@ -364,7 +373,8 @@ final class StateBuilder {
         new AuditLog(RecentValues.copyOf(audit), stored.lastAudit()),
         planners(),
         drains,
-        sources());
+        sources(),
+        new Verdicts(SortedTable.copyOf(ballots), SortedTable.copyOf(voters)));
   }
 
   private Planners planners() {

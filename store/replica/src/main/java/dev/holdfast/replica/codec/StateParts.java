@@ -1,6 +1,7 @@
 package dev.holdfast.replica.codec;
 
 import dev.holdfast.backend.PlannerReport;
+import dev.holdfast.backend.Verdicts;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
@@ -108,6 +109,22 @@ final class StateParts {
     if (before.sources() != after.sources()) {
       parts.sources(before.sources(), after.sources());
     }
+    if (before.verdicts() != after.verdicts()) {
+      parts.verdicts(before.verdicts(), after.verdicts());
+    }
+  }
+
+  private void verdicts(Verdicts before, Verdicts after) {
+    table(
+        Item.VERDICT,
+        Optional.of(before.voters()),
+        Optional.of(after.voters()),
+        StateRecord.KnownVoter::new);
+    table(
+        Item.VERDICT,
+        Optional.of(before.byCheck()),
+        Optional.of(after.byCheck()),
+        StateRecord.Ballots::new);
   }
 
   private void sources(Sources before, Sources after) {

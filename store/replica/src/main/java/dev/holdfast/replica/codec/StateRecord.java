@@ -2,8 +2,10 @@ package dev.holdfast.replica.codec;
 
 import dev.holdfast.access.Grant;
 import dev.holdfast.access.Token;
+import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
+import dev.holdfast.backend.Voter;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.PlannerStatus;
@@ -446,6 +448,14 @@ sealed interface StateRecord {
   @Since(Feature.SOURCES)
   record RolledBackName(String source, DomainName zone, DomainName owner, long revision)
       implements StateRecord {}
+
+  @Stored(32)
+  @Since(Feature.VERDICTS)
+  record KnownVoter(String planner, Voter voter) implements StateRecord {}
+
+  @Stored(33)
+  @Since(Feature.VERDICTS)
+  record Ballots(String check, List<Ballot> ballots) implements StateRecord {}
 
   /// @param problem empty while the backend is up
   record Result(

@@ -124,7 +124,7 @@ final class DrainCauses {
       case GUARD ->
           new Finding(DrainCause.DRAIN_CAUSE_GUARD, condition.guard(), () -> "", List.of());
       case REFRESH_DUE -> Finding.of(DrainCause.DRAIN_CAUSE_WAITING_FOR_REFRESH, () -> "");
-      case NONE, POLICY, LAST_VALUE -> last(name, type, condition);
+      case NONE, POLICY, LAST_VALUE, NO_DEFINITION -> last(name, type, condition);
     };
   }
 

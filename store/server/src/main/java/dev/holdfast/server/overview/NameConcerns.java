@@ -146,6 +146,7 @@ final class NameConcerns {
         case FROZEN -> "A freeze keeps answers as they are.";
         case GUARD -> "A guard limits the removals (%s).".formatted(String.join(", ", guards));
         case POLICY -> "Too few backends are healthy, so the record's policy decides.";
+        case NO_DEFINITION -> "The store does not know the checks of its pools.";
         case LAST_VALUE -> "There is no healthy replacement.";
       };
     }

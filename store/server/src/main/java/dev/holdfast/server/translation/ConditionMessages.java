@@ -75,7 +75,7 @@ public final class ConditionMessages {
 
   private static ConditionObstacle obstacle(NameCondition.Obstacle obstacle) {
     return switch (obstacle) {
-      case NONE -> ConditionObstacle.CONDITION_OBSTACLE_UNSPECIFIED;
+      case NONE, NO_DEFINITION -> ConditionObstacle.CONDITION_OBSTACLE_UNSPECIFIED;
       case REFRESH_DUE -> ConditionObstacle.CONDITION_OBSTACLE_REFRESH_DUE;
       case FROZEN -> ConditionObstacle.CONDITION_OBSTACLE_FROZEN;
       case GUARD -> ConditionObstacle.CONDITION_OBSTACLE_GUARD;

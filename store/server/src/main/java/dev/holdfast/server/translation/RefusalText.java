@@ -206,6 +206,12 @@ public final class RefusalText {
                   "%s waits for the first results of its new health checks; %d are missing",
                   it.name(), it.checks())
               .then("A planner of the zone makes these checks, and enactors then try again");
+      case Refusal.DeadAnswer it ->
+          text(
+                  "%s keeps its working answer, because the plan would give it only backends that are down: %s",
+                  it.name(), String.join(", ", it.dead()))
+              .then(
+                  "Enactors try again until one of them works. An override of dead-answer lets the plan pass");
 
       // Roll-backs.
       case Refusal.NoEarlierContents it when it.kept().isEmpty() -> neverExisted(it.name());

@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.selection;
 
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.record.DomainName;
@@ -49,7 +49,7 @@ public final class AliasResolver {
   }
 
   /// Whether `contents` lead to something in `live` that a delegation or DNAME hides in `after`.
-  static boolean isHidden(Zones live, Zones after, RecordSets contents) {
+  public static boolean isHidden(Zones live, Zones after, RecordSets contents) {
     return new AliasResolver(live, after).from(contents, 0).outside()
         && !of(live, contents).outside();
   }

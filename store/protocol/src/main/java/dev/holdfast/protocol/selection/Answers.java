@@ -1,5 +1,6 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.selection;
 
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -11,7 +12,7 @@ import dev.holdfast.wanted.Fact;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.wanted.PooledSet;
-import dev.holdfast.wanted.Selection;
+import dev.holdfast.wanted.SelectionStep;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Selects the answers of names from the facts of one state.
-final class Answers {
+public final class Answers {
   static final int MOST_REMEMBERED = 10_000;
 
   private record Question(Wanted live, List<Rdata> drained, Facts.Viewpoint viewpoint) {
@@ -37,27 +38,27 @@ final class Answers {
     }
   }
 
+  private final boolean hasVerdicts;
   private final Facts facts;
   private final AliasLookup lookup;
 
   /// The many names of a shared backend mostly ask the same.
   private final Map<Question, Answer> remembered = new HashMap<>();
 
-  Answers(State state) {
+  public Answers(State state) {
+    this.hasVerdicts = state.has(Feature.VERDICTS);
     this.facts = new Facts(state);
-    this.lookup = new AliasLookup(state.zones(), facts);
+    this.lookup = new AliasLookup(state, facts);
   }
 
-  Facts facts() {
+  public Facts facts() {
     return facts;
   }
 
   /// The answer to what the name wants already.
-  Answer refreshed(NameState name) {
+  public Answer refreshed(NameState name) {
     Wanted live = name.wanted();
-    if (live.definition().hasTargets()) {
-      return edited(name, live, _ -> false);
-    }
+
     if (remembered.size() == MOST_REMEMBERED) {
       remembered.clear();
     }
@@ -71,21 +72,22 @@ final class Answers {
   ///
   /// @param isTrusted which unchecked values count as healthy, beside those that the name answers
   ///   with
-  Answer edited(NameState name, Wanted wanted, Predicate<Rdata> isTrusted) {
+  public Answer edited(NameState name, Wanted wanted, Predicate<Rdata> isTrusted) {
     return new OfName(name, wanted, isTrusted).answer();
   }
 
   /// The checks that are new at the name, and of which no planner has a result.
-  List<HealthCheck> unchecked(NameState name, Definition next) {
+  public List<HealthCheck> unchecked(NameState name, Definition next) {
     Set<HealthCheck> checks = next.checks();
     checks.removeAll(name.definition().checks());
     for (Alias alias : next.aliases()) {
-      if (lookup.of(name.owner(), alias).where() != AliasLookup.Where.OUTSIDE) {
+      AliasLookup.Where where = lookup.of(name.owner(), alias).where();
+      if (where == AliasLookup.Where.STORE || where == AliasLookup.Where.LOOP) {
         checks.remove(alias.lookup());
       }
     }
     return checks.stream()
-        .filter(check -> facts.votes(name.owner(), check).results().isEmpty())
+        .filter(check -> facts.agreed(name.owner(), check).isUnchecked())
         .toList();
   }
 
@@ -98,6 +100,7 @@ final class Answers {
     private final Map<Rdata, Fact> known = new LinkedHashMap<>();
     private final Set<Rdata> working = new HashSet<>();
     private final List<NameCondition.Value> values = new ArrayList<>();
+    private final List<NameCondition.Choice> choices = new ArrayList<>();
     private RecordSets contents;
 
     OfName(NameState name, Wanted wanted, Predicate<Rdata> isTrusted) {
@@ -114,7 +117,23 @@ final class Answers {
       boolean isResolved = aliases.isEmpty() || aliases.stream().anyMatch(this::leavesAnAddress);
       aliases.forEach(alias -> follow(alias, isResolved));
       return new Answer(
-          contents, known, working, NameCondition.of(name.wanted(), values, !isResolved));
+          contents,
+          known,
+          working,
+          NameCondition.of(
+              name.wanted(),
+              values,
+              choices,
+              !isResolved || aliases.stream().anyMatch(this::isOutdated)));
+    }
+
+    /// Whether the addresses of an outside target are only the last that were found.
+    private boolean isOutdated(Alias alias) {
+      if (lookup.of(name.owner(), alias).where() != AliasLookup.Where.REPORTS) {
+        return false;
+      }
+      Facts.Agreed agreed = facts.agreed(name.owner(), alias.lookup());
+      return agreed.isOld() || agreed.health() == Fact.Health.DOWN;
     }
 
     /// Whether the name has an address if it follows `alias`. A put can have replaced the other
@@ -132,12 +151,20 @@ final class Answers {
       Map<Rdata, Fact> ofSet = facts.of(name.owner(), set);
       ofSet.forEach((value, fact) -> note(set.type(), value, fact));
       Optional<RecordSet> previous = name.contents().find(set.type());
-      boolean stays = isWithoutNews(ofSet) && wanted.isSameAt(set.type(), name.wanted());
-      put(set.type(), stays ? previous : Selection.of(set, ofSet, previous, isTrusted));
+      if (isWithoutVerdict(ofSet) && wanted.isSameAt(set.type(), name.wanted())) {
+        put(set.type(), previous);
+        choices.add(new NameCondition.Choice(set.type(), 0, SelectionStep.NO_VERDICT, false));
+      } else {
+        Selection.Result selected =
+            new Selection(previous, hasVerdicts)
+                .select(new Backends(set, ofSet, isTrusted, Fact.Drained.NO));
+        put(set.type(), selected.answer());
+        choices.addAll(selected.choices());
+      }
     }
 
-    /// When all reports have expired, only the start or the end of a drain changes an answer.
-    private boolean isWithoutNews(Map<Rdata, Fact> ofSet) {
+    /// Without any verdict, only the start or the end of a drain changes an answer.
+    private boolean isWithoutVerdict(Map<Rdata, Fact> ofSet) {
       boolean hasCheck = false;
       for (Fact fact : ofSet.values()) {
         if (fact.health() == Fact.Health.UP || fact.isDown()) {
@@ -171,7 +198,16 @@ final class Answers {
             found.down().contains(address) ? Fact.Health.DOWN : Fact.Health.NO_CHECK;
         note(type, address, new Fact(health, 0, facts.drained(name.owner(), address)));
       }
-      put(type, set.map(it -> Selection.ofAlias(it, known).withTtl(alias.ttlSeconds())));
+      Optional<RecordSet> selected =
+          set.map(it -> Selection.ofAlias(it, known).withTtl(alias.ttlSeconds()));
+      put(type, selected);
+      selected.ifPresent(it ->
+          choices.add(
+              new NameCondition.Choice(
+                  type,
+                  0,
+                  SelectionStep.ALIAS,
+                  it.answered().stream().map(known::get).anyMatch(Fact::isDrained))));
     }
 
     private void note(RecordType type, Rdata value, Fact fact) {

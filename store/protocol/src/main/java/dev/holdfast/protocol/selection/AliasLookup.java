@@ -1,5 +1,8 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.selection;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -41,10 +44,15 @@ final class AliasLookup {
 
   private final Zones zones;
   private final Facts facts;
+  private final int mostFromOutside;
   private final Map<Visit, Found> visited = new HashMap<>();
 
-  AliasLookup(Zones zones, Facts facts) {
-    this.zones = zones;
+  AliasLookup(State state, Facts facts) {
+    this.zones = state.zones();
+    this.mostFromOutside =
+        state.has(Feature.FAIL_OVER_ROOM)
+            ? Limits.ADDRESSES_OF_OUTSIDE_TARGET
+            : Limits.FOUND_ADDRESSES;
     this.facts = facts;
   }
 
@@ -52,11 +60,17 @@ final class AliasLookup {
     Found found = once(alias.target(), alias.type(), 1);
     return found.where() == Where.OUTSIDE
         ? facts
-            .votes(owner, alias.lookup())
+            .agreed(owner, alias.lookup())
             .found()
-            .map(addresses -> new Found(Where.REPORTS, setOf(alias.type(), addresses), Set.of()))
+            .map(addresses ->
+                new Found(
+                    Where.REPORTS, setOf(alias.type(), addresses).map(this::limited), Set.of()))
             .orElse(found)
         : found;
+  }
+
+  private RecordSet limited(RecordSet found) {
+    return new RecordSet(found.type(), 0, found.rdata().stream().limit(mostFromOutside).toList());
   }
 
   private static Optional<RecordSet> setOf(RecordType type, List<Rdata> addresses) {

@@ -1,11 +1,13 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.selection;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Removals;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.Velocity;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,33 +34,40 @@ import java.util.stream.Stream;
 ///
 /// `max-removal` and `velocity` count the net loss of a pool that stays in use. A move to another
 /// pool is no removal. `min-addresses` holds for the clients of each variant.
-final class RemovalLimit {
+public final class RemovalLimit {
   /// @param guard the rule that keeps an address in `contents`, if one does
   /// @param removals the count of `velocity` after the change
-  record Result(RecordSets contents, Optional<String> guard, Removals removals) {}
+  public record Result(RecordSets contents, Optional<String> guard, Removals removals) {}
 
   private final NameState name;
   private final Answer answer;
   private final GuardSettings guards;
-  private final OverrideUse overrides;
+  private final Predicate<String> isLifted;
+  private final boolean hasWorkingAnswers;
   private final Instant now;
   private RecordSets contents;
   private Optional<String> guard = Optional.empty();
 
-  private RemovalLimit(NameState name, Answer answer, OverrideUse overrides, Instant now) {
+  private RemovalLimit(NameState name, Answer answer, Predicate<String> isLifted, State state) {
     this.name = name;
     this.answer = answer;
     this.guards = name.settings();
-    this.overrides = overrides;
-    this.now = now;
+    this.isLifted = isLifted;
+    this.hasWorkingAnswers = state.has(Feature.WORKING_ANSWERS);
+    this.now = state.clock();
     this.contents = answer.contents();
   }
 
-  static Result apply(
-      NameState name, Definition definition, Answer answer, OverrideUse overrides, Instant now) {
+  /// @param isLifted whether an override lifts a rule at the name
+  public static Result apply(
+      NameState name,
+      Definition definition,
+      Answer answer,
+      Predicate<String> isLifted,
+      State state) {
     Removals removals = name.endpoint().map(Endpoint::removals).orElse(Removals.NONE);
     return name.settings().guardsEndpoints()
-        ? new RemovalLimit(name, answer, overrides, now).apply(definition, removals)
+        ? new RemovalLimit(name, answer, isLifted, state).apply(definition, removals)
         : new Result(answer.contents(), Optional.empty(), removals);
   }
 
@@ -78,7 +88,7 @@ final class RemovalLimit {
                 .flatMap(was -> lostWithinPools(definition.pooled(was.type()).orElseThrow(), was))
                 .filter(it -> !after.contains(it)));
     List<Rdata> kept = lost.subList(0, excess(lost.size() - entering, before.size(), removals));
-    limited.forEach(was -> keep(was, kept));
+    limited.forEach(was -> keep(definition.pooled(was.type()).orElseThrow(), was, kept));
 
     Set<Rdata> written = Answer.valuesIn(contents);
     int net = (int) lost.stream().filter(it -> !written.contains(it)).count() - entering;
@@ -137,7 +147,7 @@ final class RemovalLimit {
 
   /// Returns 0 if there is no excess, or if an override lifts the rule.
   private int beyond(String rule, int excess) {
-    if (excess <= 0 || overrides.lift(rule, name.owner())) {
+    if (excess <= 0 || isLifted.test(rule)) {
       return 0;
     }
     guard = Optional.of(rule);
@@ -145,7 +155,7 @@ final class RemovalLimit {
   }
 
   /// Leaves `kept` in the variants that had them, and as many more as `min-addresses` needs.
-  private void keep(RecordSet was, List<Rdata> kept) {
+  private void keep(PooledSet pooled, RecordSet was, List<Rdata> kept) {
     if (kept.isEmpty() && guards.minAddresses().isEmpty()) {
       return;
     }
@@ -163,7 +173,15 @@ final class RemovalLimit {
       List<Rdata> spare =
           bestFirst(
               old.answered().stream().filter(it -> !selected.contains(it) && !kept.contains(it)));
-      int least = Math.min(guards.minAddresses().orElse(0), size(name.contents(), was, variant));
+      // A fail-over to a larger pool must not raise the minimum for the way back.
+      boolean isUsual =
+          hasWorkingAnswers
+              && selected.equals(pooled.usual(variant).rdata())
+              && answer.working().containsAll(selected);
+      int least =
+          isUsual
+              ? 0
+              : Math.min(guards.minAddresses().orElse(0), size(name.contents(), was, variant));
       int missing = least - size(contents, was, variant) - staying.size();
       staying.addAll(spare.subList(0, beyond(MinAddresses.RULE, Math.min(missing, spare.size()))));
       if (next.isEmpty() && staying.isEmpty()) {
@@ -185,11 +203,24 @@ final class RemovalLimit {
         .sum();
   }
 
-  private static RecordSet joined(Optional<RecordSet> next, RecordSet old, List<Rdata> staying) {
+  /// Pools have different scales of weights. So a kept address gets at most the weight of the
+  /// lightest healthy one, and none if the selected addresses have none.
+  private RecordSet joined(Optional<RecordSet> next, RecordSet old, List<Rdata> staying) {
     Map<Rdata, Integer> weights = new TreeMap<>();
     next.ifPresent(set -> set.rdata().forEach(it -> weights.put(it, weight(set, it))));
     staying.forEach(it -> weights.put(it, weight(old, it)));
     boolean isWeighted = old.isWeighted() || next.filter(RecordSet::isWeighted).isPresent();
+    if (hasWorkingAnswers && next.isPresent()) {
+      isWeighted = next.get().isWeighted();
+      int most =
+          weights.keySet().stream()
+              .filter(answer.working()::contains)
+              .mapToInt(weights::get)
+              .filter(it -> it > 0)
+              .min()
+              .orElse(RecordSet.MAX_WEIGHT);
+      staying.forEach(it -> weights.merge(it, most, Math::min));
+    }
     return new RecordSet(
         old.type(),
         old.ttlSeconds(),

@@ -1,10 +1,12 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.selection;
 
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.backend.Verdicts;
 import dev.holdfast.backend.Votes;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -23,37 +25,46 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Reads the reports and drains of one state, as they count at a name.
-final class Facts {
+/// Reads the verdicts and drains of one state, as they count at a name.
+public final class Facts {
   /// Everything that makes the facts of one definition differ from name to name.
   ///
   /// @param strangers the callers whose reports do not count, because they may not plan there
   record Viewpoint(List<String> strangers, List<Long> drains) {}
 
-  private record Ballot(HealthCheck check, List<String> strangers) {}
+  private record Question(HealthCheck check, List<String> strangers) {}
 
   /// The result of the planners' vote on one check.
-  private record Agreed(Fact.Health health, int weight, List<Rdata> found) {
-    static final Agreed NO_CHECK = new Agreed(Fact.Health.NO_CHECK, 0, List.of());
+  record Agreed(Fact.Health health, int weight, Optional<List<Rdata>> found, boolean isOld) {
+    static final Agreed NO_CHECK = new Agreed(Fact.Health.NO_CHECK, 0, Optional.empty(), false);
+    static final Agreed UNCHECKED = new Agreed(Fact.Health.UNCHECKED, 0, Optional.empty(), false);
+
+    boolean isUnchecked() {
+      return isOld || health == Fact.Health.UNCHECKED;
+    }
   }
 
   private final State state;
 
   /// Many names share a backend.
-  private final Map<Ballot, Agreed> agreed = new HashMap<>();
+  private final Map<Question, Agreed> agreed = new HashMap<>();
 
-  /// The callers with a report that may not plan in the whole store.
+  /// The callers with a report or a vote that may not plan in the whole store.
   private final List<String> limited;
 
   private final Map<Definition, List<Drain>> drainsByDefinition = new IdentityHashMap<>();
 
-  Facts(State state) {
+  public Facts(State state) {
     this.state = state;
     this.limited =
-        state.backends().byPlanner().keySet().stream()
+        Stream.concat(
+                state.backends().byPlanner().keySet().stream(),
+                state.verdicts().voters().keySet().stream())
             .map(key -> Reporter.of(key).caller())
             .distinct()
             .filter(caller -> !PlannerScope.ofCaller(state, caller).isWholeStore())
@@ -68,7 +79,6 @@ final class Facts {
             .toList();
   }
 
-  /// @param definition has no targets
   Viewpoint viewpoint(DomainName owner, Definition definition) {
     List<Long> ids = new ArrayList<>(0);
     if (!state.drains().byId().isEmpty()) {
@@ -82,20 +92,16 @@ final class Facts {
   }
 
   private List<Drain> drainsOf(Definition definition) {
-    return definition.addresses().stream()
-        .flatMap(it -> state.drains().holding(it).stream())
-        .toList();
-  }
-
-  Votes votes(DomainName owner, HealthCheck check) {
-    SortedMap<String, CheckResult> results = state.backends().results(check.key(), state.clock());
-    List<String> strangers = strangersAt(owner);
-    results.keySet().removeIf(key -> strangers.contains(Reporter.of(key).caller()));
-    return new Votes(results);
+    // Any drain may hold the addresses behind a target.
+    return definition.hasTargets()
+        ? List.copyOf(state.drains().byId().values())
+        : definition.addresses().stream()
+            .flatMap(it -> state.drains().holding(it).stream())
+            .toList();
   }
 
   /// The facts of all values of `set`, in their order.
-  Map<Rdata, Fact> of(DomainName owner, PooledSet set) {
+  public Map<Rdata, Fact> of(DomainName owner, PooledSet set) {
     Map<Rdata, HealthCheck> checks = set.checks();
     Map<Rdata, Fact> facts = new LinkedHashMap<>();
     for (Rdata value : set.values()) {
@@ -103,29 +109,56 @@ final class Facts {
       Fact.Drained drained =
           set.type().isAddress()
               ? drained(owner, value)
-              : drainedBehind(owner, value, vote.found());
-      facts.put(value, new Fact(vote.health(), vote.weight(), drained));
+              : drainedBehind(owner, value, vote.found().orElse(List.of()));
+      facts.put(value, new Fact(vote.health(), vote.weight(), drained, vote.isOld()));
     }
     return facts;
   }
 
-  private Agreed agreed(DomainName owner, HealthCheck check) {
+  Agreed agreed(DomainName owner, HealthCheck check) {
     if (agreed.size() == Answers.MOST_REMEMBERED) {
       agreed.clear();
     }
     return agreed.computeIfAbsent(
-        new Ballot(check, strangersAt(owner)),
-        _ -> {
-          Votes votes = votes(owner, check);
-          return new Agreed(health(votes), votes.weight(), votes.found().orElse(List.of()));
-        });
+        new Question(check, strangersAt(owner)),
+        it ->
+            state.has(Feature.VERDICTS)
+                ? stored(check.key(), it.strangers())
+                : reported(check.key(), it.strangers()));
   }
 
-  private static Fact.Health health(Votes votes) {
-    if (votes.results().isEmpty()) {
-      return Fact.Health.UNCHECKED;
-    }
-    return votes.isDown() ? Fact.Health.DOWN : Fact.Health.UP;
+  /// Until a planner reports a check whose schedule was edited, it has its earlier verdict as an
+  /// old one.
+  private Agreed stored(String check, List<String> strangers) {
+    Verdicts verdicts = state.verdicts();
+    Predicate<String> mayPlan = caller -> !strangers.contains(caller);
+    return verdicts
+        .ballot(check, mayPlan)
+        .or(() ->
+            verdicts.siblings(check).stream()
+                .flatMap(it -> verdicts.ballot(it, mayPlan).stream())
+                .findFirst())
+        .map(it ->
+            new Agreed(
+                health(it.verdict().isDown()),
+                it.verdict().weight(),
+                it.verdict().found(),
+                it.isOld(check, state.backends(), state.clock())))
+        .orElse(Agreed.UNCHECKED);
+  }
+
+  /// Formats without verdicts count the reports that have not expired.
+  private Agreed reported(String check, List<String> strangers) {
+    SortedMap<String, CheckResult> results = state.backends().results(check, state.clock());
+    results.keySet().removeIf(key -> strangers.contains(Reporter.of(key).caller()));
+    Votes votes = new Votes(results);
+    return results.isEmpty()
+        ? Agreed.UNCHECKED
+        : new Agreed(health(votes.isDown()), votes.weight(), votes.found(), false);
+  }
+
+  private static Fact.Health health(boolean isDown) {
+    return isDown ? Fact.Health.DOWN : Fact.Health.UP;
   }
 
   Fact.Drained drained(DomainName owner, Rdata address) {
@@ -140,7 +173,7 @@ final class Facts {
   }
 
   /// Whether a drain of the address has expired, and is still stored.
-  boolean hasExpiredDrain(DomainName owner, Rdata address) {
+  public boolean hasExpiredDrain(DomainName owner, Rdata address) {
     return drainsAt(owner, address).anyMatch(drain -> drain.isExpired(state.clock()));
   }
 

@@ -1,8 +1,11 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.selection;
 
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Fact;
 import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.wanted.PooledSet;
@@ -19,10 +22,10 @@ import java.util.Set;
 /// @param facts of all values that the name may answer with
 /// @param working the values that are healthy or count as such
 /// @param condition of the answer that the name had when this one was selected
-record Answer(
+public record Answer(
     RecordSets contents, Map<Rdata, Fact> facts, Set<Rdata> working, NameCondition condition) {
   /// The values that only a drain keeps out of `written`.
-  List<Rdata> drainedFrom(RecordSets written) {
+  public List<Rdata> drainedFrom(RecordSets written) {
     List<Rdata> drained = new ArrayList<>(0);
     facts.forEach((value, fact) -> {
       if (fact.isDrained() && working.contains(value)) {
@@ -36,7 +39,7 @@ record Answer(
   }
 
   /// This answer with the record sets of `live` that it would withdraw.
-  Answer withdrawingNothingOf(Wanted live) {
+  public Answer withdrawingNothingOf(Wanted live) {
     RecordSets all = contents;
     for (RecordSet set : live.contents()) {
       all = all.has(set.type()) ? all : all.with(set);
@@ -45,7 +48,7 @@ record Answer(
   }
 
   /// The same in an edit, where only values of `next` may stay.
-  Answer withdrawingNothingOf(Wanted live, Wanted next) {
+  public Answer withdrawingNothingOf(Wanted live, Wanted next) {
     RecordSets all = contents;
     for (PooledSet set : next.definition().pooled()) {
       Optional<RecordSet> was = live.contents().find(set.type());
@@ -57,7 +60,7 @@ record Answer(
   }
 
   /// The addresses in `contents`, or the targets of their CNAME.
-  static Set<Rdata> valuesIn(RecordSets contents) {
+  public static Set<Rdata> valuesIn(RecordSets contents) {
     Set<Rdata> values = new LinkedHashSet<>();
     for (RecordSet set : contents) {
       if (RecordSet.canVary(set.type())) {
@@ -65,5 +68,12 @@ record Answer(
       }
     }
     return values;
+  }
+
+  /// An address or the target of a CNAME, as stored reasons and refusals have it.
+  public static String text(RecordType type, Rdata value) {
+    return type.isAddress()
+        ? Network.addressText(value)
+        : DomainName.fromWire(value.toBytes()).toString();
   }
 }

@@ -1,0 +1,85 @@
+package dev.holdfast.backend;
+
+import dev.holdfast.collection.SortedTable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// A planner that has votes, or has had some. It measures the silence of other planners by its own
+/// reports, so time in which nobody reports costs no vote.
+///
+/// @param heardAt when the store received its last report
+/// @param silences how long it had then been reporting without each of the other planners
+/// @param unconfirmedFor how long it has been reporting with votes for which its report may have no
+///   result; absent if it has no such votes
+/// @param isLost whether it has lost votes by its silence, and has not reported again
+public record Voter(
+    Instant heardAt, List<Silence> silences, Optional<Duration> unconfirmedFor, boolean isLost) {
+
+  /// How long a planner keeps a vote that it does not renew.
+  public static final Duration PATIENCE = PlannerReport.VALID_FOR;
+
+  /// Planners report every 15 seconds. In the rest of a longer gap, the store may have had no
+  /// leader.
+  private static final Duration LONGEST_GAP = Duration.ofSeconds(20);
+
+  /// @param length at most [#PATIENCE]
+  public record Silence(String planner, Duration length) {}
+
+  public Voter {
+    silences = List.copyOf(silences);
+  }
+
+  public static Voter first(Instant now) {
+    return new Voter(now, List.of(), Optional.empty(), false);
+  }
+
+  /// This voter after one more report.
+  public Voter heard(Instant now, SortedTable<String, Voter> others) {
+    Duration gap = Duration.between(heardAt, now);
+    Duration counted = isSilent(now) ? Duration.ZERO : atMost(LONGEST_GAP, gap);
+    List<Silence> next = new ArrayList<>();
+    others.forEach((planner, other) -> {
+      if (!other.heardAt.isAfter(heardAt)) {
+        Duration before = other.heardAt.equals(heardAt) ? Duration.ZERO : silenceOf(planner);
+        next.add(new Silence(planner, atMost(PATIENCE, before.plus(counted))));
+      }
+    });
+    return new Voter(
+        now, next, unconfirmedFor.map(it -> atMost(PATIENCE, it.plus(counted))), false);
+  }
+
+  private static Duration atMost(Duration most, Duration time) {
+    return time.compareTo(most) < 0 ? time : most;
+  }
+
+  private Duration silenceOf(String planner) {
+    return silences.stream()
+        .filter(it -> it.planner().equals(planner))
+        .map(Silence::length)
+        .findFirst()
+        .orElse(Duration.ZERO);
+  }
+
+  /// The planners that lose their votes wherever this one votes.
+  public List<String> outlasted() {
+    return silences.stream()
+        .filter(it -> it.length().equals(PATIENCE))
+        .map(Silence::planner)
+        .toList();
+  }
+
+  public boolean isSilent(Instant now) {
+    return !now.isBefore(heardAt.plus(PATIENCE));
+  }
+
+  public Voter withUnconfirmedFor(Optional<Duration> time) {
+    return new Voter(heardAt, silences, time, isLost);
+  }
+
+  public Voter lost() {
+    return new Voter(heardAt, silences, unconfirmedFor, true);
+  }
+}

@@ -1,0 +1,50 @@
+package dev.holdfast.protocol.refresh;
+
+import dev.holdfast.protocol.state.State;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// The checks with a verdict that no name uses and no planner reports.
+final class UnusedChecks {
+
+  private final DefinedNames defined;
+  private final Set<String> suspects = new LinkedHashSet<>();
+  private final Set<String> unused = new LinkedHashSet<>();
+
+  UnusedChecks(DefinedNames defined) {
+    this.defined = defined;
+  }
+
+  /// Notes checks that have changed, or have lost a name.
+  void suspect(Collection<String> checks) {
+    suspects.addAll(checks);
+  }
+
+  /// Looks at the suspects, and at the checks whose verdicts may have stood in for theirs.
+  void moveTo(State state) {
+    for (String suspect : suspects) {
+      examine(suspect, state);
+      state.verdicts().siblings(suspect).forEach(it -> examine(it, state));
+    }
+    suspects.clear();
+  }
+
+  private void examine(String check, State state) {
+    if (state.verdicts().ballots(check).isEmpty()
+        || state.backends().has(check, state.clock())
+        || defined.needsVerdict(check, state.verdicts())) {
+      unused.remove(check);
+    } else {
+      unused.add(check);
+    }
+  }
+
+  List<String> first(int most, State state) {
+    List<String> first = unused.stream().limit(most).toList();
+    // A name may have begun to use one of them.
+    first.forEach(check -> examine(check, state));
+    return first.stream().filter(unused::contains).toList();
+  }
+}

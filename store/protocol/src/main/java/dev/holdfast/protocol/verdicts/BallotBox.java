@@ -1,0 +1,138 @@
+package dev.holdfast.protocol.verdicts;
+
+import dev.holdfast.backend.Ballot;
+import dev.holdfast.backend.Verdicts;
+import dev.holdfast.backend.Vote;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.protocol.state.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+
+/// The ballots of all checks, while one command changes them.
+final class BallotBox {
+
+  private final Instant now;
+  private final long revision;
+  private final Electorates electorates;
+  private SortedTable<String, List<Ballot>> stored;
+
+  /// The changes that are not in `stored` yet. An empty list removes its check.
+  private final SortedMap<String, List<Ballot>> changed = new TreeMap<>();
+
+  /// The checks of one report mostly get equal ballots, which then take memory only once.
+  private final Map<List<Ballot>, List<Ballot>> shared = new HashMap<>();
+
+  private int turned;
+
+  /// @param revision of the change
+  BallotBox(State state, long revision) {
+    this.now = state.clock();
+    this.revision = revision;
+    this.electorates = new Electorates(state);
+    this.stored = state.verdicts().byCheck();
+  }
+
+  List<Ballot> of(String check) {
+    return changed.containsKey(check) ? changed.get(check) : stored.getOrDefault(check, List.of());
+  }
+
+  void put(String check, List<Ballot> ballots) {
+    if (!ballots.equals(of(check))) {
+      changed.put(check, shared.computeIfAbsent(List.copyOf(ballots), same -> same));
+    }
+  }
+
+  /// Gives a vote to each ballot of its caller that `admits` it.
+  ///
+  /// @param isLost accepts the votes that end where this one counts
+  void cast(String check, Vote vote, Predicate<Ballot> admits, Predicate<Vote> isLost) {
+    List<Ballot> before = of(check);
+    String caller = vote.caller();
+    SortedSet<String> callers = Verdicts.callersOf(before);
+    callers.add(caller);
+    List<Ballot> after = new ArrayList<>();
+    for (List<String> electorate : electorates.of(callers)) {
+      Optional<Ballot> ballot = continued(before, electorate);
+      if (!electorate.contains(caller)) {
+        ballot.ifPresent(after::add);
+      } else if (ballot.isEmpty()) {
+        after.add(Ballot.first(electorate, vote, now, revision));
+      } else {
+        after.add(
+            admits.test(ballot.get())
+                ? ballot.get().recounted(Optional.of(vote), isLost, now, revision)
+                : ballot.get());
+      }
+    }
+    put(check, after);
+  }
+
+  /// Removes votes from the ballots of a check.
+  void remove(String check, BiPredicate<Ballot, Vote> isLost) {
+    List<Ballot> after = new ArrayList<>();
+    for (Ballot ballot : of(check)) {
+      Ballot next =
+          ballot.recounted(Optional.empty(), vote -> isLost.test(ballot, vote), now, revision);
+      turned += next.verdict().isDown() == ballot.verdict().isDown() ? 0 : 1;
+      after.add(next);
+    }
+    put(check, after);
+  }
+
+  /// Fits all ballots to the present roles of the callers that `stays` accepts.
+  void regroup(Predicate<String> stays) {
+    all()
+        .forEach((check, before) -> {
+          SortedSet<String> callers = Verdicts.callersOf(before);
+          callers.removeIf(stays.negate());
+          put(
+              check,
+              electorates.of(callers).stream()
+                  .flatMap(it -> continued(before, it).stream())
+                  .toList());
+        });
+  }
+
+  /// The ballot of `electorate`. A new one goes on from the ballot that has most of its callers and
+  /// the fewest others.
+  private Optional<Ballot> continued(List<Ballot> before, List<String> electorate) {
+    return before.stream()
+        .filter(it -> !Collections.disjoint(it.callers(), electorate))
+        .max(
+            Comparator.comparingLong(
+                    (Ballot it) -> it.callers().stream().filter(electorate::contains).count())
+                .thenComparingInt(it -> -it.callers().size()))
+        .map(it ->
+            it.callers().equals(electorate)
+                ? it
+                : new Ballot(electorate, it.votes(), it.verdict(), it.revision())
+                    .recounted(
+                        Optional.empty(),
+                        vote -> !electorate.contains(vote.caller()),
+                        now,
+                        revision));
+  }
+
+  /// How many verdicts have gone up or down by [#remove].
+  int turned() {
+    return turned;
+  }
+
+  SortedTable<String, List<Ballot>> all() {
+    stored = stored.plusAll(List.copyOf(changed.keySet()), List.copyOf(changed.values()));
+    changed.forEach((check, ballots) -> stored = ballots.isEmpty() ? stored.minus(check) : stored);
+    changed.clear();
+    return stored;
+  }
+}

@@ -1,0 +1,286 @@
+package dev.holdfast.protocol.verdicts;
+
+import dev.holdfast.backend.Ballot;
+import dev.holdfast.backend.CheckResult;
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.backend.Verdicts;
+import dev.holdfast.backend.Vote;
+import dev.holdfast.backend.Voter;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.State;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
+
+/// The events that reach the stored verdicts: a report, a change of roles, the end of a check's
+/// use, and the upgrade that begins them.
+public final class Voting {
+
+  /// Room for as many planners as may report, and for as many that they have replaced.
+  public static final long MOST_VOTERS = 2 * Limit.PLANNERS.usual();
+
+  /// @param turned how many verdicts have gone up or down because votes were lost
+  public record Result(State state, int turned) {}
+
+  private final State state;
+  private final BallotBox box;
+  private SortedTable<String, Voter> voters;
+
+  private Voting(State state, long revision) {
+    this.state = state;
+    this.box = new BallotBox(state, revision);
+    this.voters = state.verdicts().voters();
+  }
+
+  private Voting(State state) {
+    this(state, state.revision() + 1);
+  }
+
+  private State concluded() {
+    SortedTable<String, List<Ballot>> ballots = box.all();
+    return ballots == state.verdicts().byCheck() && voters == state.verdicts().voters()
+        ? state
+        : state.with(new Verdicts(ballots, voters));
+  }
+
+  /// Counts a report.
+  ///
+  /// @param state has stored the report
+  /// @param earlier the results of the planner's last report; none if that has expired
+  public static Result afterReport(
+      State state, Command.ReportBackends report, SortedTable<String, CheckResult> earlier) {
+    if (!state.has(Feature.VERDICTS)) {
+      return new Result(state, 0);
+    }
+    Voting voting = new Voting(state);
+    SortedTable<String, CheckResult> results = state.backends().resultsOf(report.planner());
+    if (!results.isEmpty()) {
+      voting.hear(report, earlier.isEmpty());
+    }
+    for (String check :
+        report.isPart() || report.unchanged() ? report.removed() : earlier.keySet()) {
+      if (!results.containsKey(check)) {
+        voting.box.remove(check, (_, vote) -> vote.planner().equals(report.planner()));
+      }
+    }
+    return new Result(voting.concluded(), voting.box.turned());
+  }
+
+  private void hear(Command.ReportBackends report, boolean hadNoReport) {
+    String planner = report.planner();
+    Optional<Voter> known = Optional.ofNullable(voters.get(planner));
+    Voter voter =
+        known
+            .orElseGet(() -> Voter.first(state.clock()))
+            .heard(state.clock(), voters.minus(planner));
+    voters =
+        voters.plus(
+            planner,
+            known.isPresent() && hadNoReport
+                ? voter.withUnconfirmedFor(Optional.of(Duration.ZERO))
+                : voter);
+    List<String> outlasted = voter.outlasted();
+    report.backends().forEach(backend -> cast(planner, backend, outlasted));
+    if (voters.get(planner).unconfirmedFor().equals(Optional.of(Voter.PATIENCE))) {
+      removeUnconfirmedVotes(planner);
+    }
+    if (!known.map(Voter::outlasted).orElse(List.of()).containsAll(outlasted)) {
+      removeSilentVotes(planner, outlasted);
+    }
+    if (voters.size() > MOST_VOTERS) {
+      makeRoom();
+    }
+  }
+
+  private void cast(String planner, Backend backend, List<String> outlasted) {
+    if (box.of(backend.check()).isEmpty()) {
+      inherit(backend.check());
+    }
+    Vote vote =
+        new Vote(
+            planner,
+            backend.problem(),
+            backend.weight(),
+            backend.found(),
+            Math.min(backend.checkedAfter(), state.revision()));
+    Reporter reporter = Reporter.of(planner);
+    box.cast(
+        backend.check(),
+        vote,
+        ballot -> ballot.admits(vote, backend.isTentative()),
+        other -> outlasted.contains(other.planner()) || reporter.replaces(other.planner()));
+  }
+
+  /// A check whose schedule was edited begins with the votes that it had. Otherwise the first
+  /// planner to report it would decide alone.
+  private void inherit(String check) {
+    state.verdicts().siblings(check).stream()
+        .findFirst()
+        .map(box::of)
+        .ifPresent(ballots -> {
+          box.put(check, ballots);
+          ballots.stream()
+              .flatMap(it -> it.votes().stream())
+              .forEach(vote ->
+                  change(vote.planner(), it -> it.withUnconfirmedFor(Optional.of(Duration.ZERO))));
+        });
+  }
+
+  private void removeUnconfirmedVotes(String planner) {
+    SortedTable<String, CheckResult> results = state.backends().resultsOf(planner);
+    for (String check : box.all().keySet()) {
+      if (!results.containsKey(check)) {
+        box.remove(check, (_, vote) -> vote.planner().equals(planner));
+      }
+    }
+    change(planner, it -> it.withUnconfirmedFor(Optional.empty()));
+  }
+
+  private void removeSilentVotes(String witness, List<String> silent) {
+    BiPredicate<Ballot, Vote> isLost =
+        (ballot, vote) -> silent.contains(vote.planner()) && ballot.voteOf(witness).isPresent();
+    SortedSet<String> losers = new TreeSet<>();
+    for (String check : state.backends().resultsOf(witness).keySet()) {
+      for (Ballot ballot : box.of(check)) {
+        ballot.votes().stream()
+            .filter(vote -> isLost.test(ballot, vote))
+            .forEach(vote -> losers.add(vote.planner()));
+      }
+      box.remove(check, isLost);
+    }
+    losers.forEach(planner -> change(planner, Voter::lost));
+    forgetIdleVoters();
+  }
+
+  private void change(String planner, UnaryOperator<Voter> change) {
+    voters = voters.plus(planner, change.apply(voters.get(planner)));
+  }
+
+  /// Forgets the silent planners that no ballot needs, and that `holdfast drift` no longer lists.
+  private void forgetIdleVoters() {
+    SortedSet<String> idle = new TreeSet<>(silentVoters());
+    idle.removeIf(state.planners().byKey()::containsKey);
+    if (idle.isEmpty()) {
+      return;
+    }
+    Set<String> callers = new HashSet<>();
+    box.all().values().stream()
+        .flatMap(List::stream)
+        .forEach(ballot -> {
+          callers.addAll(ballot.callers());
+          ballot.votes().forEach(vote -> idle.remove(vote.planner()));
+        });
+    for (String planner : idle) {
+      if (!callers.contains(callerOf(planner)) || plannersOf(callerOf(planner)) > 1) {
+        voters = voters.minus(planner);
+      }
+    }
+  }
+
+  /// Forgets the longest silent planner of the caller that has the most, together with its votes.
+  private void makeRoom() {
+    silentVoters().stream()
+        .min(
+            Comparator.comparingLong((String it) -> -plannersOf(callerOf(it)))
+                .thenComparing(it -> voters.get(it).heardAt()))
+        .ifPresent(planner -> {
+          voters = voters.minus(planner);
+          box.all()
+              .keySet()
+              .forEach(check -> box.remove(check, (_, vote) -> vote.planner().equals(planner)));
+          if (plannersOf(callerOf(planner)) == 0) {
+            box.regroup(caller -> !caller.equals(callerOf(planner)));
+          }
+        });
+  }
+
+  private List<String> silentVoters() {
+    return voters.keySet().stream()
+        .filter(it -> state.backends().find(it).isEmpty() || voters.get(it).isSilent(state.clock()))
+        .toList();
+  }
+
+  private long plannersOf(String caller) {
+    return voters.keySet().stream().filter(it -> callerOf(it).equals(caller)).count();
+  }
+
+  private static String callerOf(String planner) {
+    return Reporter.of(planner).caller();
+  }
+
+  /// `after` with the votes that its roles allow. A planner loses its votes with its role, and its
+  /// report counts where it gains one.
+  public static State withRoles(State before, State after) {
+    if (before.access() == after.access()) {
+      return after;
+    }
+    List<String> moved =
+        after.verdicts().voters().keySet().stream()
+            .filter(it ->
+                !Set.copyOf(PlannerScope.of(before, it).scopes())
+                    .equals(Set.copyOf(PlannerScope.of(after, it).scopes())))
+            .toList();
+    if (moved.isEmpty()) {
+      return after;
+    }
+    Voting voting = new Voting(after);
+    voting.box.regroup(_ -> true);
+    moved.forEach(voting::castReport);
+    return voting.concluded();
+  }
+
+  /// Casts the results of a planner's report in the ballots where it has no vote.
+  private void castReport(String planner) {
+    Reporter reporter = Reporter.of(planner);
+    state
+        .backends()
+        .withoutExpired(state.clock())
+        .resultsOf(planner)
+        .forEach((check, result) ->
+            box.cast(
+                check,
+                Vote.of(planner, result),
+                ballot -> ballot.voteOf(planner).isEmpty(),
+                other -> reporter.replaces(other.planner())));
+  }
+
+  /// `state` with the verdicts that its reports give, when the format with verdicts begins.
+  public static State begun(State state) {
+    Voting voting = new Voting(state, state.revision());
+    state
+        .backends()
+        .withoutExpired(state.clock())
+        .byPlanner()
+        .forEach((planner, report) -> {
+          voting.voters = voting.voters.plus(planner, Voter.first(report.at()));
+          voting.castReport(planner);
+        });
+    return voting.concluded();
+  }
+
+  /// `state` without the verdicts on checks that no name uses. Those that a planner reports stay,
+  /// so a late command is harmless.
+  public static State forgetting(State state, List<String> checks) {
+    if (checks.isEmpty()) {
+      return state;
+    }
+    Voting voting = new Voting(state);
+    checks.stream()
+        .filter(check -> !state.backends().has(check, state.clock()))
+        .forEach(check -> voting.box.put(check, List.of()));
+    voting.forgetIdleVoters();
+    return voting.concluded();
+  }
+}
