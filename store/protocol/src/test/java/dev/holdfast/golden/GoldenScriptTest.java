@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// scripts are examples of the protocol; read them beside `docs/explanations/protocol.md`.
 ///
 /// A line such as `> ada: freeze store` is one [command][ScriptCommand] of a caller. The lines
-/// `plan`, `deploy`, `submit`, `checks` and `refresh` stand for [several commands][ScriptAgents].
-/// In every line, `.1` is short for `192.0.2.1`.
+/// `plan`, `deploy`, `submit`, `checks`, `votes`, `renew` and `refresh` stand for [several
+/// commands][ScriptAgents]. In every line, `.1` is short for `192.0.2.1`.
 ///
 /// [ScriptSources] has the lines for planners that have a source.
 ///
@@ -108,6 +108,9 @@ final class GoldenScriptTest {
               store.state(), (Command.EnactPlan) ScriptCommand.parse(store.state(), parts[1]));
       case "status" -> ScriptViews.status(store.state(), DomainName.of(parts[1]));
       case "checks" -> agents.checks(parts[1]);
+      case "votes" -> agents.votes(parts[1]);
+      case "renew" -> agents.renew(parts[1]);
+      case "verdicts" -> agents.verdicts();
       case "join" -> sources.join(List.of(parts[1].split(" ")));
       case "files" -> sources.files(parts[1]);
       case "finish" -> sources.finish(List.of(parts[1].split(" ")));

@@ -2,6 +2,7 @@ package dev.holdfast.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.plan.PlanOrigin;
@@ -22,6 +23,7 @@ import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.zone.NameState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -36,6 +38,7 @@ import java.util.stream.Stream;
 final class ScriptAgents {
 
   private static final String PLANNER = "planner";
+  private static final Duration RENEWAL = Duration.ofSeconds(15);
   private static final int MOST_REFRESHES = 20;
 
   private final ScriptStore store;
@@ -82,25 +85,100 @@ final class ScriptAgents {
   }
 
   /// Reports results and refreshes. In `.1,.2=down .3=unchecked .4=30 cdn.invalid.=.7,.8`, the
-  /// backend `.4` reports a weight, and a lookup finds two addresses. All other backends are up.
+  /// backend `.4` reports a weight, and a lookup finds two addresses. All other backends are up, or
+  /// as `all=` says.
   List<String> checks(String text) {
     results.clear();
+    results.putAll(results(text));
+    report();
+    return refresh();
+  }
+
+  /// Reports the results of another planner and refreshes. In `b/team .1=down after 12`, the
+  /// planner `b` of the caller `team` has begun its checks after revision 12. A planner that has
+  /// just started adds `tentative` instead. It checks only the backends of live names.
+  List<String> votes(String line) {
+    String[] parts = line.split(" ", 2);
+    String[] textAndRevision = parts[1].replace(" tentative", "").split(" after ");
+    long after =
+        textAndRevision.length == 1 ? store.state().revision() : Long.parseLong(textAndRevision[1]);
+    List<Backend> backends =
+        store.definedNames().stream()
+            .flatMap(it -> it.definition().checks().stream())
+            .distinct()
+            .flatMap(check -> result(check, results(textAndRevision[0])).stream())
+            .map(it ->
+                new Backend(
+                    it.check(),
+                    it.problem(),
+                    it.weight(),
+                    it.pools(),
+                    it.found(),
+                    after,
+                    line.endsWith("tentative")))
+            .toList();
+    send(parts[0], backends, false);
+    return refresh();
+  }
+
+  /// With `a,b 45s`, these planners renew their reports every 15 seconds for that long.
+  List<String> renew(String line) {
+    String[] words = line.split(" ");
+    for (long turn = ScriptCommand.duration(words[1]).dividedBy(RENEWAL); turn > 0; turn--) {
+      store.pass(RENEWAL);
+      Stream.of(words[0].split(",")).forEach(planner -> send(planner, List.of(), true));
+    }
+    return refresh();
+  }
+
+  private void send(String planner, List<Backend> backends, boolean isUnchanged) {
+    String[] names = planner.split("/");
+    String caller = names[names.length - 1];
+    store.accept(
+        caller,
+        new Command.ReportBackends(new Reporter(names[0], caller).key(), backends, isUnchanged));
+  }
+
+  List<String> verdicts() {
+    List<String> lines = new ArrayList<>();
+    store
+        .state()
+        .verdicts()
+        .byCheck()
+        .forEach((check, ballots) ->
+            ballots.forEach(it ->
+                lines.add(
+                    "%s is %s%s; votes: %s"
+                        .formatted(
+                            check,
+                            it.verdict().isDown() ? "down" : "up",
+                            it.isOld(check, store.state().backends(), store.now()) ? " (old)" : "",
+                            it.votes().stream()
+                                .map(vote ->
+                                    Reporter.of(vote.planner()).planner()
+                                        + (vote.isDown() ? " down" : " up"))
+                                .toList()))));
+    return lines;
+  }
+
+  private static Map<String, String> results(String text) {
+    Map<String, String> results = new HashMap<>();
     if (!text.equals("pass")) {
       for (String word : text.split(" ")) {
         String[] parts = word.split("=");
         Stream.of(parts[0].split(",")).forEach(backend -> results.put(backend, parts[1]));
       }
     }
-    report();
-    return refresh();
+    return results;
   }
 
   private void report() {
-    List<Backend> backends = checks.stream().flatMap(check -> result(check).stream()).toList();
+    List<Backend> backends =
+        checks.stream().flatMap(check -> result(check, results).stream()).toList();
     store.accept(PLANNER, new Command.ReportBackends(PLANNER, backends));
   }
 
-  private Optional<Backend> result(HealthCheck check) {
+  private static Optional<Backend> result(HealthCheck check, Map<String, String> results) {
     String backend =
         switch (check.target()) {
           case HealthCheck.Target.Address it ->
@@ -108,7 +186,7 @@ final class ScriptAgents {
           case HealthCheck.Target.Name it -> it.name().toString();
           case HealthCheck.Target.Lookup it -> it.name().toString();
         };
-    String result = results.getOrDefault(backend, "up");
+    String result = results.getOrDefault(backend, results.getOrDefault("all", "up"));
     if (result.contains(".")) {
       List<Rdata> found =
           Stream.of(result.split(",")).map(it -> ScriptCommand.rdata(RecordType.A, it)).toList();
@@ -167,7 +245,14 @@ final class ScriptAgents {
     assertThat(index.abnormal().get(owner))
         .as("the index at %s", owner)
         .isEqualTo(condition.isNormal() ? null : condition);
-    String kind = owner + " " + StepText.word(condition.kind());
+    List<String> steps = condition.choices().stream().map(it -> it.step().text()).toList();
+    String kind =
+        owner
+            + " "
+            + StepText.word(condition.kind())
+            + (steps.stream().allMatch(Set.of("first-pool", "alias")::contains)
+                ? ""
+                : " by " + String.join(" / ", steps));
     return condition.obstacle() == NameCondition.Obstacle.NONE
         ? kind
         : "%s, obstacle: %s %s"

@@ -299,7 +299,7 @@ final class ScriptCommand {
     return new Command.GrantOverride(
         List.of(words.get(0).split(",")),
         names(words.get(2)),
-        duration(4),
+        words.get(4).equals("ever") ? Limits.WITHOUT_END : duration(4),
         number(6),
         words.contains("enactors"));
   }

@@ -18,6 +18,7 @@ import dev.holdfast.wanted.PooledSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Reads what plan files want in a golden script. Entries are separated by `;`, and the records of
@@ -30,12 +31,10 @@ import java.util.stream.Stream;
 /// | `... pool .1=3 .2=up .3=down` | a weight, and the two statuses that need no check |
 /// | `... for 10.0.0.0/8 pool .5` | the pools of a variant |
 /// | `... policy keep-last 50%` | the policy and the least healthy share |
+/// | `... rise 2` | another schedule of the checks |
 /// | `ALIAS 60 lb.example.` | an ALIAS of both families |
 /// | `nothing` | no records |
 final class ScriptFiles {
-
-  private static final HealthCheck.Options CHECK =
-      new HealthCheck.Options(HealthCheck.Protocol.TCP, 80, "", "");
 
   private ScriptFiles() {}
 
@@ -69,7 +68,9 @@ final class ScriptFiles {
         owner, RecordSets.of(sets), Intent.of(new Definition(pooled, aliases)));
   }
 
-  private static PooledSet pooledSet(String text) {
+  private static PooledSet pooledSet(String record) {
+    String[] textAndRise = record.split(" rise ");
+    String text = textAndRise[0];
     String[] poolsAndPolicy = text.split(" policy ");
     String[] variants = poolsAndPolicy[0].split(" for ");
     RecordSet own = ScriptCommand.recordSet(List.of(text.split(" pool ")[0].split(" ")));
@@ -80,7 +81,25 @@ final class ScriptFiles {
     }
     FailurePolicy policy =
         poolsAndPolicy.length == 1 ? FailurePolicy.STANDARD : policy(poolsAndPolicy[1]);
-    return new PooledSet(own, pools(own.type(), variants[0]), policy, rules, CHECK);
+    return new PooledSet(
+        own,
+        pools(own.type(), variants[0]),
+        policy,
+        rules,
+        check(
+            textAndRise.length == 1
+                ? HealthCheck.Schedule.RISE
+                : Integer.parseInt(textAndRise[1])));
+  }
+
+  private static HealthCheck.Options check(int rise) {
+    return new HealthCheck.Options(
+        HealthCheck.Protocol.TCP,
+        80,
+        "",
+        "",
+        new HealthCheck.Schedule(Optional.empty(), rise, HealthCheck.Schedule.FALL),
+        Optional.empty());
   }
 
   private static FailurePolicy policy(String text) {

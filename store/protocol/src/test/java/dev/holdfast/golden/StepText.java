@@ -188,7 +188,7 @@ final class StepText {
         case "CNAME", "DNAME", "NS" -> DomainName.fromWire(value.toBytes()).toString();
         case "MX", "HTTPS", "SVCB" -> DomainName.fromWire(value.toBytes(), 2).toString();
         case "SRV" -> DomainName.fromWire(value.toBytes(), 6).toString();
-        default -> new String(value.toBytes(), java.nio.charset.StandardCharsets.US_ASCII);
+        default -> new String(value.toBytes(), java.nio.charset.StandardCharsets.US_ASCII).trim();
       };
     } catch (UnknownHostException impossible) {
       throw new IllegalStateException(impossible);

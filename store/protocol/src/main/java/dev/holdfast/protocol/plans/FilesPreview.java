@@ -13,6 +13,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.verdicts.Voting;
 import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
@@ -143,11 +144,14 @@ public record FilesPreview(
     }
     return results.isEmpty()
         ? state
-        : state.with(
-            state
-                .backends()
-                .with(
-                    PLANNER, new PlannerReport(state.clock(), SortedTable.copyOf(results), false)));
+        : Voting.assuming(
+            state.with(
+                state
+                    .backends()
+                    .with(
+                        PLANNER,
+                        new PlannerReport(state.clock(), SortedTable.copyOf(results), false))),
+            PLANNER);
   }
 
   public Command.EnactPlan command() {

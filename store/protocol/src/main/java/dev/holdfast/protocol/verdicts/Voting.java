@@ -105,9 +105,7 @@ public final class Voting {
   }
 
   private void cast(String planner, Backend backend, List<String> outlasted) {
-    if (box.of(backend.check()).isEmpty()) {
-      inherit(backend.check());
-    }
+    inherit(backend.check());
     Vote vote =
         new Vote(
             planner,
@@ -126,6 +124,9 @@ public final class Voting {
   /// A check whose schedule was edited begins with the votes that it had. Otherwise the first
   /// planner to report it would decide alone.
   private void inherit(String check) {
+    if (!box.of(check).isEmpty()) {
+      return;
+    }
     state.verdicts().siblings(check).stream()
         .findFirst()
         .map(box::of)
@@ -266,6 +267,26 @@ public final class Voting {
         .forEach((planner, report) -> {
           voting.voters = voting.voters.plus(planner, Voter.first(report.at()));
           voting.castReport(planner);
+        });
+    return voting.concluded();
+  }
+
+  /// For a preview: `state` as if the passing results of `planner` had confirmed each verdict, and
+  /// decided the checks that have none.
+  public static State assuming(State state, String planner) {
+    Voting voting = new Voting(state);
+    state
+        .backends()
+        .resultsOf(planner)
+        .forEach((check, result) -> {
+          voting.inherit(check);
+          voting.box.cast(
+              check, Vote.of(planner, result), it -> !it.verdict().isDown(), _ -> false);
+          voting.box.cast(
+              check,
+              new Vote(planner, "down", 0, Optional.empty(), 0),
+              it -> it.verdict().isDown(),
+              _ -> false);
         });
     return voting.concluded();
   }
