@@ -45,6 +45,9 @@ final class Attempts {
   /// last attempt may time out before a node can give one.
   private Optional<String> lateness = Optional.empty();
 
+  /// The limit that has refused the previous attempt, if one has.
+  private Optional<HoldfastException> awaitedRoom = Optional.empty();
+
   private boolean mayHaveHappened;
   private long sentNanos;
 
@@ -89,6 +92,7 @@ final class Attempts {
   void progressed() {
     deadlineNanos = deadlineClock.getAsLong() + options.deadline().toNanos();
     failures = 0;
+    awaitedRoom = Optional.empty();
     lastErrors.clear();
   }
 
@@ -165,6 +169,7 @@ final class Attempts {
     if (pause.isEmpty() || !slept(pause.get())) {
       throw withoutRoom(full);
     }
+    awaitedRoom = Optional.of(full);
   }
 
   /// Waits for the call's turn at a node. Returns empty after the timeout of one attempt, so that
@@ -211,6 +216,13 @@ final class Attempts {
     failures++;
     lastErrors.put(address, message);
     Duration pause = longer(atLeast, pause(failures));
+    boolean isCutShort = pause.toNanos() >= remainingNanos();
+    if (isCutShort && awaitedRoom.isPresent()) {
+      // The call has spent its time waiting for room, and the node had too little left to answer
+      // in.
+      throw withoutRoom(awaitedRoom.get());
+    }
+    awaitedRoom = Optional.empty();
     if (!slept(pause)) {
       throw finalException(
           "No answer within %s. ".formatted(readable(options.deadline())) + lastErrors());

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.holdfast.contract.Failure;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class AttemptsTest {
 
   private static final Failure MISMATCH = new Failure.TlsMismatch("no certificate");
+  private static final Failure LATE = new Failure.TooLate("no chunk was accepted in time");
+  private static final Failure FULL =
+      new Failure.OverLimit("open plans", "1", "2", Optional.of(Duration.ofMillis(1)));
 
   private final AtomicLong nanos = new AtomicLong();
   private final Attempts attempts = Attempts.ofRead(ClientOptions.DEFAULT, nanos::get);
@@ -36,6 +40,26 @@ class AttemptsTest {
         .isThrownBy(
             () -> change.failed("a:1", new Failure.OutcomeUnknown("id", false, "no answer")))
         .withMessageContaining("At a:1: no leader is known");
+  }
+
+  @Test
+  void namesTheLimitWhenTheDeadlineCutsTheAttemptAfterItShort() {
+    attempts.failed("a:1", FULL);
+    nanos.set(ClientOptions.DEFAULT.deadline().toNanos());
+
+    assertThatExceptionOfType(OverLimitException.class)
+        .isThrownBy(() -> attempts.failed("a:1", LATE))
+        .withMessageContaining("open plans");
+  }
+
+  @Test
+  void forgetsALimitOnceAnAttemptHasFailedOtherwise() {
+    attempts.failed("a:1", FULL);
+    attempts.failed("a:1", LATE);
+    nanos.set(ClientOptions.DEFAULT.deadline().toNanos());
+
+    assertThatExceptionOfType(UnreachableException.class)
+        .isThrownBy(() -> attempts.failed("a:1", LATE));
   }
 
   @Test
