@@ -14,9 +14,12 @@ import java.util.Optional;
 /// @param silences how long it had then been reporting without each of the other planners
 /// @param unconfirmedFor how long it has been reporting with votes for which its report may have no
 ///   result; absent if it has no such votes
-/// @param isLost whether it has lost votes by its silence, and has not reported again
+/// @param attendance whether operators should miss it; no verdict depends on this
 public record Voter(
-    Instant heardAt, List<Silence> silences, Optional<Duration> unconfirmedFor, boolean isLost) {
+    Instant heardAt,
+    List<Silence> silences,
+    Optional<Duration> unconfirmedFor,
+    Attendance attendance) {
 
   /// How long a planner keeps a vote that it does not renew.
   public static final Duration PATIENCE = PlannerReport.VALID_FOR;
@@ -28,12 +31,21 @@ public record Voter(
   /// @param length at most [#PATIENCE]
   public record Silence(String planner, Duration length) {}
 
+  /// @param firstHeardAt when the store received its first report
+  /// @param lostCheck one of the checks on which it has lost its vote after its last report
+  /// @param isDismissed whether it was replaced or forgotten after its last report
+  public record Attendance(Instant firstHeardAt, Optional<String> lostCheck, boolean isDismissed) {
+    static Attendance since(Instant firstHeardAt) {
+      return new Attendance(firstHeardAt, Optional.empty(), false);
+    }
+  }
+
   public Voter {
     silences = List.copyOf(silences);
   }
 
   public static Voter first(Instant now) {
-    return new Voter(now, List.of(), Optional.empty(), false);
+    return new Voter(now, List.of(), Optional.empty(), Attendance.since(now));
   }
 
   /// This voter after one more report.
@@ -48,7 +60,10 @@ public record Voter(
       }
     });
     return new Voter(
-        now, next, unconfirmedFor.map(it -> atMost(PATIENCE, it.plus(counted))), false);
+        now,
+        next,
+        unconfirmedFor.map(it -> atMost(PATIENCE, it.plus(counted))),
+        Attendance.since(attendance.firstHeardAt));
   }
 
   private static Duration atMost(Duration most, Duration time) {
@@ -76,10 +91,25 @@ public record Voter(
   }
 
   public Voter withUnconfirmedFor(Optional<Duration> time) {
-    return new Voter(heardAt, silences, time, isLost);
+    return new Voter(heardAt, silences, time, attendance);
   }
 
-  public Voter lost() {
-    return new Voter(heardAt, silences, unconfirmedFor, true);
+  /// Whether it has lost votes by its silence, and has not returned, been replaced or been
+  /// forgotten.
+  public boolean isLost() {
+    return attendance.lostCheck.isPresent() && !attendance.isDismissed;
+  }
+
+  public Voter lost(String check) {
+    return with(
+        new Attendance(attendance.firstHeardAt, Optional.of(check), attendance.isDismissed));
+  }
+
+  public Voter dismissed() {
+    return with(new Attendance(attendance.firstHeardAt, Optional.empty(), true));
+  }
+
+  private Voter with(Attendance next) {
+    return new Voter(heardAt, silences, unconfirmedFor, next);
   }
 }

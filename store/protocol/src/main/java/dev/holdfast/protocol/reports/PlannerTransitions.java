@@ -3,6 +3,7 @@ package dev.holdfast.protocol.reports;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.backend.Voter;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.PlannerStatus.Drifting;
@@ -16,6 +17,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.verdicts.Voting;
 import dev.holdfast.record.DomainName;
 import java.time.Instant;
 import java.util.Comparator;
@@ -121,11 +123,15 @@ public final class PlannerTransitions {
   }
 
   public static Transition forgetPlanner(State state, Command.ForgetPlanner command) {
-    return state.planners().byKey().containsKey(command.planner())
-        ? Transition.of(
-            OldOrphanReports.withReports(state, state.planners().without(command.planner())),
-            new Outcome.PlannerForgotten())
-        : unknown(state, command.planner());
+    String key = command.planner();
+    // A peer that has the same zones removes the report of a lost planner.
+    boolean isLost =
+        Optional.ofNullable(state.verdicts().voters().get(key)).filter(Voter::isLost).isPresent();
+    if (!isLost && !state.planners().byKey().containsKey(key)) {
+      return unknown(state, key);
+    }
+    State after = OldOrphanReports.withReports(state, state.planners().without(key));
+    return Transition.of(Voting.dismissing(after, key), new Outcome.PlannerForgotten());
   }
 
   private static Transition unknown(State state, String planner) {

@@ -14,6 +14,7 @@ import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -99,6 +100,7 @@ public final class Voting {
     if (!known.map(Voter::outlasted).orElse(List.of()).containsAll(outlasted)) {
       removeSilentVotes(planner, outlasted);
     }
+    dismissReplacedBy(planner);
     if (voters.size() > MOST_VOTERS) {
       makeRoom();
     }
@@ -114,11 +116,53 @@ public final class Voting {
             backend.found(),
             Math.min(backend.checkedAfter(), state.revision()));
     Reporter reporter = Reporter.of(planner);
+    List<Ballot> before = box.of(backend.check());
     box.cast(
         backend.check(),
         vote,
         ballot -> ballot.admits(vote, backend.isTentative()),
         other -> outlasted.contains(other.planner()) || reporter.replaces(other.planner()));
+    noteLosses(backend.check(), before, outlasted);
+  }
+
+  /// Marks those of the `silent` planners as lost that have fewer votes on `check` than `before`.
+  private void noteLosses(String check, List<Ballot> before, List<String> silent) {
+    for (String planner : silent) {
+      if (votesOf(planner, box.of(check)) < votesOf(planner, before)
+          && voters.get(planner).attendance().lostCheck().isEmpty()) {
+        change(planner, it -> it.lost(check));
+      }
+    }
+  }
+
+  private static long votesOf(String planner, List<Ballot> ballots) {
+    return ballots.stream().filter(it -> it.voteOf(planner).isPresent()).count();
+  }
+
+  /// A planner often returns under another name. `successor` replaces a lost planner if it began
+  /// after that planner's last report, and votes where that planner did, as far as this is known.
+  private void dismissReplacedBy(String successor) {
+    Instant began = voters.get(successor).attendance().firstHeardAt();
+    voters.forEach((planner, voter) -> {
+      if (voter.isLost() && began.isAfter(voter.heardAt())) {
+        List<Ballot> left =
+            box.of(voter.attendance().lostCheck().orElseThrow()).stream()
+                .filter(it -> it.callers().contains(callerOf(planner)))
+                .toList();
+        if (left.isEmpty() || votesOf(successor, left) > 0) {
+          change(planner, Voter::dismissed);
+        }
+      }
+    });
+  }
+
+  /// `state` in which `planner` does not count as lost, whenever its votes end.
+  public static State dismissing(State state, String planner) {
+    Voting voting = new Voting(state);
+    if (voting.voters.containsKey(planner)) {
+      voting.change(planner, Voter::dismissed);
+    }
+    return voting.concluded();
   }
 
   /// A check whose schedule was edited begins with the votes that it had. Otherwise the first
@@ -152,16 +196,11 @@ public final class Voting {
   private void removeSilentVotes(String witness, List<String> silent) {
     BiPredicate<Ballot, Vote> isLost =
         (ballot, vote) -> silent.contains(vote.planner()) && ballot.voteOf(witness).isPresent();
-    SortedSet<String> losers = new TreeSet<>();
     for (String check : state.backends().resultsOf(witness).keySet()) {
-      for (Ballot ballot : box.of(check)) {
-        ballot.votes().stream()
-            .filter(vote -> isLost.test(ballot, vote))
-            .forEach(vote -> losers.add(vote.planner()));
-      }
+      List<Ballot> before = box.of(check);
       box.remove(check, isLost);
+      noteLosses(check, before, silent);
     }
-    losers.forEach(planner -> change(planner, Voter::lost));
     forgetIdleVoters();
   }
 
@@ -169,10 +208,11 @@ public final class Voting {
     voters = voters.plus(planner, change.apply(voters.get(planner)));
   }
 
-  /// Forgets the silent planners that no ballot needs, and that `holdfast drift` no longer lists.
+  /// Forgets the silent planners that no ballot needs, unless they are lost or `holdfast drift`
+  /// lists them.
   private void forgetIdleVoters() {
     SortedSet<String> idle = new TreeSet<>(silentVoters());
-    idle.removeIf(state.planners().byKey()::containsKey);
+    idle.removeIf(it -> voters.get(it).isLost() || state.planners().byKey().containsKey(it));
     if (idle.isEmpty()) {
       return;
     }
