@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// The values among which a planner of release 0.2.0 may move an endpoint with a health plan. They
 /// arrive with a plan that the zone's guard has judged. Later planners state a [Definition]
@@ -75,6 +76,16 @@ public record Pools(List<Pool> inOrder) {
 
   public boolean isEmpty() {
     return inOrder.isEmpty();
+  }
+
+  public List<RecordType> types() {
+    return inOrder.stream().map(Pool::type).distinct().toList();
+  }
+
+  /// The pools of the types that `isKept` accepts.
+  public Pools only(Predicate<RecordType> isKept) {
+    List<Pool> kept = inOrder.stream().filter(pool -> isKept.test(pool.type())).toList();
+    return kept.isEmpty() ? NONE : new Pools(kept);
   }
 
   /// Whether the change only moves the endpoint among these values. Each record set that differs

@@ -111,6 +111,17 @@ public record NameCondition(
     return isUsual ? Kind.NORMAL : Kind.ON_FALLBACK;
   }
 
+  /// The condition of a name that follows drains, but has pools whose check the store does not
+  /// know.
+  public NameCondition lackingCheck() {
+    return new NameCondition(
+        worse(kind, Kind.UNCHECKED),
+        values,
+        obstacle == Obstacle.NONE ? Obstacle.NO_DEFINITION : obstacle,
+        guard,
+        choices);
+  }
+
   public NameCondition because(Obstacle cause) {
     return new NameCondition(kind, values, cause, "", choices);
   }

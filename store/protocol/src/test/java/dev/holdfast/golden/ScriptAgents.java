@@ -15,6 +15,7 @@ import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.AnswerWriter;
+import dev.holdfast.protocol.write.LiveDefinition;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
@@ -173,6 +174,11 @@ final class ScriptAgents {
   }
 
   private void report() {
+    LiveDefinition inherited = new LiveDefinition(store.state());
+    for (NameState name : store.definedNames()) {
+      checks.addAll(name.definition().checks());
+      checks.addAll(inherited.onTrial(name).checks());
+    }
     List<Backend> backends =
         checks.stream().flatMap(check -> result(check, results).stream()).toList();
     store.accept(PLANNER, new Command.ReportBackends(PLANNER, backends));

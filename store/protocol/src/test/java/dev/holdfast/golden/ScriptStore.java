@@ -10,6 +10,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
+import dev.holdfast.protocol.write.AnswerWriter;
 import dev.holdfast.zone.NameState;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +67,7 @@ final class ScriptStore {
         .flatMap(zone -> zone.endpoints().keySet().stream())
         .distinct()
         .map(state.zones()::at)
-        .filter(name -> !name.definition().isEmpty())
+        .filter(name -> new AnswerWriter(state).hasCondition(name))
         .toList();
   }
 }

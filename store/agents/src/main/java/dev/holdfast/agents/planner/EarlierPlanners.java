@@ -1,10 +1,14 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.endpoint.HandEdits;
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.protocol.reports.EndpointStatus;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.HeadStatus;
+import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Wanted;
 import java.util.Optional;
 import java.util.Set;
@@ -17,12 +21,12 @@ record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlie
 
   /// Whether such a planner has planned the name last, and this planner's files are not known to be
   /// later.
-  boolean mayBeAhead(EndpointStatus name, Wanted wanted) {
+  boolean mayBeAhead(EndpointStatus name, RecordSets stated, Intent intent) {
     FilesVersion other = lastFiles(name);
     if (other.hasSource()
         || other.equals(FilesVersion.UNKNOWN)
         || (isOwn(other) && !isRetired(name))
-        || lacksOnlyDefinition(name, wanted)) {
+        || hasSameEntry(name, stated, intent)) {
       return false;
     }
     FollowedZone zone = heads.zoneOf(name.owner()).orElseThrow();
@@ -68,13 +72,38 @@ record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlie
     return other.digest() == files.digest().whole() || other.digest() == files.digest().ofRecords();
   }
 
-  /// Release 0.2.0 computes another digest of the same files. The pools that it has stored show
-  /// that they are the same here.
-  private static boolean lacksOnlyDefinition(EndpointStatus name, Wanted wanted) {
-    return name.definition().isEmpty()
-        && !name.pools().isEmpty()
-        && name.pools().equals(Pools.of(wanted.definition()))
-        && wanted.couldAnswer(name.live())
-        && name.waiting().map(Reconciler::isFailOver).orElse(true);
+  /// Release 0.2.0 computes another digest of the same files. The records and pools that it has
+  /// planned last show that they are the same here.
+  private static boolean hasSameEntry(EndpointStatus name, RecordSets stated, Intent intent) {
+    Optional<EndpointStatus.Waiting> edit = name.waiting().filter(it -> !Reconciler.isFailOver(it));
+    if (edit.map(it -> it.origin().statesDefinitions()).orElse(!hasOnlyPools(name))) {
+      return false;
+    }
+    RecordSets planned =
+        edit.map(EndpointStatus.Waiting::contents)
+            .orElse(
+                name.provenance() instanceof Provenance.ByHand mark ? mark.planned() : name.live());
+    return edit.map(EndpointStatus.Waiting::pools)
+            .orElse(name.pools())
+            .equals(Pools.of(intent.definition()))
+        && HandEdits.completed(stated, intent, Wanted.of(planned))
+            .filter(it -> it.couldAnswer(planned))
+            .isPresent();
+  }
+
+  /// Whether a name of release 0.2.0 needs a plan although that would change no record. The store
+  /// takes over its fail-over and its drains only once it has seen what the files define.
+  static boolean needsChecksOfFiles(EndpointStatus name, Intent intent) {
+    return hasOnlyPools(name)
+        && name.waiting()
+            .map(plan -> !plan.origin().statesDefinitions())
+            .orElse(
+                name.provenance() instanceof Provenance.ByHand mark
+                    && mark.definition().isEmpty()
+                    && !intent.definition().pooled().isEmpty());
+  }
+
+  private static boolean hasOnlyPools(EndpointStatus name) {
+    return name.definition().isEmpty() && !name.pools().isEmpty();
   }
 }

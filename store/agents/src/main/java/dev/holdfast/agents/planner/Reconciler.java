@@ -141,11 +141,12 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
             && HandEdits.outlasting(desired.contents(), intent, name.provenance()).isEmpty();
     boolean isLive = !endsEdit && isSame(name, wanted, name.wanted());
     boolean needsPlan =
-        name.waiting().map(plan -> !brings(plan, name, desired, wanted)).orElse(!isLive);
+        name.waiting().map(plan -> !brings(plan, name, desired, wanted)).orElse(!isLive)
+            || EarlierPlanners.needsChecksOfFiles(name, intent);
     boolean isRepeated = !isLive && name.zone().filter(repeatedZones::contains).isPresent();
     Verdict verdict = name.waiting().map(this::await).orElse(Verdict.AS_WANTED);
     if (needsPlan || isRepeated) {
-      Optional<Verdict> obstacle = ofOthers(name, wanted);
+      Optional<Verdict> obstacle = ofOthers(name, desired);
       if (obstacle.isEmpty()) {
         verdict = Verdict.of(proposal(name, desired));
       } else if (needsPlan) {
@@ -191,7 +192,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
   }
 
   /// The verdict on a name that other files decide.
-  private Optional<Verdict> ofOthers(EndpointStatus name, Wanted wanted) {
+  private Optional<Verdict> ofOthers(EndpointStatus name, Command.Desired desired) {
     if (isOfOtherSource(name)) {
       return Optional.of(
           Verdict.leave(
@@ -199,7 +200,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
               "Source %s has had the name first, with other records. Remove it from the files of one of the two sources"
                   .formatted(name.source())));
     }
-    return earlierPlanners().mayBeAhead(name, wanted)
+    return earlierPlanners().mayBeAhead(name, desired.contents(), intent(desired))
         ? Optional.of(
             Verdict.leave(
                 Cause.NEWER_FILES,

@@ -9,6 +9,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.AnswerWriter;
+import dev.holdfast.protocol.write.LiveDefinition;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.NameCondition;
@@ -23,13 +24,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Follows the states of one node, and knows the condition of each name and the refreshes that are
 /// due. A step costs as much as the names that its changes concern.
@@ -51,8 +55,10 @@ public final class AnswerIndex {
   /// The names that a freeze or a guard holds.
   private final Set<DomainName> held = new LinkedHashSet<>();
 
-  /// The names that have stored pools and no definition.
-  private final Set<DomainName> undefined = new LinkedHashSet<>();
+  /// The names that may lack their [LiveDefinition], each with the checks that are on trial there.
+  private final Map<DomainName, Definition> undefined = new LinkedHashMap<>();
+
+  private final DefinedNames onTrial = new DefinedNames();
 
   private SortedTable<DomainName, NameCondition> abnormal = SortedTable.empty();
   private State state = State.EMPTY;
@@ -203,11 +209,11 @@ public final class AnswerIndex {
     if (before.access().enabled() != state.access().enabled()
         || before.access().grants() != state.access().grants()
         || before.rules().format() != state.rules().format()) {
-      return List.of(defined.where(_ -> true), List.copyOf(undefined));
+      return List.of(defined.where(_ -> true), List.copyOf(undefined.keySet()));
     }
     return checks.stream()
         .filter(it -> CheckNews.matters(it, before, state))
-        .map(defined::checkedBy)
+        .flatMap(it -> Stream.of(defined.checkedBy(it), onTrial.checkedBy(it)))
         .toList();
   }
 
@@ -220,7 +226,7 @@ public final class AnswerIndex {
         .filter(
             plan -> !(before.plans().find(plan.generation()).orElse(null) instanceof Plan.Sealed))
         .flatMap(plan -> plan.contents().endpoints().keySet().stream())
-        .filter(undefined::contains)
+        .filter(undefined::containsKey)
         .toList();
   }
 
@@ -279,6 +285,7 @@ public final class AnswerIndex {
     private final SortedMap<DomainName, NameCondition> found = new TreeMap<>();
     private final List<EndpointUpdate> targets = new ArrayList<>();
     private final NameLookup names = new NameLookup(state.zones());
+    private final LiveDefinition liveDefinition = new LiveDefinition(state);
     private AnswerWriter writer = new AnswerWriter(state);
 
     void add(List<DomainName> cause) {
@@ -301,6 +308,16 @@ public final class AnswerIndex {
       due.add(batch);
     }
 
+    private void noteTrial(DomainName owner, NameState name) {
+      if (undefined.containsKey(owner)) {
+        var _ = onTrial.remove(owner, undefined.remove(owner));
+      }
+      if (LiveDefinition.mayBeMissing(name)) {
+        undefined.put(owner, liveDefinition.onTrial(name));
+        onTrial.add(owner, undefined.get(owner));
+      }
+    }
+
     private NameCondition condition(NameState name) {
       try {
         return writer.condition(name);
@@ -316,11 +333,7 @@ public final class AnswerIndex {
       writer = seen.size() % SLICE == 0 ? new AnswerWriter(state) : writer;
       NameState name = names.at(owner);
       boolean isDefined = name.owner().equals(owner) && writer.hasCondition(name);
-      if (hasPools(name.endpoint())) {
-        undefined.add(owner);
-      } else {
-        undefined.remove(owner);
-      }
+      noteTrial(owner, name);
       if (isDefined && state.zones().aliases().followers() > 0) {
         targets.add(new EndpointUpdate(name, name.endpoint().orElseThrow()));
       }

@@ -4,7 +4,6 @@ import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.selection.Answer;
 import dev.holdfast.protocol.selection.Answers;
@@ -49,7 +48,7 @@ public final class AnswerWriter {
   private final State state;
   private final long generation;
   private final Answers answers;
-  private final Provenances provenances;
+  private final LiveDefinition liveDefinition;
   private final OverrideUse overrides;
   private final Draft draft;
   private final Change unexplained;
@@ -60,7 +59,7 @@ public final class AnswerWriter {
     this.state = state;
     this.generation = state.lastGeneration() + 1;
     this.answers = new Answers(state);
-    this.provenances = new Provenances(state);
+    this.liveDefinition = new LiveDefinition(state, answers.facts());
     this.overrides = OverrideUse.ofEnactment(state, List.of(), generation);
     this.draft = new Draft(state.zones());
     this.unexplained = change(Change.Cause.HEALTH, "the backends have changed");
@@ -68,16 +67,18 @@ public final class AnswerWriter {
 
   /// Whether the name has a definition, or needs one to fail over.
   public boolean hasCondition(NameState name) {
-    return !name.definition().isEmpty()
-        || state.has(Feature.WORKING_ANSWERS)
-            && name.endpoint().filter(LiveDefinition::isMissing).isPresent();
+    return !name.definition().isEmpty() || liveDefinition.isMissing(name);
   }
 
   /// The condition of a name that [has one][#hasCondition]. This writes nothing.
   public NameCondition condition(NameState name) {
-    if (name.definition().isEmpty()) {
-      return NameCondition.unchecked(
-          liveDefinition(name).isPresent() ? Obstacle.REFRESH_DUE : Obstacle.NO_DEFINITION);
+    if (liveDefinition.isMissing(name)) {
+      if (liveDefinition.next(name).isPresent()) {
+        return NameCondition.unchecked(Obstacle.REFRESH_DUE);
+      }
+      return name.definition().isEmpty()
+          ? NameCondition.unchecked(Obstacle.NO_DEFINITION)
+          : judge(name, overrides.fork()).condition().lackingCheck();
     }
     return judge(name, overrides.fork()).condition();
   }
@@ -86,8 +87,9 @@ public final class AnswerWriter {
     if (!hasCondition(name) || draft.has(name.owner())) {
       return;
     }
-    if (name.definition().isEmpty()) {
-      liveDefinition(name).ifPresent(it -> define(name, it));
+    Optional<Definition> first = liveDefinition.next(name);
+    if (first.isPresent() || name.definition().isEmpty()) {
+      first.ifPresent(it -> define(name, it));
       return;
     }
     OverrideUse needed = overrides.fork();
@@ -100,17 +102,13 @@ public final class AnswerWriter {
         });
   }
 
-  private Optional<Definition> liveDefinition(NameState name) {
-    return provenances.waiting(name).flatMap(plan -> LiveDefinition.of(name, plan));
-  }
-
   /// The name keeps its answer and its fence, so the edit goes on waiting.
   private void define(NameState name, Definition definition) {
     Endpoint defined =
         name.endpoint()
             .orElseThrow()
-            .with(new Basis(definition, name.basis().fence(), List.of()))
-            .with(Pools.NONE);
+            .with(new Basis(definition, name.basis().fence(), name.basis().drained()))
+            .with(LiveDefinition.poolsBeside(name, definition));
     draft.makeLive(new Proposal(new EndpointUpdate(name, defined), true, ChangeKind.RESTATED));
   }
 

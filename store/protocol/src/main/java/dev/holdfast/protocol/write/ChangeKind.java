@@ -89,6 +89,9 @@ enum ChangeKind {
 
   /// Whether `next` defines what the name answers, with no value that it could not have before.
   static boolean isFirstDefinition(NameState name, Wanted next) {
+    if (LiveDefinition.isConfirmedBy(name, next)) {
+      return true;
+    }
     Definition definition = next.definition();
     if (definition.isEmpty()
         || !name.definition().isEmpty()

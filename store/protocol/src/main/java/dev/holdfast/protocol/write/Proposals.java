@@ -64,7 +64,11 @@ final class Proposals {
     return answers.get();
   }
 
-  Proposal of(NameState name, Edit proposed) {
+  Proposal of(NameState name, Edit stated) {
+    Edit proposed =
+        writer.undoes() && state.has(Feature.WORKING_ANSWERS)
+            ? new LiveDefinition(state, answers().facts()).ofUndo(name, stated)
+            : stated;
     Edit next =
         proposed.with(
             ContentRules.asStored(state.zones(), writer, name, proposed.wanted().contents()));
@@ -77,7 +81,10 @@ final class Proposals {
       after = after.with(next.handEdit().orElseGet(() -> provenances.after(name, wanted, writer)));
     }
     if (state.has(Feature.POOLS)) {
-      after = after.with(next.pools());
+      boolean keepsPools = next.handEdit().isPresent() && state.has(Feature.WORKING_ANSWERS);
+      after =
+          after.with(
+              keepsPools ? LiveDefinition.poolsBeside(name, wanted.definition()) : next.pools());
     }
     EndpointUpdate update = new EndpointUpdate(name, after);
     return new Proposal(

@@ -12,6 +12,7 @@ import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
+import dev.holdfast.protocol.write.LiveDefinition;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -170,11 +171,12 @@ public final class DefinitionFeed {
       boolean plansEverywhere = mayPlan(state, Area.store());
       Set<Definition> counted = Collections.newSetFromMap(new IdentityHashMap<>());
       List<Defined> names = new ArrayList<>();
+      LiveDefinition inherited = new LiveDefinition(seen);
       long bytes = 0;
       while (bytes < PAGE_BYTES && !unsent.isEmpty()) {
         DomainName owner = unsent.removeFirst();
         if (plansEverywhere || mayPlan(state, new Area.Name(owner))) {
-          Defined name = defined(owner, plans);
+          Defined name = defined(owner, plans, inherited);
           names.add(name);
           bytes += owner.wireLength();
           for (Definition definition : name.definitions()) {
@@ -189,9 +191,9 @@ public final class DefinitionFeed {
       return Permissions.judge(state, caller, Role.PLANNER, area).isEmpty();
     }
 
-    private Defined defined(DomainName owner, List<Plan.Sealed> plans) {
+    private Defined defined(DomainName owner, List<Plan.Sealed> plans, LiveDefinition inherited) {
       NameState name = seen.zones().at(owner);
-      List<Definition> all = new ArrayList<>(List.of(name.definition()));
+      List<Definition> all = new ArrayList<>(List.of(name.definition(), inherited.onTrial(name)));
       Optional.ofNullable(copies(name.zone()).get(owner))
           .ifPresent(copy -> all.add(copy.definition()));
       for (Plan.Sealed plan : plans) {
