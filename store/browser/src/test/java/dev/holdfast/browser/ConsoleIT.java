@@ -494,6 +494,7 @@ class ConsoleIT {
       Locator conditions = region(page, "Conditions");
       assertThat(conditions.locator("[data-label=answered]")).containsText("192.0.2.2 up");
       assertThat(conditions.locator("[data-label='not answered']")).hasText("192.0.2.3 down");
+      assertThat(conditions.locator("[data-label=step]")).hasText("first-pool");
       assertThat(region(page, "pool.eu.example. A main")).containsText("status 503");
       assertThat(Chromium.violations(page)).isEmpty();
 

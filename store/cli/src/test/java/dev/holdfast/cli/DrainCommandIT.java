@@ -150,8 +150,10 @@ class DrainCommandIT {
     Cli conditions = run("conditions", "--check");
     assertThat(conditions.exitCode()).isOne();
     assertThat(conditions.out())
-        .containsPattern("guarded.site.test. +answers with drained backends +guard min-addresses")
-        .containsPattern("spare.site.test. +on fallback +- +198.51.100.9 +192.0.2.1 \\(drained\\)");
+        .containsPattern(
+            "guarded.site.test. +answers with drained backends +first-pool +guard min-addresses")
+        .containsPattern(
+            "spare.site.test. +on fallback +fallback-pool +- +198.51.100.9 +192.0.2.1 \\(drained\\)");
     assertThat(done("conditions", "web." + ZONE, "--check").out()).contains("degraded");
     assertThat(run("conditions", "fixed." + ZONE).err()).contains("neither pools nor an ALIAS");
     assertThat(done("status").out()).contains("WARNING: 3 names answer with drained backends");

@@ -14,12 +14,17 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.protocol.refresh.AnswerIndex;
+import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.write.AnswerWriter;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.AccessServiceGrpc;
+import dev.holdfast.v1.ConditionObstacle;
 import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.DrainServiceGrpc;
@@ -29,10 +34,13 @@ import dev.holdfast.v1.EnableAccessRequest;
 import dev.holdfast.v1.GrantRoleRequest;
 import dev.holdfast.v1.ListDrainsRequest;
 import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.OperatorAction;
+import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PlannedPool;
 import dev.holdfast.v1.PlannerServiceGrpc;
+import dev.holdfast.v1.PreviewActionRequest;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.RequestHeader;
@@ -331,6 +339,58 @@ class DrainTest {
   }
 
   @Test
+  void aDrainIsPendingUntilTheLastAliasHasFollowed() {
+    int count = Refreshes.ALIASES_AT_ONCE + 50;
+    pools.up(SITE, SPARE);
+    pools.enact(pooled(WEB, SITE, SPARE));
+    pools.enact(
+        IntStream.range(0, count)
+            .mapToObj(i -> alias("n" + i + ".example.", WEB))
+            .toArray(Command.Desired[]::new));
+    Command ofTarget = new Command.Refresh(List.of(DomainName.of(WEB)));
+    one.replica()
+        .fail(request ->
+            request.command() instanceof Command.Refresh && !request.command().equals(ofTarget)
+                ? Optional.of(CompletableFuture.failedFuture(new NotLeaderException("deposed")))
+                : Optional.empty());
+
+    long id = drainSite(false);
+    one.replica().submit(Request.of(AnswerWriter.AUTHOR, ofTarget)).join();
+
+    assertThat(survey(id).getSummary().getPendingCount()).isEqualTo(50);
+    one.replica().fail(_ -> Optional.empty());
+    assertThat(settled(id).getSummary().getRemainingCount()).isZero();
+    assertThat(
+            OverviewServiceGrpc.newBlockingStub(one.node().channel())
+                .previewAction(
+                    PreviewActionRequest.newBuilder()
+                        .setAction(OperatorAction.newBuilder().setUndrain(undrain(id)))
+                        .build())
+                .getChangedCount())
+        .isEqualTo(count + 1);
+  }
+
+  @Test
+  void theCacheTimeCoversAFailOverThatTheHistoriesNoLongerHave() {
+    String third = "203.0.113.3";
+    pools.up(SITE, SPARE, third);
+    pools.enact(pooled(WEB, SPARE, SITE));
+    pools.enact(alias("alias.example.", WEB));
+    pools.down(SPARE);
+    pools.awaitAnswer(WEB, SITE);
+    pools.up(SPARE);
+    pools.awaitAnswer(WEB, SPARE);
+    pools.enact(pooled(WEB, SPARE, third));
+    pools.down(SPARE);
+    pools.awaitAnswer(WEB, third);
+
+    assertThat(preview(false).getSummary().getLongestTtlSeconds()).isEqualTo(3600);
+
+    one.replica().skip(Duration.ofHours(2));
+    assertThat(preview(false).getSummary().getConcernedCount()).isZero();
+  }
+
+  @Test
   void aNameOfAReleasedPlannerWaitsForThatPlannerAndAnEnactor() {
     var pool = PlannedPool.newBuilder().setType("A").setTtlSeconds(60);
     one.planner()
@@ -342,6 +402,9 @@ class DrainTest {
                     .addPools(pool.clone().addValues(SPARE))
                     .build()));
     assertThat(preview(false).getNames(0).getCause()).isEqualTo(DRAIN_CAUSE_NO_PLANNER);
+    assertThat(pools.condition(WEB).getObstacle())
+        .isEqualTo(ConditionObstacle.CONDITION_OBSTACLE_NO_DEFINITION);
+    assertThat(pools.condition(WEB).getNextStep()).contains("upgraded planner");
     PlannerServiceGrpc.newBlockingStub(one.node().channel())
         .reportPlanner(
             ReportPlannerRequest.newBuilder()

@@ -80,7 +80,7 @@ class FailOverTest {
   }
 
   @Test
-  void historyAndAuditLogHaveEachChangeWithItsCause() {
+  void theHistoryHasTheLastFailOverAndTheAuditLogHasAllWithTheirCauses() {
     names.down(FIRST);
     names.awaitAnswer(WEB, SECOND);
     names.up(FIRST);
@@ -104,12 +104,7 @@ class FailOverTest {
                 .getHistory(GetHistoryRequest.newBuilder().setName(WEB).build())
                 .getContentsList())
         .extracting(LiveEndpoint::getCause)
-        .containsExactly(
-            CHANGE_CAUSE_DRAIN_EXPIRY,
-            CHANGE_CAUSE_DRAIN,
-            CHANGE_CAUSE_HEALTH,
-            CHANGE_CAUSE_HEALTH,
-            CHANGE_CAUSE_UNSPECIFIED);
+        .containsExactly(CHANGE_CAUSE_DRAIN_EXPIRY, CHANGE_CAUSE_DRAIN, CHANGE_CAUSE_UNSPECIFIED);
     await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> one.replica().applied().state().drains().byId().isEmpty());
@@ -152,6 +147,24 @@ class FailOverTest {
         .containsExactly(
             tuple(CONDITION_KIND_ON_FALLBACK, 1000L, false),
             tuple(CONDITION_KIND_DEGRADED, 1L, false));
+  }
+
+  @Test
+  void aConditionHasTheStepThatChoseAndShowsOldVerdictsAsOld() {
+    names.enact(pooled(WEB, FIRST, SECOND));
+    names.down(FIRST);
+    names.awaitAnswer(WEB, SECOND);
+    assertThat(names.condition(WEB).getValuesList()).noneMatch(ValueState::getOld);
+
+    one.replica().skip(Duration.ofMinutes(2));
+
+    NameCondition web = list(ListConditionsRequest.newBuilder()).getNames(0);
+    assertThat(web.getChoicesList())
+        .extracting(it -> it.getStep())
+        .containsExactly("fallback-pool");
+    assertThat(web.getValuesList()).allMatch(ValueState::getOld);
+    assertThat(web.getValues(0).getHealth()).isEqualTo(VALUE_HEALTH_DOWN);
+    assertThat(web.getNextStep()).startsWith("Start a planner");
   }
 
   @Test

@@ -16,7 +16,13 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.v1.ConditionServiceGrpc;
+import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.GetRecordSetsRequest;
+import dev.holdfast.v1.ListConditionsRequest;
+import dev.holdfast.v1.ListDriftRequest;
+import dev.holdfast.v1.NameCondition;
+import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.FailurePolicy;
@@ -40,13 +46,21 @@ record PooledNames(OneNode one) {
   ///
   /// @param pools in the order of preference, each with its values separated by spaces
   static Command.Desired pooled(String name, String... pools) {
+    return pooled(FailurePolicy.STANDARD, name, pools);
+  }
+
+  static Command.Desired failingClosed(String name, String... pools) {
+    return pooled(new FailurePolicy(50, FailurePolicy.Action.FAIL_CLOSED), name, pools);
+  }
+
+  private static Command.Desired pooled(FailurePolicy policy, String name, String... pools) {
     RecordType type = pools[0].endsWith(".") ? RecordType.CNAME : RecordType.A;
     List<Pool> chain = Stream.of(pools).map(pool -> pool(type, pool)).toList();
     PooledSet set =
         new PooledSet(
             RecordSet.of(type, 30, chain.getFirst().values().getFirst()),
             chain,
-            FailurePolicy.STANDARD,
+            policy,
             List.of(),
             CHECK);
     return new Command.Desired(
@@ -114,6 +128,18 @@ record PooledNames(OneNode one) {
 
   private State state() {
     return one.replica().applied().state();
+  }
+
+  NameCondition condition(String name) {
+    return ConditionServiceGrpc.newBlockingStub(one.node().channel())
+        .listConditions(ListConditionsRequest.newBuilder().addNames(name).build())
+        .getNames(0);
+  }
+
+  List<DriftEntry> drift() {
+    return PlannerServiceGrpc.newBlockingStub(one.node().channel())
+        .listDrift(ListDriftRequest.getDefaultInstance())
+        .getEntriesList();
   }
 
   List<String> answer(String name) {

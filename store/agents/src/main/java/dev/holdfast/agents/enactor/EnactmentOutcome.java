@@ -29,7 +29,7 @@ public sealed interface EnactmentOutcome {
     }
   }
 
-  /// Whether some endpoints wait for a roll-out, or for the first results of health checks.
+  /// Whether some endpoints wait for a roll-out, or for their backends.
   default boolean hasToWait() {
     Stream<Refusal> refusals =
         switch (this) {
@@ -39,7 +39,7 @@ public sealed interface EnactmentOutcome {
           case Refused refused -> refused.refusals().stream();
         };
     return refusals.anyMatch(
-        one -> one.getRule().equals(RollOutPolicy.RULE) || one.getRule().equals(Rule.UNCHECKED));
+        one -> one.getRule().equals(RollOutPolicy.RULE) || BackendWaits.isWait(one));
   }
 
   /// Whether it was refused because something newer is live at one of its endpoints.

@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
 /// one at intervals, because an endpoint may become writable without such an event, for example
 /// when its zone is created or an alarm ends.
 ///
+/// While plans wait for backends, it also polls those names; see [BackendWaits].
+///
 /// An event only triggers a pass, which reads the state itself. A lost event therefore causes delay
 /// and nothing else. Beside the passes, a [GatePoller] asks the gates of roll-outs.
 public final class Enactor {
@@ -37,6 +39,7 @@ public final class Enactor {
   private final Backoff backoff = new Backoff();
   private long newestProcessed;
   private long completedNanos;
+  private long polledNanos = System.nanoTime();
 
   public Enactor(HoldfastClient client, EnactorOptions options, StepHook hook) {
     this.client = client;
@@ -84,10 +87,35 @@ public final class Enactor {
     boolean done = tryPass(events, true);
     while (!events.isClosed()) {
       Duration longest = done ? untilRecheck() : backoff.next();
-      boolean isNew = events.await(longest);
-      done =
-          tryPass(
-              events, events.takeRulesChanged() || !done || !isNew || untilRecheck().isNegative());
+      boolean isPolling = done && plans.waitsForBackends() && untilPoll().compareTo(longest) < 0;
+      boolean isNew = events.await(isPolling ? untilPoll() : longest);
+      boolean complete =
+          events.takeRulesChanged()
+              || !done
+              || untilRecheck().isNegative()
+              || (isPolling ? hasWaitEnded() : !isNew);
+      if (complete || isNew) {
+        done = tryPass(events, complete);
+      }
+    }
+  }
+
+  private Duration untilPoll() {
+    return BackendWaits.PAUSE.minusNanos(System.nanoTime() - polledNanos);
+  }
+
+  private boolean hasWaitEnded() {
+    if (untilPoll().isPositive()) {
+      return false;
+    }
+    try {
+      return plans.hasWaitEnded();
+    } catch (HoldfastException failure) {
+      // The pass makes the same calls, and deals with their failure.
+      log.debug("The waiting names could not be previewed.", failure);
+      return true;
+    } finally {
+      polledNanos = System.nanoTime();
     }
   }
 
@@ -101,7 +129,7 @@ public final class Enactor {
   private boolean tryPass(PlanEvents events, boolean complete) throws InterruptedException {
     try {
       if (complete) {
-        plans.readConfirmed();
+        plans.startOver();
         newestProcessed = pass.run(newestProcessed, events::hasNewPlan);
         completedNanos = System.nanoTime();
       } else {

@@ -416,6 +416,8 @@ public final class EnactorPass {
         hasNewRefusals = true;
         if (refusal.getCause().equals("stage-full") || refusal.getRule().equals(Rule.UNCHECKED)) {
           log.info("Plan {} waits: {}.", generation, refusal.getMessage());
+        } else if (refusal.getRule().equals(Guards.DEAD_ANSWER)) {
+          log.warn("Plan {} waits: {}.", generation, refusal.getMessage());
         } else {
           log.warn("Plan {} was refused: {}.", generation, refusal.getMessage());
         }

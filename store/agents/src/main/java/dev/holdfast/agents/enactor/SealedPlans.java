@@ -38,7 +38,7 @@ public interface SealedPlans {
   /// The result of [#due].
   ///
   /// @param revision the store's revision at which these endpoints were due
-  /// @param waitsForChecks whether some other endpoints wait for the first results of health checks
+  /// @param waitsForChecks whether some other endpoints wait for their backends
   record Due(List<String> endpoints, long revision, boolean waitsForChecks) {
     public Due(List<String> endpoints, long revision) {
       this(endpoints, revision, false);

@@ -4,7 +4,6 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotFoundException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.v1.CleanUpRequest;
 import dev.holdfast.v1.CleanUpResponse;
 import dev.holdfast.v1.Consistency;
@@ -24,6 +23,7 @@ import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.ResponseHeader;
 import dev.holdfast.v1.Verdict;
@@ -32,12 +32,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Implements [SealedPlans] with calls to a cluster. Each enactor needs its own instance, because
 /// it remembers the revision for reads.
 public final class StoredPlans implements SealedPlans {
 
   private final HoldfastClient client;
+  private final BackendWaits waits = new BackendWaits();
 
   /// The sealed plans as they were last listed, newest first.
   private final Map<Long, Plan> sealed = new LinkedHashMap<>();
@@ -49,8 +51,10 @@ public final class StoredPlans implements SealedPlans {
     this.client = client;
   }
 
-  /// Lets the leader confirm each read, as at the start.
-  void readConfirmed() {
+  /// Prepares a pass over all plans. The leader confirms each read, and the pass finds the waiting
+  /// names anew.
+  void startOver() {
+    waits.clear();
     revision = 0;
   }
 
@@ -140,27 +144,55 @@ public final class StoredPlans implements SealedPlans {
     boolean waitsForChecks = false;
     for (int from = 0; from < endpoints.size(); from += Limits.NAMES_PER_CALL) {
       int end = Math.min(endpoints.size(), from + Limits.NAMES_PER_CALL);
-      DiffPlanRequest.Builder request =
-          DiffPlanRequest.newBuilder()
-              .setGeneration(generation)
-              .addAllEndpoints(endpoints.subList(from, end));
-      String token = "";
-      do {
-        DiffPlanRequest next = request.setPage(page(token)).build();
-        DiffPlanResponse page = unlessGone(() -> client.plans().diff(next));
+      for (DiffPlanResponse page : diff(generation, endpoints.subList(from, end))) {
         page.getEndpointsList().stream()
             .filter(endpoint -> endpoint.getOutcome() == Verdict.Outcome.OUTCOME_ENACTED)
             .map(EndpointDiff::getName)
             .forEach(due::add);
-        waitsForChecks |=
-            page.getEndpointsList().stream()
-                .flatMap(it -> it.getRefusalsList().stream())
-                .anyMatch(it -> it.getRule().equals(Rule.UNCHECKED));
+        List<String> waiting = waitingIn(page);
+        waits.add(generation, waiting);
+        waitsForChecks |= !waiting.isEmpty();
         oldest = Math.min(oldest, page.getHeader().getRevision());
-        token = page.getNextPageToken();
-      } while (!token.isEmpty());
+      }
     }
     return new Due(due, oldest, waitsForChecks);
+  }
+
+  private List<DiffPlanResponse> diff(long generation, List<String> endpoints) {
+    DiffPlanRequest.Builder request =
+        DiffPlanRequest.newBuilder().setGeneration(generation).addAllEndpoints(endpoints);
+    List<DiffPlanResponse> pages = new ArrayList<>();
+    String token = "";
+    do {
+      DiffPlanRequest next = request.setPage(page(token)).build();
+      pages.add(unlessGone(() -> client.plans().diff(next)));
+      token = pages.getLast().getNextPageToken();
+    } while (!token.isEmpty());
+    return pages;
+  }
+
+  private static List<String> waitingIn(DiffPlanResponse page) {
+    return page.getEndpointsList().stream()
+        .filter(it -> BackendWaits.hasWait(it.getRefusalsList()))
+        .map(EndpointDiff::getName)
+        .toList();
+  }
+
+  boolean waitsForBackends() {
+    return !waits.isEmpty();
+  }
+
+  /// Previews some of the names that waited for their backends, and returns whether one of them no
+  /// longer does.
+  boolean hasWaitEnded() {
+    try {
+      return waits.nextTurn().stream()
+          .anyMatch(batch ->
+              diff(batch.generation(), batch.names()).stream()
+                  .anyMatch(page -> waitingIn(page).size() < page.getEndpointsCount()));
+    } catch (PlanGoneException _) {
+      return true;
+    }
   }
 
   @Override
@@ -198,14 +230,24 @@ public final class StoredPlans implements SealedPlans {
     try {
       EnactPlanResponse response = unlessGone(() -> client.plans().enact(request));
       wrote(response.getHeader());
+      noteWaits(
+          request,
+          response.getVerdictsList().stream().flatMap(it -> it.getRefusalsList().stream()));
       return new EnactmentOutcome.Live(response);
     } catch (RefusedException refused) {
       refused.header().ifPresent(this::wrote);
+      noteWaits(request, refused.refusals().stream());
       return new EnactmentOutcome.Refused(
           refused.refusals(),
           refused.totalCount(),
           refused.header().map(ResponseHeader::getRevision).orElse(0L));
     }
+  }
+
+  private void noteWaits(EnactPlanRequest request, Stream<Refusal> refusals) {
+    waits.add(
+        request.getGeneration(),
+        refusals.filter(BackendWaits::isWait).map(Refusal::getSubject).distinct().toList());
   }
 
   @Override

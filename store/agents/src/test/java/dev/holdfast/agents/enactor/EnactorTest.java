@@ -4,8 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.live.LiveZone;
+import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.testing.TestTimeouts;
@@ -16,13 +24,21 @@ import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.Verdict;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.FailurePolicy;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -108,6 +124,67 @@ class EnactorTest {
 
       await().until(() -> zone.addresses("www").equals(List.of("192.0.2.1")));
       assertThat(enactor.steps(EnactorStep.BeforeWrite.class, generation)).hasSize(2);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("thorough")
+  void anEditGoesLiveWithoutAnEventOnceItsBackendWorks(boolean atomic) throws Exception {
+    zone.enact(zone.seal(Map.of("www", List.of("192.0.2.1"))));
+    Rdata server = RdataText.parse(RecordType.A, "192.0.2.2");
+    var check = new HealthCheck.Options(HealthCheck.Protocol.TCP, atomic ? 81 : 82, "", "");
+    PooledSet set =
+        new PooledSet(
+            RecordSet.of(RecordType.A, 30, server),
+            List.of(new Pool("main", List.of(new Pool.Member(server, 1, Pool.Status.OBEY)))),
+            FailurePolicy.STANDARD,
+            List.of(),
+            check);
+    PlannedEndpoint edit =
+        DefinitionMessages.planned(
+            new Command.Desired(
+                DomainName.of(zone.endpoint("www")),
+                RecordSets.of(set.whole()),
+                Intent.of(new Definition(List.of(set), List.of()))));
+    var report = ReportBackendsRequest.newBuilder().setPlanner("one");
+    report.addBackendsBuilder().setCheck(check.at(server).key()).setProblem("refused");
+    client.backends().report(report.build());
+    long generation =
+        client
+            .plans()
+            .submit(
+                OpenPlanRequest.newBuilder().setStatesDefinitions(true).build(), _ -> List.of(edit))
+            .getGeneration();
+    EnactorOptions options =
+        EnactorOptions.DEFAULT.withAtomic(atomic).withRecheck(Duration.ofHours(1));
+
+    try (RunningEnactor enactor = RunningEnactor.start(options, StepHook.FREE)) {
+      await().until(() -> enactor.isDone(generation));
+      long other = zone.seal(Map.of("api", List.of("192.0.2.3")));
+      await().until(() -> enactor.isDone(other));
+      assertThat(zone.addresses("api")).containsExactly("192.0.2.3");
+      assertThat(zone.addresses("www")).containsExactly("192.0.2.1");
+
+      report.getBackendsBuilder(0).clearProblem();
+      client.backends().report(report.build());
+
+      await().until(() -> zone.addresses("www").equals(List.of("192.0.2.2")));
+      assertThat(enactor.steps(EnactorStep.BeforeWrite.class, generation)).hasSize(2);
+    }
+  }
+
+  @Test
+  void pollsTakeTurnsAndStaySmallHoweverManyNamesWait() {
+    int most = BackendWaits.NAMES_PER_BATCH * BackendWaits.BATCHES_PER_TURN;
+    List<String> names = IntStream.range(0, 2 * most).mapToObj(i -> "n" + i).toList();
+    BackendWaits waits = new BackendWaits();
+    waits.add(1, names);
+
+    for (int from : List.of(0, most, 0)) {
+      assertThat(waits.nextTurn())
+          .flatExtracting(BackendWaits.Batch::names)
+          .isEqualTo(names.subList(from, from + most));
     }
   }
 

@@ -7,8 +7,11 @@ import dev.holdfast.v1.ConditionKind;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.ListConditionsResponse;
 import dev.holdfast.v1.NameCondition;
+import dev.holdfast.v1.SelectionChoice;
 import dev.holdfast.v1.ValueState;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,16 +57,65 @@ public final class ConditionText {
     if (list.getNamesCount() == 0) {
       return "All names are normal.";
     }
-    Table table = Table.of("NAME", "CONDITION", "OBSTACLE", "ANSWERED", "NOT ANSWERED");
+    Table table = Table.of("NAME", "CONDITION", "STEP", "OBSTACLE", "ANSWERED", "NOT ANSWERED");
     for (NameCondition name : list.getNamesList()) {
       table.row(
           name.getName(),
           kind(name.getKind()),
+          steps(name),
           obstacle(name),
           values(name, ValueState::getAnswered),
           values(name, it -> !it.getAnswered()));
     }
-    return table + "\n\n" + counts(list.getCountsList()).collect(Collectors.joining("\n"));
+    return table
+        + "\n\n"
+        + counts(list.getCountsList()).collect(Collectors.joining("\n"))
+        + paragraph(
+            "Steps of selection",
+            list.getNamesList().stream()
+                .flatMap(it -> it.getChoicesList().stream())
+                .map(it -> it.getStep() + ": " + it.getExplanation()))
+        + paragraph("What to do", nextSteps(list.getNamesList()));
+  }
+
+  private static String paragraph(String heading, Stream<String> lines) {
+    String text = lines.distinct().collect(Collectors.joining("\n  "));
+    return text.isEmpty() ? "" : "\n\n" + heading + ":\n  " + text;
+  }
+
+  private static Stream<String> nextSteps(List<NameCondition> names) {
+    return names.stream()
+        .filter(it -> !it.getNextStep().isEmpty())
+        .collect(
+            Collectors.groupingBy(
+                NameCondition::getNextStep, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(alike ->
+            "%s%s: %s"
+                .formatted(
+                    alike.getFirst().getName(),
+                    alike.size() == 1 ? "" : " and %d more".formatted(alike.size() - 1),
+                    alike.getFirst().getNextStep()));
+  }
+
+  /// Types and rules are named only if their steps differ.
+  private static String steps(NameCondition name) {
+    Map<String, String> clientsByStep =
+        name.getChoicesList().stream()
+            .collect(
+                Collectors.groupingBy(
+                    SelectionChoice::getStep,
+                    LinkedHashMap::new,
+                    Collectors.mapping(
+                        it ->
+                            it.getType() + (it.getVariant() == 0 ? "" : " rule " + it.getVariant()),
+                        Collectors.joining(", "))));
+    return clientsByStep.size() <= 1
+        ? clientsByStep.keySet().stream().findFirst().orElse("-")
+        : clientsByStep.entrySet().stream()
+            .map(it -> "%s (%s)".formatted(it.getKey(), it.getValue()))
+            .collect(Collectors.joining(", "));
   }
 
   private static String values(NameCondition name, Predicate<ValueState> isListed) {
@@ -75,8 +127,9 @@ public final class ConditionText {
   private static String value(ValueState value) {
     String health =
         switch (value.getHealth()) {
-          case VALUE_HEALTH_UP, VALUE_HEALTH_NO_CHECK -> "";
-          case VALUE_HEALTH_DOWN -> " (down)";
+          case VALUE_HEALTH_NO_CHECK -> "";
+          case VALUE_HEALTH_UP -> value.getOld() ? " (up, old verdict)" : "";
+          case VALUE_HEALTH_DOWN -> value.getOld() ? " (down, old verdict)" : " (down)";
           case VALUE_HEALTH_UNCHECKED -> " (unchecked)";
           case VALUE_HEALTH_UNSPECIFIED, UNRECOGNIZED -> " (unknown)";
         };
@@ -104,6 +157,7 @@ public final class ConditionText {
       case CONDITION_OBSTACLE_GUARD -> "guard " + name.getRule();
       case CONDITION_OBSTACLE_POLICY -> "too few are healthy";
       case CONDITION_OBSTACLE_LAST_VALUE -> "no healthy replacement";
+      case CONDITION_OBSTACLE_NO_DEFINITION -> "pools of release 0.2.0";
       case UNRECOGNIZED -> UNKNOWN;
     };
   }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Shows which names answer with dead or drained backends, or have failed over.",
       "Without NAME, it lists all names with pools or an ALIAS whose condition is not normal, the"
-          + " worst first. For each name, it shows the state of each value, and why the name has no"
+          + " worst first. For each name, it shows the state of each value, the step that selects the answer, and why the name has no"
           + " better answer."
     },
     footer = {

@@ -2,6 +2,7 @@ package dev.holdfast.cli.override;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
@@ -16,6 +17,7 @@ import dev.holdfast.v1.GrantedOverride;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -27,7 +29,8 @@ import picocli.CommandLine.Option;
       "Permits changes to break the given guards at the given endpoints, for a limited" + " time.",
       "The command prints the id of the override. Pass that id to your change with"
           + " --override, or use --for-enactors if an enactor makes the change. No override"
-          + " lets an older plan replace a newer one, or lifts a freeze."
+          + " lets an older plan replace a newer one, or lifts a freeze.",
+      "The rule fail-closed is a lasting permission. It lets the names with that policy, at and below the given names in the same zone, lose their last address when their backends die."
     },
     footer = {
       "  holdfast override grant --rule never-empty --at api.eu.example. --for 10m --reason"
@@ -37,7 +40,8 @@ import picocli.CommandLine.Option;
       "  holdfast override grant --rule zone-not-empty --at eu.example. --for 1h --reason 'moved"
           + " out'",
       "  holdfast override grant --rule never-empty --at dhcp.example. --for ever --reason 'leases"
-          + " end'"
+          + " end'",
+      "  holdfast override grant --rule fail-closed --at www.eu.example. --reason 'clients try another region'"
     })
 final class GrantOverride extends ClusterCommand {
 
@@ -64,13 +68,12 @@ final class GrantOverride extends ClusterCommand {
 
   @Option(
       names = "--for",
-      required = true,
       converter = Validity.class,
       paramLabel = "TIME",
       description =
           "How long the override is valid, from 1s to 7d. For never-empty you can also give"
-              + " 'ever': that override does not expire, but only permits DHCP leases to end.")
-  private Duration time;
+              + " 'ever': that override does not expire, but only permits DHCP leases to end. This option is required, except for fail-closed, whose default is 'ever'.")
+  private Optional<Duration> time = Optional.empty();
 
   @Option(
       names = "--uses",
@@ -119,11 +122,19 @@ final class GrantOverride extends ClusterCommand {
   }
 
   private boolean isWithoutEnd() {
-    return time.equals(Limits.WITHOUT_END);
+    return time.map(Limits.WITHOUT_END::equals).orElse(true);
+  }
+
+  private boolean failsClosed() {
+    return rules.contains(Guards.FAIL_CLOSED);
   }
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
+    if (time.isEmpty() && !failsClosed()) {
+      throw CommandException.usage(
+          "--for is missing. Give the time for which the override is valid, such as --for 10m.");
+    }
     GrantOverrideRequest.Builder request =
         GrantOverrideRequest.newBuilder()
             .setHeader(ChangeOptions.header(reason, requestId))
@@ -134,11 +145,11 @@ final class GrantOverride extends ClusterCommand {
     if (isWithoutEnd()) {
       request.setWithoutEnd(true);
     } else {
-      request.setExpiresIn(Times.message(time));
+      request.setExpiresIn(Times.message(time.orElseThrow()));
     }
     GrantOverrideResponse response = client.overrides().grant(request.build());
     console.show(response, () -> text(response.getOverride()));
-    if (forEnactors && !isWithoutEnd()) {
+    if (forEnactors && !isWithoutEnd() && !failsClosed()) {
       console.note(
           "It serves any plan that needs it, including one that already waits or that arrives later.");
     }
@@ -146,6 +157,13 @@ final class GrantOverride extends ClusterCommand {
   }
 
   private String text(GrantedOverride granted) {
+    if (failsClosed()) {
+      return "Override %d lets the names with the policy fail-closed at and below %s lose their last address when their backends die, until %s. It permits no edit."
+          .formatted(
+              granted.getId(),
+              String.join(", ", granted.getEndpointsList()),
+              isWithoutEnd() ? "it is revoked" : Times.print(granted.getExpiresAt()));
+    }
     if (forEnactors && !isWithoutEnd()) {
       return "Override %d is granted until %s. Enactors use it by themselves, for at most %s."
           .formatted(

@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.guard.GuardOverride;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.v1.GrantedOverride;
 import dev.holdfast.v1.ListOverridesResponse;
 import java.util.List;
@@ -39,14 +40,23 @@ final class ListOverrides extends ClusterCommand {
             String.join(",", granted.getRulesList()),
             String.join(",", granted.getEndpointsList()),
             hasEnd(granted) ? Times.print(granted.getExpiresAt()) : "revoked",
-            hasEnd(granted) ? Integer.toString(granted.getUsesLeft()) : "any",
+            hasEnd(granted) && !failsClosed(granted)
+                ? Integer.toString(granted.getUsesLeft())
+                : "any",
             users(granted),
             granted.getGrantedBy(),
             granted.getReason()));
     return table.toString();
   }
 
+  private static boolean failsClosed(GrantedOverride granted) {
+    return granted.getRulesList().contains(Guards.FAIL_CLOSED);
+  }
+
   private static String users(GrantedOverride granted) {
+    if (failsClosed(granted)) {
+      return "fail-overs";
+    }
     if (!granted.getForEnactors()) {
       return "--override";
     }

@@ -4,6 +4,7 @@ import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.v1.Definition;
 import dev.holdfast.v1.DiffPlanResponseOrBuilder;
 import dev.holdfast.v1.EndpointDiff;
@@ -46,11 +47,12 @@ public final class DiffText {
 
     lines.add(
         "Plan %d would go live at %s, is live already at %d, and would be refused at %d."
-            .formatted(
-                generation,
-                Texts.counted(diff.getWouldEnactCount(), "endpoint"),
-                diff.getAlreadyLiveCount(),
-                diff.getWouldRefuseCount()));
+                .formatted(
+                    generation,
+                    Texts.counted(diff.getWouldEnactCount(), "endpoint"),
+                    diff.getAlreadyLiveCount(),
+                    diff.getWouldRefuseCount())
+            + waiting(diff));
     return String.join("\n", lines);
   }
 
@@ -79,6 +81,19 @@ public final class DiffText {
     return lines;
   }
 
+  static boolean waitsForBackend(EndpointDiff endpoint) {
+    return endpoint.getRefusalsList().stream()
+        .anyMatch(it -> it.getRule().equals(Guards.DEAD_ANSWER));
+  }
+
+  /// The sentence that follows the number of refused names, if some of them only wait.
+  static String waiting(DiffPlanResponseOrBuilder diff) {
+    long count = diff.getEndpointsList().stream().filter(DiffText::waitsForBackend).count();
+    return count == 0
+        ? ""
+        : " At %d of these, the change waits for a working backend.".formatted(count);
+  }
+
   static String outcome(EndpointDiff endpoint) {
     String live =
         endpoint.hasLive() ? "generation " + endpoint.getLive().getGeneration() : "nothing";
@@ -92,7 +107,10 @@ public final class DiffText {
                   + "; live now: "
                   + live;
       case OUTCOME_ALREADY_LIVE -> "is live already";
-      case OUTCOME_REFUSED -> "would be refused; live now: " + live;
+      case OUTCOME_REFUSED ->
+          (waitsForBackend(endpoint) ? "would wait for a working backend" : "would be refused")
+              + "; live now: "
+              + live;
       case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> "unknown to this version of the command";
     };
   }

@@ -75,6 +75,10 @@ final class FileDiff {
         new Wanted(
             EndpointMessages.contents(diff.getLive().getRecordSetsList()),
             DefinitionMessages.definition(diff.getLive().getDefinition()));
+    if (live != null && before.contents().isEmpty()) {
+      // The placeholder of a name that has failed closed is no difference from the files.
+      diff.getLiveBuilder().clearRecordSets();
+    }
     Wanted stated =
         HandEdits.completed(desired.contents(), desired.intent().orElse(Intent.NONE), before)
             .orElseThrow(() ->

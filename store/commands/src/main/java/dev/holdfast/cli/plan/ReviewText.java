@@ -82,7 +82,9 @@ final class ReviewText {
                     diff.getWouldEnactCount() + diff.getWouldRefuseCount() - refused, "endpoint"),
                 later == 0 ? "" : " (%d in later stages)".formatted(later),
                 diff.getAlreadyLiveCount())
-        + (refused == 0 ? "" : " They would be refused at %d.".formatted(refused))
+        + (refused == 0
+            ? ""
+            : " They would be refused at %d.".formatted(refused) + DiffText.waiting(diff))
         + (left == 0
             ? ""
             : " They lack %s, of which %d would be deleted."

@@ -8,10 +8,12 @@ import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.v1.ChangeCause;
 import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GetHistoryResponse;
 import dev.holdfast.v1.GetHistoryResponseOrBuilder;
+import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PageRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +66,12 @@ final class ShowHistory extends ClusterCommand {
     lines.add(
         "Its zone keeps %s of each endpoint."
             .formatted(Texts.counted(history.getHistoryLimit(), "earlier version")));
+    if (history.getContentsList().stream()
+        .map(LiveEndpoint::getCause)
+        .anyMatch(it ->
+            it != ChangeCause.CHANGE_CAUSE_UNSPECIFIED && it != ChangeCause.CHANGE_CAUSE_UNDO)) {
+      lines.add("Earlier fail-overs are not kept here; 'holdfast audit' lists the recent ones.");
+    }
     if (history.hasFreeze()) {
       lines.add(frozen(history.getFreeze()));
     }

@@ -19,6 +19,7 @@ import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.zone.NameState;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
@@ -97,57 +98,19 @@ final class DrainedValues {
   }
 
   /// The longest TTL with which the name may have given out a drained value that it no longer has.
+  ///
+  /// A history keeps only the last fail-over, and a zone may keep none. So every value that a
+  /// definition could have answered with counts.
   int earlierTtl(NameState name) {
-    return Math.max(Math.max(pooledTtl(name), aliasTtl(name)), historyTtl(name));
-  }
-
-  private int pooledTtl(NameState name) {
-    int ttl = NO_TTL;
-    for (PooledSet set : name.definition().pooled()) {
-      if (hasAny(name, set.type(), set.values())) {
-        ttl = Math.max(ttl, set.lastResort().ttlSeconds());
-      }
-    }
-    for (Pools.Pool pool : name.pools().inOrder()) {
-      if (hasAny(name, pool.type(), pool.values())) {
-        ttl = Math.max(ttl, pool.ttlSeconds());
-      }
-    }
-    return ttl;
-  }
-
-  /// An ALIAS gives out the addresses of its target with a TTL of its own, which may be much
-  /// longer. The history is not enough to find that out, because a zone may keep none.
-  private int aliasTtl(NameState name) {
-    List<Alias> aliases = name.definition().aliases();
-    if (aliases.isEmpty()) {
-      return NO_TTL;
-    }
-    Set<DomainName> seen = new HashSet<>();
-    Deque<NameState> open = new ArrayDeque<>(List.of(name));
-    while (!open.isEmpty()) {
-      NameState next = open.pop();
-      if (pooledTtl(next) != NO_TTL
-          || !next.definition().aliases().isEmpty() && addresses.hasAny(next.basis().drained())) {
-        return aliases.stream().mapToInt(Alias::ttlSeconds).max().orElseThrow();
-      }
-      if (seen.add(next.owner())) {
-        open.addAll(targets(state, next));
-      }
-    }
-    return NO_TTL;
-  }
-
-  /// Counts the earlier answers that caches could still have when the drain began. The histories of
-  /// static names are read only if they have changed since, because there may be millions of them.
-  private int historyTtl(NameState name) {
     Endpoint endpoint = name.endpoint().orElseThrow();
     Instant began = drain.by().at();
     Instant replaced = endpoint.live().change().at();
-    int longest = NO_TTL;
+    int longest = Math.max(storedPoolsTtl(name), possibleTtl(name, endpoint.live()));
+    // The histories of static names are read only if they have changed since the drain began,
+    // because there may be millions of them.
     if (!name.definition().isEmpty() || !replaced.isBefore(began)) {
       for (Live past : endpoint.history()) {
-        int ttl = answeredTtl(name, past.contents());
+        int ttl = Math.max(answeredTtl(name, past.contents()), possibleTtl(name, past));
         if (ttl > longest && !replaced.plusSeconds(ttl).isBefore(began)) {
           longest = ttl;
         }
@@ -157,10 +120,85 @@ final class DrainedValues {
     return longest;
   }
 
+  private int possibleTtl(NameState name, Live version) {
+    return Math.max(pooledTtl(name, version), aliasTtl(version));
+  }
+
+  private int pooledTtl(NameState name, Live version) {
+    int ttl = NO_TTL;
+    for (PooledSet set : version.definition().pooled()) {
+      if (hasAny(name, set.type(), set.values())) {
+        ttl = Math.max(ttl, set.lastResort().ttlSeconds());
+      }
+    }
+    return ttl;
+  }
+
+  private int storedPoolsTtl(NameState name) {
+    int ttl = NO_TTL;
+    for (Pools.Pool pool : name.pools().inOrder()) {
+      if (hasAny(name, pool.type(), pool.values())) {
+        ttl = Math.max(ttl, pool.ttlSeconds());
+      }
+    }
+    return ttl;
+  }
+
+  /// An ALIAS gives out the addresses of its target with a TTL of its own, which may be much
+  /// longer.
+  private int aliasTtl(Live version) {
+    List<Alias> aliases = version.definition().aliases();
+    if (aliases.isEmpty()) {
+      return NO_TTL;
+    }
+    int ttl = aliases.stream().mapToInt(Alias::ttlSeconds).max().orElseThrow();
+    return addresses.hasAny(version.basis().drained())
+            || hasLedToDrained(version, drain.by().at().minusSeconds(ttl))
+        ? ttl
+        : NO_TTL;
+  }
+
+  /// Whether a name behind `alias` may have answered with a drained value at some time after
+  /// `since`.
+  private boolean hasLedToDrained(Live alias, Instant since) {
+    Set<DomainName> seen = new HashSet<>();
+    Deque<NameState> open = new ArrayDeque<>(targets(state, alias));
+    while (!open.isEmpty()) {
+      NameState next = open.pop();
+      if (next.endpoint().isPresent() && seen.add(next.owner())) {
+        for (Live version : versionsSince(next.endpoint().orElseThrow(), since)) {
+          if (storedPoolsTtl(next) != NO_TTL
+              || pooledTtl(next, version) != NO_TTL
+              || answeredTtl(next, version.contents()) != NO_TTL
+              || !version.definition().aliases().isEmpty()
+                  && addresses.hasAny(version.basis().drained())) {
+            return true;
+          }
+          open.addAll(targets(state, version));
+        }
+      }
+    }
+    return false;
+  }
+
+  private static List<Live> versionsSince(Endpoint endpoint, Instant since) {
+    List<Live> versions = new ArrayList<>(List.of(endpoint.live()));
+    for (Live past : endpoint.history()) {
+      if (versions.getLast().change().at().isBefore(since)) {
+        break;
+      }
+      versions.add(past);
+    }
+    return versions;
+  }
+
   /// The endpoints in the store to which the CNAME or the ALIAS of `name` leads.
   static List<NameState> targets(State state, NameState name) {
-    return name.endpoint().stream()
-        .flatMap(it -> it.live().targets().stream())
+    return name.endpoint().map(it -> targets(state, it.live())).orElse(List.of());
+  }
+
+  private static List<NameState> targets(State state, Live version) {
+    return version.targets().stream()
         .flatMap(target -> AliasResolver.answering(state.zones(), target).stream())
         .toList();
   }

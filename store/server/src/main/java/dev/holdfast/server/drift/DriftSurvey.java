@@ -500,6 +500,9 @@ public final class DriftSurvey {
     if (refusal.filter(Refusal.Unchecked.class::isInstance).isPresent()) {
       return DriftCause.DRIFT_CAUSE_HEALTH_UNKNOWN;
     }
+    if (refusal.filter(Refusal.DeadAnswer.class::isInstance).isPresent()) {
+      return DriftCause.DRIFT_CAUSE_DEAD_ANSWER;
+    }
     if (refusal.filter(it -> !it.rule().equals(RollOutPolicy.RULE)).isPresent()) {
       return DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD;
     }

@@ -3,14 +3,17 @@ package dev.holdfast.server.overview;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
+import dev.holdfast.protocol.write.AffectedAliases;
 import dev.holdfast.protocol.write.AnswerWriter;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.server.translation.DrainMessages;
 import dev.holdfast.server.translation.EndpointMessages;
@@ -21,7 +24,10 @@ import dev.holdfast.server.translation.RollOutMessages;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.PreviewActionResponse;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +65,15 @@ public final class ActionPreview {
     if (preview.getRefusalsCount() > 0) {
       return preview;
     }
-    State after = action.hasUndrain() ? refreshed(step.state(), conditions) : step.state();
+    preview
+        .getHeaderBuilder()
+        .addAllWarnings(
+            RestoredBackends.warnings(
+                command, step.reply().outcome(), step.state(), viewer.caller()));
+    State after =
+        withAllAliases(
+            viewer.state(),
+            action.hasUndrain() ? refreshed(step.state(), conditions) : step.state());
     viewer
         .state()
         .zones()
@@ -90,6 +104,33 @@ public final class ActionPreview {
             Request.of(AnswerWriter.AUTHOR, new Command.Refresh(names)),
             undrained.clock())
         .state();
+  }
+
+  /// Only the first ALIASes of a name follow it in the same step. The leader refreshes the others
+  /// afterwards.
+  private static State withAllAliases(State before, State after) {
+    if (after.zones().aliases().followers() == 0) {
+      return after;
+    }
+    List<EndpointUpdate> changes = new ArrayList<>();
+    before
+        .zones()
+        .byName()
+        .differences(
+            after.zones().byName(),
+            (_, zone, changed) ->
+                zone.orElseThrow()
+                    .endpoints()
+                    .differences(
+                        changed.orElseThrow().endpoints(),
+                        (owner, was, is) ->
+                            is.ifPresent(it ->
+                                changes.add(
+                                    new EndpointUpdate(new NameState(owner, zone, was), it)))));
+    return Refreshes.preview(
+        after,
+        List.copyOf(new AffectedAliases(before.zones(), after.zones()).to(changes)),
+        after.clock());
   }
 
   private static void addChanges(

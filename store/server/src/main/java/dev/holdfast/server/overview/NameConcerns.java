@@ -11,6 +11,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.server.translation.ConditionMessages;
 import dev.holdfast.v1.Severity;
 import dev.holdfast.wanted.NameCondition;
 import java.util.ArrayList;
@@ -66,6 +67,7 @@ final class NameConcerns {
     private final Set<NameCondition.Obstacle> obstacles =
         EnumSet.noneOf(NameCondition.Obstacle.class);
     private final Set<String> guards = new TreeSet<>();
+    private final Set<String> nextSteps = new LinkedHashSet<>();
 
     Group(NameCondition.Kind kind) {
       this.kind = kind;
@@ -73,6 +75,7 @@ final class NameConcerns {
 
     void add(DomainName owner, NameCondition condition) {
       names.add(owner);
+      nextSteps.add(ConditionMessages.nextStep(condition));
       obstacles.add(condition.obstacle());
       if (!condition.guard().isEmpty()) {
         guards.add(condition.guard());
@@ -130,6 +133,7 @@ final class NameConcerns {
       Stream<String> facts =
           Stream.of(
               kind == NameCondition.Kind.UNCHECKED
+                      && obstacles.contains(NameCondition.Obstacle.NONE)
                   ? "No planner reports a check, or an ALIAS has no addresses."
                   : "",
               down.isEmpty() ? "" : "Down: " + Concerns.few(down) + ".",
@@ -146,21 +150,16 @@ final class NameConcerns {
         case FROZEN -> "A freeze keeps answers as they are.";
         case GUARD -> "A guard limits the removals (%s).".formatted(String.join(", ", guards));
         case POLICY -> "Too few backends are healthy, so the record's policy decides.";
-        case NO_DEFINITION -> "The store does not know the checks of its pools.";
+        case NO_DEFINITION -> "The store does not know the checks of pools from release 0.2.0.";
         case LAST_VALUE -> "There is no healthy replacement.";
       };
     }
 
     private String nextStep() {
-      if (kind == NameCondition.Kind.UNCHECKED) {
-        return "Check that a planner runs for these names. 'holdfast conditions' lists them.";
-      }
-      if (kind.compareTo(NameCondition.Kind.ANSWERS_DRAINED) >= 0) {
-        return "Repair the backends, or give these names working ones. 'holdfast conditions' lists the names.";
-      }
-      return undrained.isEmpty()
-          ? "'holdfast conditions' lists the names."
-          : "Repair the backends, and drain them if they come and go. 'holdfast health' shows why their checks fail.";
+      return Stream.concat(
+              nextSteps.stream().filter(it -> !it.isEmpty()),
+              Stream.of("'holdfast conditions' lists the names."))
+          .collect(Collectors.joining(" "));
     }
   }
 }

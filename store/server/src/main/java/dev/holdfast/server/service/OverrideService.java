@@ -2,6 +2,7 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.textfile.NearestKey;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
@@ -36,6 +37,8 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
           OverrideServiceGrpc.getGrantOverrideMethod(),
           OverrideServiceGrpc.getRevokeOverrideMethod());
 
+  private static final int MOST_WARNINGS = 10;
+
   private final Changes changes;
   private final Reads reads;
   private final ResponseHeaders headers;
@@ -49,17 +52,50 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
   @Override
   public void grantOverride(
       GrantOverrideRequest request, StreamObserver<GrantOverrideResponse> observer) {
-    var granted = changes.make(request, command(request), Outcome.OverrideGranted.class);
+    Command.GrantOverride command = command(request);
+    var granted = changes.make(request, command, Outcome.OverrideGranted.class);
     long id = granted.outcome().override();
     observer.onNext(
         GrantOverrideResponse.newBuilder()
-            .setHeader(granted.header())
+            .setHeader(granted.withWarnings(warnings(command, granted.after())).header())
             .setOverride(
                 Optional.ofNullable(granted.after().overrides().get(id))
                     .map(override -> message(override, granted.after()))
                     .orElseGet(() -> GrantedOverride.newBuilder().setId(id).build()))
             .build());
     observer.onCompleted();
+  }
+
+  /// A wrong permission to fail closed would otherwise show only in an outage, or when a plan is
+  /// refused.
+  private static List<String> warnings(Command.GrantOverride command, State state) {
+    if (command.rules().contains(Guards.FAIL_CLOSED)) {
+      return command.endpoints().stream()
+          .filter(owner -> !coversFailClosedName(owner, state))
+          .limit(MOST_WARNINGS)
+          .map(
+              "No live name at or below %s in the same zone has the policy fail-closed, so the override has no effect there yet."
+                  ::formatted)
+          .toList();
+    }
+    return command.forEnactors() && command.rules().contains(NeverEmpty.RULE)
+        ? command.endpoints().stream()
+            .filter(owner ->
+                state.has(Feature.WORKING_ANSWERS)
+                    && state.zones().at(owner).definition().failsClosed())
+            .limit(1)
+            .map(
+                "%s has the policy fail-closed, so no plan can use this override while the name has a healthy backend. For a lasting permission to fail closed, grant --rule fail-closed. To delete the name, grant never-empty without --for-enactors, and give its id to 'holdfast plan enact'."
+                    ::formatted)
+            .toList()
+        : List.of();
+  }
+
+  private static boolean coversFailClosedName(DomainName top, State state) {
+    return state.zones().enclosing(top).stream()
+        .flatMap(zone -> zone.endpoints().tailMap(top, true).entrySet().stream())
+        .takeWhile(it -> it.getKey().isWithin(top))
+        .anyMatch(it -> it.getValue().live().definition().failsClosed());
   }
 
   @Override
@@ -107,11 +143,23 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
           .invalid(
               request.getWithoutEnd()
                   ? "cannot be given together with without_end; give one of them"
-                  : "is missing; every override must expire, except with without_end for DHCP leases");
+                  : "is missing; every override must expire, except with without_end for DHCP leases or fail-closed");
     }
-    if (request.getWithoutEnd() && !request.getRulesList().equals(List.of(NeverEmpty.RULE))) {
+    boolean failsClosed = request.getRulesList().contains(Guards.FAIL_CLOSED);
+    if (failsClosed && request.getRulesCount() > 1) {
+      throw Field.of("rules")
+          .invalid("has fail-closed beside another rule; grant it in an override of its own");
+    }
+    if (failsClosed && request.getUses() != 0) {
+      throw Field.of("uses")
+          .invalid("does not apply to fail-closed, which is never used up; leave it out");
+    }
+    if (request.getWithoutEnd()
+        && !failsClosed
+        && !request.getRulesList().equals(List.of(NeverEmpty.RULE))) {
       throw Field.of("without_end")
-          .invalid("is allowed only for the rule never-empty, so that DHCP leases can end");
+          .invalid(
+              "is allowed only for the rule never-empty, so that DHCP leases can end, and for fail-closed");
     }
     int uses = Field.of("uses").number(request.getUses(), 0, Limits.OVERRIDE_USES);
     // Planners may put each name into a plan of its own.

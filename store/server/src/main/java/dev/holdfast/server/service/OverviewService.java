@@ -83,7 +83,7 @@ final class OverviewService extends OverviewServiceGrpc.OverviewServiceImplBase 
     SerialExecutor.pass();
     observer.onNext(
         ActionPreview.of(viewer(moment), request.getAction(), node.refresher().currentConditions())
-            .setHeader(headers.of(moment))
+            .mergeHeader(headers.of(moment))
             .build());
     observer.onCompleted();
   }

@@ -91,10 +91,13 @@ record PlanDiff(
     return diff.build();
   }
 
+  /// Leaves out the placeholder of a name that has failed closed, because no plan states it.
   private Optional<LiveEndpoint> live(DomainName owner) {
     NameState name = state.zones().at(owner);
     return name.endpoint()
-        .map(it -> EndpointMessages.live(name.zone().orElseThrow().name(), owner, it.live()))
+        .map(it ->
+            EndpointMessages.live(
+                name.zone().orElseThrow().name(), owner, it.live(), name.wanted()::has))
         .map(live -> DefinitionMessages.with(live, name.definition()));
   }
 

@@ -28,8 +28,8 @@ final class PlanDiffs {
   private final ResponseHeaders headers;
   private final SecondaryLimits limits;
 
-  /// The last diff, so that further pages need no new trial of the whole plan. The reference is
-  /// soft, because the diff holds a whole state.
+  /// The last diff with several pages, so that further pages need no new trial of the whole plan.
+  /// The reference is soft, because the diff holds a whole state.
   private volatile SoftReference<PlanDiff> last = new SoftReference<>(null);
 
   PlanDiffs(Reads reads, ResponseHeaders headers, SecondaryLimits limits) {
@@ -58,6 +58,9 @@ final class PlanDiffs {
             entry ->
                 Optional.of(judged.at(entry.getKey()))
                     .filter(diff -> !request.getChangesOnly() || changesOrIsRefused(diff)));
+    if (!filled.nextToken().isEmpty()) {
+      last = new SoftReference<>(judged);
+    }
     List<String> warnings =
         after.isPresent() ? List.of() : limits.warnings(command, moment.state());
     return DiffPlanResponse.newBuilder()
@@ -85,11 +88,9 @@ final class PlanDiffs {
   /// A first page is always judged anew: budgets and overrides end with time, in the same state.
   private PlanDiff judged(ReadState moment, Command.EnactPlan command, boolean isFurtherPage) {
     PlanDiff judged = isFurtherPage ? last.get() : null;
-    if (judged == null || judged.state() != moment.state() || !judged.command().equals(command)) {
-      judged = judge(moment, command);
-      last = new SoftReference<>(judged);
-    }
-    return judged;
+    return judged == null || judged.state() != moment.state() || !judged.command().equals(command)
+        ? judge(moment, command)
+        : judged;
   }
 
   private PlanDiff judge(ReadState moment, Command.EnactPlan command) {

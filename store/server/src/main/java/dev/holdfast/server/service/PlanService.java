@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.PlanMessages;
 import dev.holdfast.server.translation.PlanRequests;
@@ -168,7 +169,11 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
         .ifPresent(response::setScope);
     observer.onNext(
         response
-            .setHeader(back.header())
+            .setHeader(
+                back.withWarnings(
+                        RestoredBackends.warnings(
+                            command, back.outcome(), back.after(), CallerInterceptor.name()))
+                    .header())
             .setGeneration(back.outcome().generation())
             .setRolledBackCount(back.outcome().endpoints())
             .setFrozen(back.outcome().frozen())

@@ -13,6 +13,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.v1.PlanRollBackScope;
@@ -54,7 +55,14 @@ final class RollBackPreviews {
                 moment.state()))
         .ifPresent(response::setScope);
     return response
-        .setHeader(headers.of(moment))
+        .setHeader(
+            headers.of(moment).toBuilder()
+                .addAllWarnings(
+                    RestoredBackends.warnings(
+                        command,
+                        outcome,
+                        trial.state().with(moment.state().access()),
+                        CallerInterceptor.name())))
         .addAllRefusals(
             outcome.refusals().stream()
                 .limit(Limits.NAMES_PER_CALL)

@@ -9,6 +9,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.RollOutMessages;
@@ -177,7 +178,12 @@ final class RollOutService extends RollOutServiceGrpc.RollOutServiceImplBase {
     var moved = changes.make(request, command, Outcome.RollOutMoved.class);
     observer.onNext(
         AbortRollOutResponse.newBuilder()
-            .setHeader(moved.header())
+            .setHeader(
+                moved
+                    .withWarnings(
+                        RestoredBackends.warnings(
+                            command, moved.outcome(), moved.after(), CallerInterceptor.name()))
+                    .header())
             .setResult(RollOutMessages.result(moved.outcome()))
             .build());
     observer.onCompleted();

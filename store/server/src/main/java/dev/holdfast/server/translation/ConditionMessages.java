@@ -2,6 +2,7 @@ package dev.holdfast.server.translation;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.ConditionCount;
 import dev.holdfast.v1.ConditionKind;
@@ -10,6 +11,7 @@ import dev.holdfast.v1.ValueHealth;
 import dev.holdfast.wanted.Fact;
 import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.wanted.NameCondition.Kind;
+import dev.holdfast.wanted.SelectionStep;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,17 @@ public final class ConditionMessages {
             .setName(owner.toString())
             .setKind(kind(condition.kind()))
             .setObstacle(obstacle(condition.obstacle()))
-            .setRule(condition.guard());
+            .setRule(condition.guard())
+            .setNextStep(nextStep(condition));
+    for (NameCondition.Choice choice : condition.choices()) {
+      message
+          .addChoicesBuilder()
+          .setType(TypeText.print(choice.type()))
+          .setVariant(choice.variant())
+          .setStep(choice.step().text())
+          .setExplanation(explanation(choice.step()))
+          .setSparesDrained(choice.sparesDrained());
+    }
     for (NameCondition.Value value : condition.values()) {
       message
           .addValuesBuilder()
@@ -35,9 +47,69 @@ public final class ConditionMessages {
           .setValue(RdataText.print(value.type(), value.value()))
           .setAnswered(value.isAnswered())
           .setHealth(health(value.fact().health()))
+          .setOld(value.fact().isOld())
           .setDrained(value.fact().isDrained());
     }
     return message.build();
+  }
+
+  private static String explanation(SelectionStep step) {
+    return switch (step) {
+      case ALIAS -> "The name takes the addresses of its target.";
+      case NO_VERDICT -> "No backend has a verdict, so the answer stays.";
+      case FIRST_POOL -> "The healthy members of the first pool answer.";
+      case FALLBACK_POOL -> "The healthy members of a fallback pool answer.";
+      case LAST_WORKING_ANSWER ->
+          "Too few members are healthy, and the last answer stays because it still works.";
+      case FEW_HEALTHY -> "The few healthy members of a pool answer.";
+      case POOLS_OUT_OF_USE ->
+          "All members are drained or switched off, so the record's own values answer.";
+      case OTHER_POOL -> "The healthy members of another rule's pool answer.";
+      case AWAITING_CHECKS -> "An unchecked backend may be healthy, so the last answer stays.";
+      case KEEP_LAST -> "No pool is healthy enough, so the last answer stays.";
+      case FAIL_CLOSED ->
+          "No pool is healthy enough, and the policy allows no dead backend in the answer.";
+      case OWN_VALUES -> "No pool is healthy enough, so the record's own values answer.";
+      case FAIL_OPEN ->
+          "No pool is healthy enough, so a whole pool answers, dead members included.";
+    };
+  }
+
+  /// What an operator can do; empty if nothing has to be done. It contains no name, so that a list
+  /// can print it once for many names.
+  public static String nextStep(NameCondition condition) {
+    return switch (condition.obstacle()) {
+      case REFRESH_DUE -> "";
+      case NO_DEFINITION ->
+          "Run an upgraded planner with the name's plan file. Until then, only a planner of release 0.2.0 lets the name fail over.";
+      case FROZEN ->
+          "Fail-over goes on after 'holdfast unfreeze'. 'holdfast freezes NAME' shows the freeze.";
+      case GUARD ->
+          lacksPermissionToFailClosed(condition)
+              ? "To let the name fail closed, run 'holdfast override grant --rule fail-closed --at NAME --reason TEXT'."
+              : "Repair the backends, or change the limit that 'holdfast guards show NAME' shows.";
+      case NONE, POLICY, LAST_VALUE -> nextStepForBackends(condition);
+    };
+  }
+
+  private static boolean lacksPermissionToFailClosed(NameCondition condition) {
+    return condition.guard().equals(NeverEmpty.RULE)
+        && condition.choices().stream().anyMatch(it -> it.step() == SelectionStep.FAIL_CLOSED);
+  }
+
+  private static String nextStepForBackends(NameCondition condition) {
+    if (condition.values().stream().anyMatch(it -> it.fact().isUnchecked())) {
+      return "Start a planner for the zone, or read the log of the one that runs. Nobody checks some of the backends.";
+    }
+    if (condition.kind() == Kind.UNCHECKED) {
+      return "Check that the target of the ALIAS has addresses. For a target outside the store, 'holdfast health' shows the planners' lookups.";
+    }
+    if (condition.kind() == Kind.ANSWERS_DRAINED) {
+      return "Repair or add another backend before you switch the drained one off.";
+    }
+    return condition.values().stream().anyMatch(it -> it.fact().isDown() && !it.fact().isDrained())
+        ? "Repair the backends. 'holdfast health' shows why their checks fail."
+        : "";
   }
 
   /// The counts by kind, the worst first.
@@ -75,7 +147,8 @@ public final class ConditionMessages {
 
   private static ConditionObstacle obstacle(NameCondition.Obstacle obstacle) {
     return switch (obstacle) {
-      case NONE, NO_DEFINITION -> ConditionObstacle.CONDITION_OBSTACLE_UNSPECIFIED;
+      case NO_DEFINITION -> ConditionObstacle.CONDITION_OBSTACLE_NO_DEFINITION;
+      case NONE -> ConditionObstacle.CONDITION_OBSTACLE_UNSPECIFIED;
       case REFRESH_DUE -> ConditionObstacle.CONDITION_OBSTACLE_REFRESH_DUE;
       case FROZEN -> ConditionObstacle.CONDITION_OBSTACLE_FROZEN;
       case GUARD -> ConditionObstacle.CONDITION_OBSTACLE_GUARD;

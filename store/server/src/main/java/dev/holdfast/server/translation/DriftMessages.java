@@ -34,6 +34,7 @@ public final class DriftMessages {
       case DRIFT_CAUSE_CHANGED_BY_HAND -> "changed by hand";
       case DRIFT_CAUSE_NEWER_FILES -> "another planner has newer files";
       case DRIFT_CAUSE_HEALTH_UNKNOWN -> "backends not checked yet";
+      case DRIFT_CAUSE_DEAD_ANSWER -> "new backends are down";
       case DRIFT_CAUSE_REMOVAL_LIMITED -> "removal limited by a guard";
       case DRIFT_CAUSE_FILE_ERROR -> "error in a file";
       case DRIFT_CAUSE_NOT_PROPOSED -> "plan not accepted";
@@ -84,6 +85,8 @@ public final class DriftMessages {
       case DRIFT_CAUSE_REMOVAL_LIMITED ->
           "Old addresses are still answered. Repair the backends that 'holdfast conditions'"
               + " lists as down, or change the limit that 'holdfast guards show NAME' shows.";
+      case DRIFT_CAUSE_DEAD_ANSWER ->
+          "The edit goes live by itself when its backends work; 'holdfast health' shows why their checks fail. If it must go live before that, 'holdfast plan diff PLAN' shows the override.";
       case DRIFT_CAUSE_FILE_ERROR -> "Correct the plan file. The planner reads it again by itself.";
       case DRIFT_CAUSE_NOT_PROPOSED ->
           "Remove the cause that the detail names. The planner tries again by itself.";

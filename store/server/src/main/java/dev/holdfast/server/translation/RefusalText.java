@@ -208,10 +208,11 @@ public final class RefusalText {
               .then("A planner of the zone makes these checks, and enactors then try again");
       case Refusal.DeadAnswer it ->
           text(
-                  "%s keeps its working answer, because the plan would give it only backends that are down: %s",
+                  "%s keeps its working answer, because the plan would leave clients with only backends that are down: %s",
                   it.name(), String.join(", ", it.dead()))
               .then(
-                  "Enactors try again until one of them works. An override of dead-answer lets the plan pass");
+                  "The plan goes live by itself when they work. To let it pass before that, run 'holdfast override grant --rule dead-answer --at %s --for 1h --reason TEXT --for-enactors'"
+                      .formatted(it.name()));
 
       // Roll-backs.
       case Refusal.NoEarlierContents it when it.kept().isEmpty() -> neverExisted(it.name());

@@ -1,6 +1,6 @@
 // Approve, abort, resume, drain, undrain and the roll-back of a plan. The node computes each preview.
 import { call, change } from './api.js';
-import { offer } from './dialog.js';
+import { offer, warnings } from './dialog.js';
 import { counted, cut, difference, grid, problem, tags, version } from './parts.js';
 const { div, input, label, p } = tags;
 
@@ -88,7 +88,7 @@ async function prepare(action) {
   }
   return {
     title,
-    preview: await show(preview, request),
+    preview: [warnings(preview.header), await show(preview, request)],
     fields: fields?.(),
     run: (reason, form) => change(method, { ...request, ...chosen?.(form) }, reason),
     result: () => done,

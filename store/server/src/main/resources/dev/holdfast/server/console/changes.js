@@ -1,5 +1,6 @@
 // The changes that the page of an endpoint offers, each with a preview.
 import { call, change } from './api.js';
+import { warnings } from './dialog.js';
 import { difference, records, tags, verdict } from './parts.js';
 const { div, input, label, li, option, p, select, ul } = tags;
 
@@ -9,12 +10,13 @@ const HOUR = 3600;
 export async function rollBack(name, live, earlier) {
   const restored = { endpoints: [name], toGeneration: earlier.generation };
   const overrides = fields => (fields.overrides ? fields.overrides.value.match(/\d+/g) || [] : []);
-  const { refusals = [] } = await call('PlanService/PreviewRollBack', restored);
+  const { header, refusals = [] } = await call('PlanService/PreviewRollBack', restored);
   return {
     title: 'Roll back',
     preview: div({},
       p({}, `${name} gets back the records of generation ${earlier.generation}, under a new generation:`),
       difference(live, earlier),
+      warnings(header),
       verdict({ outcome: refusals.length > 0 ? 'OUTCOME_REFUSED' : 'OUTCOME_ENACTED', refusals })),
     fields: div({},
       refusals.length > 0 && label({}, 'Numbers of overrides ', input({ name: 'overrides', inputmode: 'numeric', autocomplete: 'off' })),

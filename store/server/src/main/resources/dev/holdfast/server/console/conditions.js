@@ -21,6 +21,7 @@ const OBSTACLES = {
   CONDITION_OBSTACLE_GUARD: 'guard',
   CONDITION_OBSTACLE_POLICY: 'too few are healthy',
   CONDITION_OBSTACLE_LAST_VALUE: 'no healthy replacement',
+  CONDITION_OBSTACLE_NO_DEFINITION: 'pools of release 0.2.0',
 };
 
 const HEALTH = {
@@ -31,16 +32,23 @@ const HEALTH = {
 
 export const readConditions = () => all('ConditionService/ListConditions', { read: LOCAL }, 'names', SHOWN);
 
-const states = values => div({}, values.map(({ value, health, drained }) =>
-  div({}, value, ' ', HEALTH[health] && badge(...HEALTH[health]), ' ', drained && badge('', 'drained'))));
+// An old verdict gets no colour, because nobody knows whether it still holds.
+const healthBadge = (health, old) => HEALTH[health] && (old ? badge('', `${HEALTH[health][1]}, old verdict`) : badge(...HEALTH[health]));
 
-const row = ({ name, kind, obstacle, rule = '', values = [] }) => [
-  endpointLink(name), KINDS[kind], `${OBSTACLES[obstacle] || '–'} ${rule}`,
+const clients = ({ type, variant }) => (variant ? `${type} rule ${variant}` : type);
+
+const states = values => div({}, values.map(({ value, health, old, drained }) =>
+  div({}, value, ' ', healthBadge(health, old), ' ', drained && badge('', 'drained'))));
+
+const row = ({ name, kind, obstacle, rule = '', values = [], choices = [] }) => [
+  endpointLink(name), KINDS[kind],
+  div({}, choices.map(choice => div({ title: choice.explanation }, choices.length > 1 && `${clients(choice)}: `, choice.step))),
+  `${OBSTACLES[obstacle] || '–'} ${rule}`,
   states(values.filter(({ answered }) => answered)), states(values.filter(({ answered }) => !answered)),
 ];
 
 export const conditionList = (conditions, error) => part('Conditions', loaded(conditions, error, ({ entries, more }) => [
-  grid('Conditions', ['name', 'condition', 'obstacle', 'answered', 'not answered'], entries.map(row), 'All names are normal'),
+  grid('Conditions', ['name', 'condition', 'step', 'obstacle', 'answered', 'not answered'], entries.map(row), 'All names are normal'),
   cut(more, `The worst ${entries.length} names are shown. 'holdfast conditions --limit N' lists more.`),
 ]));
 
@@ -55,13 +63,15 @@ export function explanation(live, condition) {
   if (!condition) {
     return p({}, 'The store has no pool and no ALIAS for this name, so it answers with its records as they were written.');
   }
-  const { kind, obstacle, rule = '', values = [] } = condition;
+  const { kind, obstacle, rule = '', values = [], choices = [], nextStep } = condition;
   return [
     p({}, 'Condition: ', strong({}, KINDS[kind]), obstacle && `. What keeps it from a better answer: ${OBSTACLES[obstacle]} ${rule}`),
+    choices.map(choice => p({}, `Step for ${clients(choice)}: `, strong({}, choice.step), `. ${choice.explanation}`)),
+    nextStep && p({}, `What to do: ${nextStep}`),
     h3({}, 'Wanted'),
     div({ class: 'records' }, wantedLines(live?.definition).map(line => div({}, line))),
-    grid('Backends', ['type', 'backend', 'health', 'drain', 'result'], values.map(({ type, value, health, drained, answered }) => [
-      type, value, HEALTH[health] ? badge(...HEALTH[health]) : 'no check', drained ? 'drained' : 'none', answered ? strong({}, 'answered') : 'left out',
+    grid('Backends', ['type', 'backend', 'health', 'drain', 'result'], values.map(({ type, value, health, old, drained, answered }) => [
+      type, value, healthBadge(health, old) || 'no check', drained ? 'drained' : 'none', answered ? strong({}, 'answered') : 'left out',
     ]), 'No backend'),
   ];
 }

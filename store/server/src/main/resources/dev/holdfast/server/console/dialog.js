@@ -15,6 +15,9 @@ export const offer = (text, prepare, set) => button({
   },
 }, text);
 
+// The warnings in the header of a preview.
+export const warnings = header => (header?.warnings || []).map(text => p({ class: 'problem' }, text));
+
 // What the last change has done.
 export const outcome = ({ notice }) => notice && p({ class: 'notice', role: 'status' }, notice);
 

@@ -11,6 +11,7 @@ const CAUSES = {
   DRIFT_CAUSE_CHANGED_BY_HAND: 'changed by hand',
   DRIFT_CAUSE_NEWER_FILES: 'another planner has newer files',
   DRIFT_CAUSE_HEALTH_UNKNOWN: 'backends not checked yet',
+  DRIFT_CAUSE_DEAD_ANSWER: 'new backends are down',
   DRIFT_CAUSE_REMOVAL_LIMITED: 'removal limited by a guard',
   DRIFT_CAUSE_LOOKUP_FAILED: 'lookup of an ALIAS fails',
   DRIFT_CAUSE_FILE_ERROR: 'error in a file',

@@ -173,4 +173,5 @@ const ROUTINE = { 'staged-rollout': 'waits for the roll-out', 'stale-generation'
 
 // What a change would do at an endpoint, with each rule that refuses it.
 export const verdict = ({ outcome, refusals = [] }) => (refusals.length === 1 && ROUTINE[refusals[0].rule])
-  || div({}, OUTCOMES[outcome], refusals.map(refusal => div({}, refusal.message)));
+  || div({}, refusals[0]?.rule === 'dead-answer' ? badge('bad', 'waits for a working backend') : OUTCOMES[outcome],
+    refusals.map(refusal => div({}, refusal.message)));

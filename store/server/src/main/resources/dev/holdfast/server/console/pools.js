@@ -46,13 +46,26 @@ function health({ changes = [] }) {
     marks.map(mark => span({ class: mark })));
 }
 
-function next({ down, reportsToChange = 0 }) {
+function state({ down, old, unchecked }) {
+  if (unchecked) {
+    return badge('', 'unchecked');
+  }
+  const verdict = down ? 'down' : 'up';
+  return old ? badge('', `${verdict}, old verdict`) : badge(down ? 'bad' : 'good', verdict);
+}
+
+function next({ down, old, unchecked, reportsToChange = 0 }) {
+  if (old || unchecked) {
+    return 'stays so until a planner with the role checks it';
+  }
   const planners = reportsToChange === 1 ? '1 more planner reports' : `${reportsToChange} more planners report`;
   return `counts as ${down ? 'down' : 'up'} until ${planners} it ${down ? 'up' : 'down'}`;
 }
 
-const reports = ({ results = [] }) => results.map(result =>
-  div({}, `${result.planner}: ${result.down ? result.problem || 'down' : 'up'} since `, when(result.since)));
+const VOTES = { VOTE_STATE_SILENT: ' (silent)', VOTE_STATE_UNCONFIRMED: ' (not confirmed yet)' };
+
+const reports = ({ results = [], notCounted = [] }) => [...results, ...notCounted].map(({ planner, down, problem, since, vote }) => div({},
+  `${planner}: ${vote === 'VOTE_STATE_LOST' ? 'without a vote' : down ? problem || 'down' : 'up'}`, since && [' since ', when(since)], VOTES[vote]));
 
 // The pools in the order of their names, each with its backends.
 function byPool(backends) {
@@ -77,7 +90,7 @@ export const view = ({ backends, more, error, conditions, conditionsError, drain
     backends.length === 0 && grid('Pools', [], [], 'No planner reports backends'),
     byPool(backends).map(([pool, members]) => part(pool,
       grid(pool, ['check', 'state', 'last hour', 'weight', 'reports', 'next'], members.map(backend => [
-        backend.check, backend.down ? badge('bad', 'down') : badge('good', 'up'), health(backend),
+        backend.check, state(backend), health(backend),
         backend.weight || '–', reports(backend), next(backend),
       ])))),
   ]));
