@@ -278,23 +278,42 @@ public final class Voting {
     }
     Voting voting = new Voting(after);
     voting.box.regroup(_ -> true);
-    moved.forEach(voting::castReport);
+    moved.forEach(planner ->
+        voting.castReport(
+            planner,
+            (check, vote) ->
+                before.verdicts().ballots(check).stream()
+                    .flatMap(it -> it.voteOf(planner).stream())
+                    .anyMatch(it -> it.isDown() == vote.isDown())));
     return voting.concluded();
   }
 
   /// Casts the results of a planner's report in the ballots where it has no vote.
-  private void castReport(String planner) {
+  ///
+  /// @param hasCounted accepts the results that have counted somewhere. Any other may be outdated,
+  ///   and counts only if it agrees with the verdict
+  private void castReport(String planner, BiPredicate<String, Vote> hasCounted) {
     Reporter reporter = Reporter.of(planner);
+    List<String> outlasted =
+        voters.get(planner).outlasted().stream()
+            .filter(it -> voters.containsKey(it) && voters.get(it).isSilent(state.clock()))
+            .toList();
     state
         .backends()
         .withoutExpired(state.clock())
         .resultsOf(planner)
-        .forEach((check, result) ->
-            box.cast(
-                check,
-                Vote.of(planner, result),
-                ballot -> ballot.voteOf(planner).isEmpty(),
-                other -> reporter.replaces(other.planner())));
+        .forEach((check, result) -> {
+          Vote vote = Vote.of(planner, result);
+          List<Ballot> before = box.of(check);
+          box.cast(
+              check,
+              vote,
+              ballot ->
+                  ballot.voteOf(planner).isEmpty()
+                      && ballot.admits(vote, !hasCounted.test(check, vote)),
+              gone -> reporter.replaces(gone.planner()) || outlasted.contains(gone.planner()));
+          noteLosses(check, before, outlasted);
+        });
   }
 
   /// `state` with the verdicts that its reports give, when the format with verdicts begins.
@@ -306,7 +325,7 @@ public final class Voting {
         .byPlanner()
         .forEach((planner, report) -> {
           voting.voters = voting.voters.plus(planner, Voter.first(report.at()));
-          voting.castReport(planner);
+          voting.castReport(planner, (_, _) -> true);
         });
     return voting.concluded();
   }
