@@ -99,15 +99,14 @@ public record PooledSet(
     Map<Rdata, HealthCheck> checks = new LinkedHashMap<>();
     for (Pool pool : allPools()) {
       for (Pool.Member member : pool.where(it -> it.status() == Pool.Status.OBEY)) {
-        checks.computeIfAbsent(
-            member.value(),
-            value ->
-                type().isAddress()
-                    ? check.at(value)
-                    : check.at(DomainName.fromWire(value.toBytes())));
+        checks.computeIfAbsent(member.value(), this::checkOf);
       }
     }
     return checks;
+  }
+
+  public HealthCheck checkOf(Rdata value) {
+    return type().isAddress() ? check.at(value) : check.at(DomainName.fromWire(value.toBytes()));
   }
 
   /// The answer while everything is healthy.

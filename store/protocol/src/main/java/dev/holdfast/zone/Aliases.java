@@ -48,6 +48,10 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget, int f
 
   /// These aliases after the contents of `owner` went from `before` to `after`.
   Aliases moved(DomainName owner, Optional<Endpoint> before, Optional<Endpoint> after) {
+    if (follows(before) + follows(after) == 2
+        && before.get().live().definition() == after.get().live().definition()) {
+      return this;
+    }
     List<DomainName> from = before.isPresent() ? before.get().live().targets() : List.of();
     List<DomainName> to = after.isPresent() ? after.get().live().targets() : List.of();
     int more = follows(after) - follows(before);

@@ -89,10 +89,14 @@ final class ScriptAgents {
   /// backend `.4` reports a weight, and a lookup finds two addresses. All other backends are up, or
   /// as `all=` says.
   List<String> checks(String text) {
+    report(text);
+    return refresh();
+  }
+
+  void report(String text) {
     results.clear();
     results.putAll(results(text));
     report();
-    return refresh();
   }
 
   /// Reports the results of another planner and refreshes. In `b/team .1=down after 12`, the

@@ -30,8 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -98,7 +96,7 @@ public final class AnswerIndex {
             written,
             proposed,
             ofObstacles(before),
-            Refreshes.followers(before.zones(), state.zones(), targets)));
+            Refreshes.followers(before.zones(), state.zones(), targets).toList()));
     unused.moveTo(state);
     proposed = List.of();
     causes.removeIf(List::isEmpty);
@@ -272,17 +270,20 @@ public final class AnswerIndex {
     causes.sort(Comparator.comparingInt(List::size));
     causes.forEach(examination::add);
     // An ALIAS has the health of its target, even where the target's answer stays.
-    examination.add(Refreshes.followers(state.zones(), state.zones(), examination.targets));
+    examination.add(
+        Refreshes.followers(state.zones(), state.zones(), examination.targets).toList());
+    examination.found.sort(Map.Entry.comparingByKey());
     abnormal =
         abnormal.plusAll(
-            List.copyOf(examination.found.keySet()), List.copyOf(examination.found.values()));
+            examination.found.stream().map(Map.Entry::getKey).toList(),
+            examination.found.stream().map(Map.Entry::getValue).toList());
     due.dropEmptyBatches();
   }
 
   /// Looks at each name once in the present state.
   private final class Examination {
     private final Set<DomainName> seen = new HashSet<>();
-    private final SortedMap<DomainName, NameCondition> found = new TreeMap<>();
+    private final List<Map.Entry<DomainName, NameCondition>> found = new ArrayList<>();
     private final List<EndpointUpdate> targets = new ArrayList<>();
     private final NameLookup names = new NameLookup(state.zones());
     private final LiveDefinition liveDefinition = new LiveDefinition(state);
@@ -300,7 +301,7 @@ public final class AnswerIndex {
           }
           if (obstacle == Obstacle.FROZEN || obstacle == Obstacle.GUARD) {
             held.add(owner);
-          } else {
+          } else if (!held.isEmpty()) {
             held.remove(owner);
           }
         }
@@ -343,7 +344,7 @@ public final class AnswerIndex {
               .map(this::condition)
               .filter(it -> !it.isNormal());
       if (condition.isPresent()) {
-        found.put(owner, condition.get());
+        found.add(Map.entry(owner, condition.get()));
       } else if (abnormal.containsKey(owner)) {
         abnormal = abnormal.minus(owner);
       }

@@ -4,6 +4,8 @@ import dev.holdfast.backend.Verdicts;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.HealthCheck;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,24 +16,51 @@ import java.util.function.Predicate;
 
 /// The names that have a definition, by that definition and by its checks.
 final class DefinedNames {
-  private final Map<Definition, Set<DomainName>> byDefinition = new LinkedHashMap<>();
+  /// The names of one definition. Hashing a definition takes long, so checks lead straight here.
+  private static final class Group {
+    final Definition definition;
+    Set<DomainName> names = Set.of();
+
+    Group(Definition definition) {
+      this.definition = definition;
+    }
+  }
+
+  private final Map<Definition, Group> byDefinition = new LinkedHashMap<>();
 
   /// The keys of checks are long, so only their hashes are kept. A collision costs a needless look.
-  private final Map<Integer, Set<Definition>> byCheck = new HashMap<>();
+  private final Map<Integer, Set<Group>> byCheck = new HashMap<>();
 
   void add(DomainName owner, Definition definition) {
-    if (!definition.isEmpty() && add(byDefinition, definition, owner)) {
-      definition.checks().forEach(check -> add(byCheck, hash(check.key()), definition));
+    if (definition.isEmpty()) {
+      return;
     }
+    Group group = byDefinition.computeIfAbsent(definition, Group::new);
+    if (group.names.isEmpty()) {
+      definition
+          .checks()
+          .forEach(check ->
+              byCheck.merge(hash(check.key()), Set.of(group), (groups, _) -> with(groups, group)));
+    }
+    group.names = with(group.names, owner);
   }
 
   /// Returns the checks of the definition if it has lost its last name.
   List<String> remove(DomainName owner, Definition definition) {
-    if (definition.isEmpty() || !remove(byDefinition, definition, owner)) {
+    Group group = byDefinition.get(definition);
+    if (group == null) {
       return List.of();
     }
+    group.names = without(group.names, owner);
+    if (!group.names.isEmpty()) {
+      return List.of();
+    }
+    byDefinition.remove(definition);
     List<String> keys = definition.checks().stream().map(HealthCheck::key).toList();
-    keys.forEach(key -> remove(byCheck, hash(key), definition));
+    for (String key : keys) {
+      byCheck.computeIfPresent(hash(key), (_, groups) -> without(groups, group));
+      byCheck.remove(hash(key), Set.of());
+    }
     return keys;
   }
 
@@ -43,46 +72,41 @@ final class DefinedNames {
   /// Whether a name has this check, or has it with another schedule and without a verdict.
   boolean needsVerdict(String key, Verdicts verdicts) {
     return byCheck.getOrDefault(hash(key), Set.of()).stream()
-        .flatMap(it -> it.checks().stream())
+        .flatMap(it -> it.definition.checks().stream())
         .map(HealthCheck::key)
         .anyMatch(used ->
             used.equals(key) || hash(used) == hash(key) && verdicts.ballots(used).isEmpty());
   }
 
-  /// Returns whether the key is new. A single value takes a much smaller set than several do.
-  private static <K, V> boolean add(Map<K, Set<V>> map, K key, V value) {
-    Set<V> values = map.putIfAbsent(key, Set.of(value));
-    if (values == null) {
-      return true;
+  /// A single value takes a much smaller set than several do, so this may return another set.
+  private static <V> Set<V> with(Set<V> values, V value) {
+    if (values.isEmpty()) {
+      return Set.of(value);
     }
-    if (values.size() == 1) {
-      values = new LinkedHashSet<>(values);
-      map.put(key, values);
-    }
-    values.add(value);
-    return false;
+    Set<V> more = values.size() == 1 ? new LinkedHashSet<>(values) : values;
+    more.add(value);
+    return more;
   }
 
-  /// Returns whether the key has lost its last value.
-  private static <K, V> boolean remove(Map<K, Set<V>> map, K key, V value) {
-    Set<V> values = map.getOrDefault(key, Set.of());
+  private static <V> Set<V> without(Set<V> values, V value) {
     if (values.size() > 1) {
       values.remove(value);
-      return false;
+      return values;
     }
-    return values.contains(value) && map.remove(key) != null;
+    return values.contains(value) ? Set.of() : values;
   }
 
   List<DomainName> checkedBy(String key) {
-    return byCheck.getOrDefault(hash(key), Set.of()).stream()
-        .flatMap(it -> byDefinition.get(it).stream())
-        .toList();
+    return namesOf(byCheck.getOrDefault(hash(key), Set.of()));
   }
 
   List<DomainName> where(Predicate<Definition> test) {
-    return byDefinition.entrySet().stream()
-        .filter(it -> test.test(it.getKey()))
-        .flatMap(it -> it.getValue().stream())
-        .toList();
+    return namesOf(byDefinition.values().stream().filter(it -> test.test(it.definition)).toList());
+  }
+
+  private static List<DomainName> namesOf(Collection<Group> groups) {
+    List<DomainName> names = new ArrayList<>(groups.size());
+    groups.forEach(it -> names.addAll(it.names));
+    return names;
   }
 }

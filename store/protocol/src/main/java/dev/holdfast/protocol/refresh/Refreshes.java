@@ -97,7 +97,6 @@ public final class Refreshes {
                 changes(done.events())
                     .map(it -> new EndpointUpdate(names.at(it.owner()), it.endpoint()))
                     .toList())
-            .stream()
             .filter(owner -> !zones.at(owner).definition().aliases().isEmpty())
             .limit(before.has(Feature.FAIL_OVER_ROOM) ? ALIASES_AT_ONCE : Long.MAX_VALUE)
             .toList();
@@ -113,20 +112,22 @@ public final class Refreshes {
   }
 
   /// The names whose definitions lead to one of the changed endpoints.
-  static List<DomainName> followers(Zones before, Zones after, List<EndpointUpdate> changes) {
+  static Stream<DomainName> followers(Zones before, Zones after, List<EndpointUpdate> changes) {
     List<EndpointUpdate> inLastingZones =
-        changes.stream()
-            .filter(it ->
-                it.before()
-                    .zone()
-                    .map(Zone::name)
-                    .filter(apex -> before.find(apex).isPresent() && after.find(apex).isPresent())
-                    .isPresent())
-            .toList();
+        before.apexes() == after.apexes()
+            ? changes
+            : changes.stream()
+                .filter(it ->
+                    it.before()
+                        .zone()
+                        .map(Zone::name)
+                        .filter(
+                            apex -> before.find(apex).isPresent() && after.find(apex).isPresent())
+                        .isPresent())
+                .toList();
+    NameLookup names = new NameLookup(after);
     return new AffectedAliases(before, after)
-        .to(inLastingZones).stream()
-            .filter(owner -> after.at(owner).definition().hasTargets())
-            .toList();
+        .to(inLastingZones).stream().filter(owner -> names.at(owner).definition().hasTargets());
   }
 
   /// A revision has one event for each endpoint, which shows it as it is stored.

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /// Selects the answers of names from the facts of one state.
 public final class Answers {
-  static final int MOST_REMEMBERED = 10_000;
+  public static final int MOST_REMEMBERED = 10_000;
 
   private record Question(Wanted live, List<Rdata> drained, Facts.Viewpoint viewpoint) {
     /// Equal definitions of live names are one object.

@@ -17,15 +17,18 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Fact;
 import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -102,17 +105,24 @@ public final class Facts {
 
   /// The facts of all values of `set`, in their order.
   public Map<Rdata, Fact> of(DomainName owner, PooledSet set) {
-    Map<Rdata, HealthCheck> checks = set.checks();
+    Set<Rdata> checked = new HashSet<>();
+    for (Pool pool : set.allPools()) {
+      pool.where(it -> it.status() == Pool.Status.OBEY).forEach(it -> checked.add(it.value()));
+    }
     Map<Rdata, Fact> facts = new LinkedHashMap<>();
     for (Rdata value : set.values()) {
-      Agreed vote = checks.containsKey(value) ? agreed(owner, checks.get(value)) : Agreed.NO_CHECK;
-      Fact.Drained drained =
-          set.type().isAddress()
-              ? drained(owner, value)
-              : drainedBehind(owner, value, vote.found().orElse(List.of()));
-      facts.put(value, new Fact(vote.health(), vote.weight(), drained, vote.isOld()));
+      facts.put(value, of(owner, set, value, checked.contains(value)));
     }
     return facts;
+  }
+
+  Fact of(DomainName owner, PooledSet set, Rdata value, boolean isChecked) {
+    Agreed vote = isChecked ? agreed(owner, set.checkOf(value)) : Agreed.NO_CHECK;
+    Fact.Drained drained =
+        set.type().isAddress()
+            ? drained(owner, value)
+            : drainedBehind(owner, value, vote.found().orElse(List.of()));
+    return new Fact(vote.health(), vote.weight(), drained, vote.isOld());
   }
 
   Agreed agreed(DomainName owner, HealthCheck check) {

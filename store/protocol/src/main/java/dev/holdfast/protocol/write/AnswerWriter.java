@@ -4,10 +4,12 @@ import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Removals;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.selection.Answer;
 import dev.holdfast.protocol.selection.Answers;
 import dev.holdfast.protocol.selection.RemovalLimit;
+import dev.holdfast.protocol.selection.Shape;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;
@@ -18,8 +20,10 @@ import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.wanted.NameCondition.Obstacle;
 import dev.holdfast.wanted.Placeholder;
+import dev.holdfast.wanted.SelectionStep;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -36,7 +40,12 @@ public final class AnswerWriter {
   private static final Writer WRITER = new Writer.Refresh();
 
   /// What the guards allow of an answer.
-  private record Allowed(Answer answer, RemovalLimit.Result result) {}
+  ///
+  /// @param contents those of `result`, with the name's own addresses if another name was judged
+  ///   for it
+  private record Allowed(Answer answer, RemovalLimit.Result result, RecordSets contents) {}
+
+  private record Model(Shape shape, Judgement judgement) {}
 
   private record Judgement(NameCondition condition, Optional<Allowed> allowed) {}
 
@@ -50,8 +59,14 @@ public final class AnswerWriter {
   private final Answers answers;
   private final LiveDefinition liveDefinition;
   private final OverrideUse overrides;
+
+  /// The rules on contents without any override, which nearly all answers pass.
+  private final ContentRules strictRules;
+
   private final Draft draft;
   private final Change unexplained;
+  private final Map<Shape, Model> models = new HashMap<>();
+  private final Set<Definition> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Map<Answer, Map<Alike, Label>> labels = new IdentityHashMap<>();
   private final Map<Map.Entry<Change.Cause, String>, Change> changes = new HashMap<>();
 
@@ -61,6 +76,7 @@ public final class AnswerWriter {
     this.answers = new Answers(state);
     this.liveDefinition = new LiveDefinition(state, answers.facts());
     this.overrides = OverrideUse.ofEnactment(state, List.of(), generation);
+    this.strictRules = new ContentRules(state, WRITER, OverrideUse.none());
     this.draft = new Draft(state.zones());
     this.unexplained = change(Change.Cause.HEALTH, "the backends have changed");
   }
@@ -97,7 +113,11 @@ public final class AnswerWriter {
         .allowed()
         .ifPresent(it -> {
           draft.makeLive(
-              proposal(name, it.result(), label(name, it.answer(), it.result().contents())));
+              proposal(
+                  name,
+                  it.contents(),
+                  it.result().removals(),
+                  label(name, it.answer(), it.result().contents())));
           overrides.adopt(needed);
         });
   }
@@ -137,13 +157,69 @@ public final class AnswerWriter {
         false);
   }
 
+  /// Takes the judgement of an earlier name of the same [Shape], if there is one. Names with the
+  /// same definition share their answer instead, which saves memory too.
   private Judgement judge(NameState name, OverrideUse needed) {
+    if (seen.size() == Answers.MOST_REMEMBERED) {
+      seen.clear();
+      models.clear();
+    }
+    Optional<Shape> shape =
+        seen.add(name.definition()) && !isFrozen(name)
+            ? Shape.of(name, answers.facts())
+            : Optional.empty();
+    Optional<Judgement> alike =
+        shape.map(models::get).flatMap(model -> like(model, name, shape.orElseThrow()));
+    if (alike.isPresent()) {
+      return alike.get();
+    }
+    Judgement own = judgeAlone(name, needed);
+    if (shape.isPresent() && needed.isUnused() && isUnhindered(own)) {
+      models.put(shape.get(), new Model(shape.get(), own));
+    }
+    return own;
+  }
+
+  /// Whether no guard had a say. Overrides and aliases differ from name to name.
+  private static boolean isUnhindered(Judgement judgement) {
+    return judgement
+        .allowed()
+        .map(it ->
+            it.result().guard().isEmpty()
+                && judgement.condition().choices().stream()
+                    .noneMatch(choice -> choice.step() == SelectionStep.FAIL_CLOSED))
+        .orElse(judgement.condition().obstacle() != Obstacle.GUARD);
+  }
+
+  /// Empty if a rule on contents objects at this name.
+  private Optional<Judgement> like(Model model, NameState name, Shape shape) {
+    Optional<Allowed> allowed =
+        model
+            .judgement()
+            .allowed()
+            .map(it ->
+                new Allowed(
+                    it.answer(),
+                    it.result(),
+                    shape.answerLike(model.shape(), it.contents(), name.contents())));
+    return allowed.isPresent() && strictRules.refusal(name, allowed.get().contents()).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            new Judgement(
+                shape.conditionLike(model.shape(), model.judgement().condition()), allowed));
+  }
+
+  private boolean isFrozen(NameState name) {
+    return state.freezes().holding(name.zone().orElseThrow().name(), name.owner()).isPresent();
+  }
+
+  private Judgement judgeAlone(NameState name, OverrideUse needed) {
     Answer answer = answers.refreshed(name);
     NameCondition condition = answer.condition();
     if (stored(name, answer.contents()).equals(name.contents())) {
       return new Judgement(condition, Optional.empty());
     }
-    if (state.freezes().holding(name.zone().orElseThrow().name(), name.owner()).isPresent()) {
+    if (isFrozen(name)) {
       return new Judgement(condition.because(Obstacle.FROZEN), Optional.empty());
     }
     Judgement judgement = withinGuards(name, answer, needed);
@@ -164,28 +240,34 @@ public final class AnswerWriter {
       return new Judgement(
           allowed.guard().map(condition::heldBy).orElse(condition), Optional.empty());
     }
-    // No guard reads the label, so only a write has to make the real one.
-    Proposal proposal = proposal(name, allowed, new Label(unexplained, name.basis()));
-    return refusal(proposal, needed)
+    return refusal(name, allowed, needed)
         .map(refusal -> new Judgement(condition.heldBy(refusal.rule()), Optional.empty()))
         .orElseGet(() ->
             new Judgement(
                 condition.because(Obstacle.REFRESH_DUE),
-                Optional.of(new Allowed(answer, allowed))));
+                Optional.of(new Allowed(answer, allowed, allowed.contents()))));
   }
 
   private Label label(NameState name, Answer answer, RecordSets contents) {
-    return labels
-        .computeIfAbsent(answer, _ -> new HashMap<>())
-        .computeIfAbsent(
-            new Alike(contents, name.endpoint().orElseThrow().live().fence()),
-            alike ->
-                new Label(
-                    change(name, answer, contents),
-                    new Basis(name.definition(), alike.fence(), answer.drainedFrom(contents))));
+    Label shared =
+        labels
+            .computeIfAbsent(answer, _ -> new HashMap<>())
+            .computeIfAbsent(
+                new Alike(contents, name.endpoint().orElseThrow().live().fence()),
+                alike ->
+                    new Label(
+                        change(name, answer, contents),
+                        new Basis(name.definition(), alike.fence(), answer.drainedFrom(contents))));
+    Basis basis = shared.basis();
+    if (basis.fence() == name.basis().fence() && basis.drained().equals(name.basis().drained())) {
+      return new Label(shared.change(), name.basis());
+    }
+    return basis.definition() == name.definition()
+        ? shared
+        : new Label(shared.change(), new Basis(name.definition(), basis.fence(), basis.drained()));
   }
 
-  private Proposal proposal(NameState name, RemovalLimit.Result allowed, Label label) {
+  private Proposal proposal(NameState name, RecordSets contents, Removals removals, Label label) {
     Endpoint before = name.endpoint().orElseThrow();
     if (state.has(Feature.FAIL_OVER_ROOM)) {
       // No plan has paid for the memory of fail-overs. The live answer is about to join the
@@ -194,31 +276,39 @@ public final class AnswerWriter {
     }
     Endpoint after =
         before.enact(
-            new Live(generation, stored(name, allowed.contents()), label.change(), label.basis()),
+            new Live(generation, stored(name, contents), label.change(), label.basis()),
             name.zone().orElseThrow().settings().historyLimit());
     return new Proposal(
-        new EndpointUpdate(name, after.with(allowed.removals())), false, ChangeKind.FAIL_OVER);
+        new EndpointUpdate(name, after.with(removals)), false, ChangeKind.FAIL_OVER);
   }
 
   /// The edit that brought the pools has had their addresses judged.
-  private Optional<Refusal> refusal(Proposal proposal, OverrideUse needed) {
-    EndpointUpdate update = proposal.update();
-    Optional<Refusal> invalid = new ContentRules(state, WRITER, needed).refusal(proposal);
-    Definition definition = update.before().definition();
+  private Optional<Refusal> refusal(
+      NameState name, RemovalLimit.Result allowed, OverrideUse needed) {
+    RecordSets contents = stored(name, allowed.contents());
+    Optional<Refusal> invalid =
+        strictRules
+            .refusal(name, contents)
+            .flatMap(_ -> new ContentRules(state, WRITER, needed).refusal(name, contents));
+    Definition definition = name.definition();
     boolean bringsUnjudgedAddresses =
         definition.has(RecordType.CNAME)
-            || !definition.aliases().isEmpty()
-                && update.before().settings().allowedNetworks().isPresent();
+            || !definition.aliases().isEmpty() && name.settings().allowedNetworks().isPresent();
     boolean mayBreakGuard =
         state.has(Feature.FAIL_OVER_ROOM) ? bringsUnjudgedAddresses : definition.hasTargets();
-    if (invalid.isPresent()
-        || !mayBreakGuard && update.contents().hasSameTypesAs(update.before().contents())) {
+    if (invalid.isPresent() || !mayBreakGuard && contents.hasSameTypesAs(name.contents())) {
       return invalid;
     }
+    // No guard reads the label, so only a write has to make the real one.
+    Proposal proposal =
+        proposal(
+            name, allowed.contents(), allowed.removals(), new Label(unexplained, name.basis()));
     Draft.Trial trial = draft.tryOut(proposal);
     return new GuardCheck(
             state, WRITER, trial.before(), trial.after(), needed, new CountedRemovals(state))
-        .refusals(ChangesByOwner.of(update)).stream().findFirst().map(Refusal.class::cast);
+        .refusals(ChangesByOwner.of(proposal.update())).stream()
+            .findFirst()
+            .map(Refusal.class::cast);
   }
 
   /// Names the first fact that explains the new answer. The text is stored, so it must not change.

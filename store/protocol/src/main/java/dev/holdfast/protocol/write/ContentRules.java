@@ -54,13 +54,20 @@ final class ContentRules {
 
   /// The first rule that forbids the contents of `proposal`.
   Optional<Refusal> refusal(Proposal proposal) {
-    NameState name = proposal.update().before();
-    RecordSets contents = proposal.update().contents();
-    DomainName apex = proposal.update().zone().name();
+    return refusal(proposal.update().before(), proposal.update().contents(), proposal.holds());
+  }
+
+  /// The first rule that forbids a name to change to `contents`.
+  Optional<Refusal> refusal(NameState name, RecordSets contents) {
+    return refusal(name, contents, false);
+  }
+
+  private Optional<Refusal> refusal(NameState name, RecordSets contents, boolean holds) {
+    DomainName apex = name.zone().orElseThrow().name();
     if (contents.has(RecordType.CNAME) && name.owner().equals(apex)) {
       return Optional.of(new Refusal.CnameAtApex(name.owner()));
     }
-    if (proposal.holds()) {
+    if (holds) {
       return Optional.empty();
     }
     if (voidsSignatures(name, contents)) {

@@ -58,6 +58,10 @@ public final class OverrideUse {
     return new OverrideUse(brought, offered);
   }
 
+  boolean isUnused() {
+    return used.isEmpty();
+  }
+
   /// Takes over the uses of a check that passed.
   void adopt(OverrideUse fork) {
     used.addAll(fork.used);
