@@ -32,6 +32,7 @@ class HealthCommandIT {
             """
             www.test. A main: 0 of 1 backend up
               down  TCP 192.0.2.1 port 443
+                    verdict: down since %1$s, status 503
                     host-1: down since %1$s, status 503
                     host-2: up since %1$s
                     host-3: down since %1$s, timeout

@@ -194,7 +194,7 @@ public final class Node implements AutoCloseable {
     DriftMeter.bind(drift, metrics);
     PlannerMeter.bind(replica, metrics);
     ConditionMeter.bind(replica, refresher, metrics);
-    BackendMeter.bind(replica, metrics.registry());
+    BackendMeter.bind(replica, metrics);
     followPlaces(metrics);
     nodeTls.tls().ifPresent(tls -> CertificateMeter.bind(tls, metrics.registry()));
     AuditSignal audit = closing.add(AuditSignal.of(replica));

@@ -1,7 +1,9 @@
 package dev.holdfast.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.BackendChange;
 import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.BackendServiceGrpc;
@@ -62,6 +64,12 @@ class BackendHistoryTest {
     report("one", "");
     report("one", "refused");
     backends().reportBackends(ReportBackendsRequest.newBuilder().setPlanner("one").build());
+    // The leader removes the verdict, because no name uses it.
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .until(() ->
+            backends().listBackends(ListBackendsRequest.getDefaultInstance()).getBackendsCount()
+                == 0);
     report("one", "refused");
 
     assertThat(changes()).containsExactly(true);

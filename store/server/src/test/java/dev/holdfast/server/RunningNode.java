@@ -149,6 +149,11 @@ public final class RunningNode implements AutoCloseable {
         && get("/readyz").statusCode() == 200;
   }
 
+  /// Moves the store's time ahead, if this node leads.
+  public void skip(Duration time) {
+    replica.clock().reached(replica.clock().now().plus(time));
+  }
+
   public NodeConfig config() {
     return config;
   }

@@ -36,6 +36,8 @@ final class CheckList {
   private SortedTable<DomainName, List<DynamicRecord>> ofFiles = SortedTable.empty();
   private SortedTable<DomainName, List<Checked>> checked = SortedTable.empty();
   private Set<DomainName> zones = Set.of();
+  private boolean hasFiles;
+  private boolean hasStored;
 
   // Only the thread that follows the store writes these fields.
   private List<Defined> incoming = new ArrayList<>();
@@ -105,6 +107,7 @@ final class CheckList {
     }
     incoming = new ArrayList<>();
     isFromStart = false;
+    hasStored = true;
     update(changed);
   }
 
@@ -112,6 +115,7 @@ final class CheckList {
     List<DomainName> changed = new ArrayList<>();
     ofFiles.differences(files.contents().pools(), (owner, _, _) -> changed.add(owner));
     ofFiles = files.contents().pools();
+    hasFiles = true;
     Set<DomainName> listed = files.folder().zones().keySet();
     if (!listed.isEmpty() && !zones.equals(listed)) {
       zones = Set.copyOf(listed);
@@ -136,6 +140,9 @@ final class CheckList {
     }
     if (checked != before) {
       health.check(checked);
+    }
+    if (hasFiles && hasStored && !zones.isEmpty()) {
+      health.markComplete();
     }
   }
 

@@ -22,12 +22,12 @@ import java.util.stream.IntStream;
 /// What the store would select from plan files if the health of one backend changed. Drains and
 /// guards are left aside.
 public final class HealthPreview {
-  private final Map<String, Backend> reported = new HashMap<>();
+  private final Map<String, Backend> verdicts = new HashMap<>();
   private final Map<String, List<DynamicRecord>> byCheck = new HashMap<>();
 
-  /// @param backends all that are reported to the store
+  /// @param backends all that the store lists
   public HealthPreview(PlannedContents plans, Collection<Backend> backends) {
-    backends.forEach(backend -> reported.put(backend.getCheck(), backend));
+    backends.forEach(backend -> verdicts.put(backend.getCheck(), backend));
     for (DynamicRecord record : plans.pooled()) {
       record
           .definition()
@@ -56,7 +56,7 @@ public final class HealthPreview {
       for (PooledSet set : record.definition().pooled()) {
         Optional<RecordSet> now = select(set, backend, Optional.empty());
         Optional<RecordSet> then =
-            select(set, backend.toBuilder().setDown(!backend.getDown()).build(), now);
+            select(set, backend.toBuilder().setDown(!backend.getDown()).setOld(false).build(), now);
         lines.add(
             record.owner()
                 + " "
@@ -68,20 +68,21 @@ public final class HealthPreview {
     return lines;
   }
 
-  /// The answer with `assumed` in the place of what is reported for its check.
+  /// The answer with `assumed` in the place of the verdict on its check.
   private Optional<RecordSet> select(PooledSet set, Backend assumed, Optional<RecordSet> previous) {
     Map<Rdata, Fact> facts = new HashMap<>();
     set.checks()
         .forEach((value, check) -> {
           Backend backend =
-              check.key().equals(assumed.getCheck()) ? assumed : reported.get(check.key());
-          if (backend != null) {
+              check.key().equals(assumed.getCheck()) ? assumed : verdicts.get(check.key());
+          if (backend != null && !backend.getUnchecked()) {
             facts.put(
                 value,
                 new Fact(
                     backend.getDown() ? Fact.Health.DOWN : Fact.Health.UP,
                     backend.getWeight(),
-                    Fact.Drained.NO));
+                    Fact.Drained.NO,
+                    backend.getOld()));
           }
         });
     return Selection.of(set, facts, previous, _ -> true);

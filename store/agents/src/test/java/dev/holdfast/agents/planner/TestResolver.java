@@ -21,23 +21,23 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /// A resolver on loopback whose records and failures a test sets. It asks no other server.
-final class TestResolver implements AutoCloseable {
+public final class TestResolver implements AutoCloseable {
 
   private final ServerSocket server = new ServerSocket(0, 100, InetAddress.ofLiteral("127.0.0.1"));
   private final AtomicInteger queries = new AtomicInteger();
   private volatile List<Record> records = List.of();
   private volatile int failingType;
 
-  TestResolver() throws IOException {
+  public TestResolver() throws IOException {
     Thread.ofVirtual().start(this::serve);
   }
 
-  InetSocketAddress address() {
+  public InetSocketAddress address() {
     return new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
   }
 
   /// Replaces all records. Each is written as `lb.example. A 192.0.2.1`, and has a TTL of 0.
-  void has(String... lines) throws IOException {
+  public void has(String... lines) throws IOException {
     List<Record> parsed = new ArrayList<>();
     for (String line : lines) {
       String[] words = line.split(" ");

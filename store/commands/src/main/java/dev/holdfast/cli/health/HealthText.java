@@ -53,23 +53,52 @@ final class HealthText {
   }
 
   private void addPool(String pool, List<Backend> backends) {
-    long up = backends.stream().filter(backend -> !backend.getDown()).count();
+    long up = backends.stream().filter(it -> !it.getDown() && !it.getUnchecked()).count();
     lines.add("%s: %d of %s up".formatted(pool, up, Texts.counted(backends.size(), "backend")));
     for (Backend backend : backends) {
+      if (backend.getUnchecked()) {
+        lines.add("  ?     " + backend.getCheck());
+        lines.add("        no verdict: its planners lack the role planner at its names");
+        continue;
+      }
       lines.add("  %-4s  %s".formatted(state(backend.getDown()), backend.getCheck()));
+      // Nodes of earlier releases return no verdict.
+      if (backend.hasSince()) {
+        lines.add("        " + verdict(backend));
+      }
       backend.getResultsList().forEach(result -> lines.add("        " + result(result)));
+      backend.getNotCountedList().forEach(result -> lines.add("        " + result(result)));
       lines.add("        " + change(backend));
       preview.apply(backend).forEach(line -> lines.add("          " + line));
     }
   }
 
-  private static String result(PlannerResult result) {
-    return "%s: %s since %s%s"
+  private static String verdict(Backend backend) {
+    return "verdict: %s since %s%s%s"
         .formatted(
-            result.getPlanner(),
-            state(result.getDown()),
-            Times.print(result.getSince()),
-            result.getDown() ? ", " + result.getProblem() : "");
+            state(backend.getDown()),
+            Times.print(backend.getSince()),
+            cause(backend.getProblem()),
+            backend.getOld() ? " (old: no planner with a vote checks it)" : "");
+  }
+
+  private static String result(PlannerResult result) {
+    String state = state(result.getDown());
+    String cause = cause(result.getProblem());
+    String present = state + " since " + Times.print(result.getSince()) + cause;
+    String lastReport = Times.print(result.getReportedAt());
+    String text =
+        switch (result.getVote()) {
+          case VOTE_STATE_COUNTS, VOTE_STATE_UNSPECIFIED, UNRECOGNIZED -> present;
+          case VOTE_STATE_UNCONFIRMED -> present + " (counts only after more checks)";
+          case VOTE_STATE_SILENT -> state + cause + " (not reported any more, but the vote counts)";
+          case VOTE_STATE_LOST -> "has lost its votes; last report at " + lastReport;
+        };
+    return result.getPlanner() + ": " + text;
+  }
+
+  private static String cause(String problem) {
+    return problem.isEmpty() ? "" : ", " + problem;
   }
 
   private static String change(Backend backend) {

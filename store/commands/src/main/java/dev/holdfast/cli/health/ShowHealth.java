@@ -33,10 +33,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "health",
     description = {
-      "Shows whether the backends of each pool are up or down, and what each planner" + " reports.",
-      "A backend is down while more than half of the planners that check it report it"
-          + " down. The planners check the backends of the zones in their folders; see 'holdfast"
-          + " planner --help'. The drains that are in force are listed too."
+      "Shows whether the backends of each pool are up or down, and how each planner votes.",
+      "A backend is down while more than half of the votes are down. The store keeps this verdict when"
+          + " planners stop, and shows it as old. The planners check the backends of the zones in their"
+          + " folders; see 'holdfast planner --help'. The drains that are in force are listed too."
     },
     footer = {
       "  holdfast health",

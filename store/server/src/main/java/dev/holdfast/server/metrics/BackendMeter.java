@@ -1,25 +1,33 @@
 package dev.holdfast.server.metrics;
 
 import dev.holdfast.backend.BackendReports;
-import dev.holdfast.protocol.reports.BackendHealth;
+import dev.holdfast.backend.Ballot;
+import dev.holdfast.backend.Verdicts;
+import dev.holdfast.backend.Voter;
 import dev.holdfast.protocol.reports.BackendHealth.Voters;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.server.translation.BackendVerdicts;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
-/// Counts the backends that planners report, as of the time of the scrape. A scrape looks only at
-/// the backends whose reports have changed since the last one.
+/// Counts backends and their verdicts, as of the time of the scrape. A scrape looks only at the
+/// backends whose reports or votes have changed since the last one.
 public final class BackendMeter {
 
   private final Replica replica;
-  private final Set<String> reportedDown = new HashSet<>();
+  private final Set<String> downAnywhere = new HashSet<>();
   private final Set<String> down = new HashSet<>();
   private final Set<String> disputed = new HashSet<>();
+  private final Set<String> old = new HashSet<>();
+  private Verdicts verdicts = Verdicts.NONE;
   private BackendReports reports = BackendReports.NONE;
   private Voters voters = Voters.of(State.EMPTY);
   private int backends;
@@ -28,7 +36,8 @@ public final class BackendMeter {
     this.replica = replica;
   }
 
-  public static void bind(Replica replica, MeterRegistry registry) {
+  public static void bind(Replica replica, Metrics metrics) {
+    MeterRegistry registry = metrics.registry();
     BackendMeter meter = new BackendMeter(replica);
     meter.gauge(
         "holdfast.reporting.planners",
@@ -42,7 +51,7 @@ public final class BackendMeter {
         registry);
     meter.gauge(
         "holdfast.backends.down",
-        "Backends that count as down, because a majority of their planners reports" + " them down",
+        "Backends that count as down by their verdict, even if no planner checks them any more",
         meter.down::size,
         registry);
     meter.gauge(
@@ -51,6 +60,29 @@ public final class BackendMeter {
             + " may have a network fault",
         meter.disputed::size,
         registry);
+    meter.gauge(
+        "holdfast.backends.old",
+        "Backends that keep their last verdict, because no planner with a vote reports on them",
+        meter.old::size,
+        registry);
+    MultiGauge lost =
+        MultiGauge.builder("holdfast.planner.votes.lost")
+            .description(
+                "1 if the planner has lost its votes on backends by its silence, until it returns, is replaced or is forgotten. Otherwise 0")
+            .register(registry);
+    metrics.beforeScrape(() -> lost.register(meter.plannerRows()));
+  }
+
+  private List<MultiGauge.Row<?>> plannerRows() {
+    return replica.applied().state().verdicts().voters().keySet().stream()
+        .<MultiGauge.Row<?>>map(
+            it -> MultiGauge.Row.of(Tags.of("planner", it), () -> isLost(it) ? 1 : 0))
+        .toList();
+  }
+
+  private boolean isLost(String planner) {
+    Voter voter = replica.applied().state().verdicts().voters().get(planner);
+    return voter != null && voter.isLost();
   }
 
   private void gauge(String name, String description, IntSupplier count, MeterRegistry registry) {
@@ -59,19 +91,26 @@ public final class BackendMeter {
 
   private synchronized int current(IntSupplier count) {
     State state = replica.applied().state();
-    Instant clock = Instant.now();
+    Instant clock = replica.clock().now();
     Instant now = clock.isAfter(state.clock()) ? clock : state.clock();
     BackendReports next = state.backends().withoutExpired(now);
-    BackendHealth health = new BackendHealth(state, now);
+    BackendVerdicts health = new BackendVerdicts(state, now);
     Set<String> changed = new HashSet<>();
     reports.differences(next, (_, check) -> changed.add(check));
+    verdicts.byCheck().differences(state.verdicts().byCheck(), (check, _, _) -> changed.add(check));
+    verdicts = state.verdicts();
     for (String check : changed) {
       backends += (next.has(check) ? 1 : 0) - (reports.has(check) ? 1 : 0);
-      keep(reportedDown, check, health.isReportedDown(check));
+      keep(downAnywhere, check, health.isDownAnywhere(check));
+      List<Ballot> ballots = verdicts.ballots(check);
+      keep(
+          old,
+          check,
+          !ballots.isEmpty() && ballots.stream().allMatch(it -> it.isOld(check, next, now)));
     }
     Voters nextVoters = Voters.of(state);
     if (!nextVoters.equals(voters)) {
-      changed.addAll(reportedDown);
+      changed.addAll(downAnywhere);
     }
     for (String check : changed) {
       keep(down, check, health.isDown(check));

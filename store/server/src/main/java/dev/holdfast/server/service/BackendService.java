@@ -1,10 +1,8 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.contract.Failure;
-import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
@@ -29,7 +27,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 
-/// Receives the planners' reports on the health of backends, and lists the results.
+/// Receives the planners' reports on the health of backends, and lists the verdicts.
 final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
 
   /// The methods that the leader carries out.
@@ -44,6 +42,7 @@ final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
   private final Reads reads;
   private final ResponseHeaders headers;
   private final BackendHistory history;
+  private final DefinedPools.Cache pools = new DefinedPools.Cache();
 
   BackendService(Changes changes, Reads reads, ResponseHeaders headers, BackendHistory history) {
     this.changes = changes;
@@ -121,21 +120,18 @@ final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
       ListBackendsRequest request, StreamObserver<ListBackendsResponse> observer) {
     Pagination page = Pagination.of(request);
     ReadState moment = reads.at(request.getRead());
-    BackendReports reports = moment.state().backends().withoutExpired(moment.now());
-    BackendHealth health = new BackendHealth(moment.state(), moment.now());
-    Optional<ZoneBackends> ofZone =
-        Optional.of(request.getZone())
-            .filter(name -> !name.isEmpty())
-            .map(name -> new ZoneBackends(moment, Names.read(Field.of("zone"), name)));
+    BackendList list = new BackendList(moment);
+    var backends =
+        request.getZone().isEmpty()
+            ? list.ofStore(pools)
+            : list.ofZone(Names.read(Field.of("zone"), request.getZone()));
     var filled =
         page.fill(
-            reports.checksAfter(page.after().orElse("")).iterator(),
+            list.checksAfter(page.after().orElse("")),
             check -> check,
             check ->
-                ofZone
-                    .map(zone -> zone.backend(check, reports))
-                    .orElseGet(() ->
-                        Optional.of(BackendMessages.backend(check, health.votes(check), reports)))
+                backends
+                    .apply(check)
                     .map(backend ->
                         backend
                             .addAllChanges(

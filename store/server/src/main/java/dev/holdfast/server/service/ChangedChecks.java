@@ -2,10 +2,12 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.backend.Verdicts;
 import dev.holdfast.backend.Votes;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.server.translation.BackendVerdicts;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.v1.AgreedBackend;
 import dev.holdfast.v1.AgreedHealth;
@@ -20,9 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Remembers which health checks had their reports changed at recent revisions, so that a planner
-/// reads only those. This is not part of the replicated state. A node that lacks the changes since
-/// a planner's position returns the planner's whole report instead, in pages.
+/// Remembers which health checks had their reports or votes changed at recent revisions, so that a
+/// planner reads only those. This is not part of the replicated state. A node that lacks the
+/// changes since a planner's position returns the planner's whole report instead, in pages.
 final class ChangedChecks {
 
   /// A response ends after the revision or the check with which it reaches this size.
@@ -36,6 +38,9 @@ final class ChangedChecks {
 
   /// The overhead that is counted for each check besides its text.
   private static final int PER_CHECK = 16;
+
+  /// Stands for the planner where votes have changed without a report, as by a change of roles.
+  private static final String NO_PLANNER = "";
 
   private final NavigableMap<Long, Changed> byRevision = new TreeMap<>();
   private long characters;
@@ -83,7 +88,8 @@ final class ChangedChecks {
     last = Optional.of(state);
     if (before.isEmpty() || hasOtherVoters(before.get(), state)) {
       forgetUpTo(state.revision());
-    } else if (before.get().backends() != state.backends()) {
+    } else if (before.get().backends() != state.backends()
+        || before.get().verdicts() != state.verdicts()) {
       add(before.get(), state);
     }
   }
@@ -107,6 +113,18 @@ final class ChangedChecks {
             after.backends(),
             (planner, check) ->
                 byPlanner.computeIfAbsent(planner, _ -> new ArrayList<>()).add(check));
+    Set<String> reported = new HashSet<>();
+    byPlanner.values().forEach(reported::addAll);
+    before
+        .verdicts()
+        .byCheck()
+        .differences(
+            after.verdicts().byCheck(),
+            (check, _, _) -> {
+              if (!reported.contains(check)) {
+                byPlanner.computeIfAbsent(NO_PLANNER, _ -> new ArrayList<>()).add(check);
+              }
+            });
     long size =
         byPlanner.values().stream().flatMap(List::stream).mapToLong(ChangedChecks::size).sum();
     // If a snapshot has skipped revisions, another node may have shown a vote that came and went.
@@ -176,14 +194,16 @@ final class ChangedChecks {
   private static final class Page {
     final AgreedHealth.Builder message = AgreedHealth.newBuilder();
     private final String reporter;
-    private final BackendHealth health;
+    private final BackendVerdicts health;
+    private final Verdicts verdicts;
     private final SortedTable<String, CheckResult> own;
     private final Set<String> added = new HashSet<>();
     private long characters;
 
     Page(State state, String reporter) {
       this.reporter = reporter;
-      this.health = new BackendHealth(state, state.clock());
+      this.health = new BackendVerdicts(state, state.clock());
+      this.verdicts = state.verdicts();
       this.own = state.backends().withoutExpired(state.clock()).resultsOf(reporter);
     }
 
@@ -204,13 +224,14 @@ final class ChangedChecks {
 
     private void add(String check) {
       if (added.add(check)) {
-        Votes votes = health.votes(check, reporter);
+        Votes votes = health.agreed(check, reporter);
         message.addBackends(
             AgreedBackend.newBuilder()
                 .setCheck(check)
                 .setDown(votes.isDown())
                 .setWeight(votes.weight())
-                .setReportedDown(own.get(check).isDown()));
+                .setReportedDown(own.get(check).isDown())
+                .setNotCounted(!verdicts.counts(reporter, check, own.get(check))));
         characters += size(check);
       }
     }

@@ -1,19 +1,14 @@
 package dev.holdfast.server.translation;
 
-import dev.holdfast.backend.BackendReports;
-import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Votes;
 import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.FoundAddresses;
-import dev.holdfast.v1.PlannerResult;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.ReportBackendsResponse;
 import dev.holdfast.v1.UpdateBackendsRequest;
@@ -55,8 +50,20 @@ public final class BackendMessages {
                 it.getProblem(),
                 it.getWeight(),
                 List.copyOf(it.getPoolsList()),
-                it.hasFound() ? Optional.of(addresses(it.getFound())) : Optional.empty()))
+                it.hasFound() ? Optional.of(addresses(it.getFound())) : Optional.empty(),
+                checkedAfter(it),
+                it.getIsTentative()))
         .toList();
+  }
+
+  private static long checkedAfter(BackendReport report) {
+    if (report.getCheckedAfter() < 0) {
+      throw Field.of("backends.checked_after")
+          .invalid(
+              "%s is no revision; use one from a response of the store"
+                  .formatted(Long.toUnsignedString(report.getCheckedAfter())));
+    }
+    return report.getCheckedAfter();
   }
 
   private static List<Rdata> addresses(FoundAddresses found) {
@@ -83,10 +90,10 @@ public final class BackendMessages {
   ///
   /// @param reporter its key
   public static ReportBackendsResponse.Builder response(State state, String reporter) {
-    BackendHealth health = new BackendHealth(state, state.clock());
+    BackendVerdicts verdicts = new BackendVerdicts(state, state.clock());
     ReportBackendsResponse.Builder response = ReportBackendsResponse.newBuilder();
     for (String check : state.backends().resultsOf(reporter).keySet()) {
-      Votes votes = health.votes(check, reporter);
+      Votes votes = verdicts.agreed(check, reporter);
       if (votes.isDown()) {
         response.addDown(check);
       }
@@ -95,35 +102,5 @@ public final class BackendMessages {
       }
     }
     return response;
-  }
-
-  public static Backend.Builder backend(String check, Votes votes, BackendReports reports) {
-    Backend.Builder message =
-        Backend.newBuilder()
-            .setCheck(check)
-            .setDown(votes.isDown())
-            .setWeight(votes.weight())
-            .setReportsToChange(votes.reportsToChange());
-    votes.results().values().stream()
-        .flatMap(result -> result.pools().stream())
-        .distinct()
-        .sorted()
-        .forEach(message::addPools);
-    votes
-        .results()
-        .forEach((reporter, result) ->
-            message.addResults(
-                result(Reporter.of(reporter), result)
-                    .setReportedAt(Times.message(reports.byPlanner().get(reporter).at()))));
-    return message;
-  }
-
-  private static PlannerResult.Builder result(Reporter reporter, CheckResult result) {
-    return PlannerResult.newBuilder()
-        .setPlanner(reporter.planner())
-        .setCaller(reporter.caller())
-        .setDown(result.isDown())
-        .setProblem(result.problem())
-        .setSince(Times.message(result.since()));
   }
 }

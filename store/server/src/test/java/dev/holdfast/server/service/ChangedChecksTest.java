@@ -18,6 +18,7 @@ import dev.holdfast.v1.AgreedHealth;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -115,6 +116,31 @@ class ChangedChecksTest {
     apply(new Command.RevokeRole(ofBob));
 
     assertThat(read().getBackends(0).getDown()).isTrue();
+  }
+
+  @Test
+  void marksAResultThatHasNotCounted() {
+    report(TWO, "timeout", List.of("web"));
+    reportFirstSuccess(ONE);
+    assertThat(read().getBackends(0).getNotCounted()).isTrue();
+
+    report(ONE, "", List.of("web"));
+    assertThat(read().getBackends(0).getNotCounted()).isFalse();
+  }
+
+  @Test
+  void aResultThatHasNotCountedDoesNotReachPlannersThatSelectByThemselves() {
+    report(ONE, "timeout", List.of("web"));
+    reportFirstSuccess(TWO);
+    assertThat(read().getBackends(0).getDown()).isTrue();
+  }
+
+  private void reportFirstSuccess(String planner) {
+    apply(
+        new Command.ReportBackends(
+            planner,
+            List.of(
+                new Backend("web", "", 0, List.of(), Optional.empty(), state.revision(), true))));
   }
 
   private static List<String> longChecks(int part) {
