@@ -3,11 +3,14 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.ReportBackendsRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +62,29 @@ class HealthCommandIT {
             """);
     assertThat(SharedNode.done("health", "--output", "json").out())
         .contains("\"check\": \"TCP 192.0.2.1 port 443\"", "\"down\": true", "\"host-3\"");
+  }
+
+  @Test
+  void showsALostPlannerUntilItIsForgotten() {
+    try (TestCluster cluster = TestCluster.start();
+        HoldfastClient client = cluster.client("site")) {
+      Supplier<String> health = () -> Cli.at(cluster.grpcAddresses(), "health").succeeded().out();
+      report(client, "gone", "");
+      cluster.leader().skip(Duration.ofSeconds(15));
+      for (int i = 0; i < 5; i++) {
+        report(client, "running", "timeout");
+        cluster.leader().skip(Duration.ofSeconds(15));
+      }
+      assertThat(health.get())
+          .contains("verdict: down")
+          .containsPattern("gone: has lost its votes; last report at " + TIME);
+
+      Cli.at(cluster.grpcAddresses(), "drift", "--forget", "gone", "--reason", "a test")
+          .succeeded();
+
+      report(client, "running", "timeout");
+      assertThat(health.get()).contains("running: down").doesNotContain("gone");
+    }
   }
 
   private static void report(HoldfastClient client, String planner, String problem) {

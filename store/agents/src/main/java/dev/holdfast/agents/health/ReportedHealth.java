@@ -196,7 +196,7 @@ public final class ReportedHealth implements PoolHealth {
   private void callWithinLimits() {
     try {
       call();
-    } catch (OverLimitException full) {
+    } catch (OverLimitException | ThrottledException full) {
       if (locked(() -> sendsWhole || waiting.isPresent())) {
         throw full;
       }

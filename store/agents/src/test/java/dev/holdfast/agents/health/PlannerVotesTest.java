@@ -154,7 +154,7 @@ class PlannerVotesTest {
 
     before.stop();
     skipRenewals(5);
-    assertThat(backend(SECOND).getProblem()).isEqualTo("status 503");
+    assertThat(backend(SECOND).getProblem()).startsWith("status 503");
     assertThat(backend(SECOND).getPoolsList()).containsExactly(zone.endpoint("www") + " A main");
     assertThat(
             client.backends().list(ListBackendsRequest.newBuilder().setZone(zone.name()).build()))

@@ -15,9 +15,11 @@ import dev.holdfast.contract.Limits;
 import dev.holdfast.v1.CheckCommitRequest;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.ForgetPlannerRequest;
+import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListDriftResponse;
 import dev.holdfast.v1.PageRequest;
+import dev.holdfast.v1.VoteState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -205,6 +207,9 @@ public final class ShowDrift extends ClusterCommand {
     List<Reporter> all =
         page(client, "", 1).getPlannersList().stream().map(DriftText::reporter).toList();
     List<Reporter> named = all.stream().filter(one -> one.planner().equals(name)).toList();
+    if (named.isEmpty() && Reporter.of(name).caller().isEmpty()) {
+      named = lostPlanners(client, name);
+    }
     if (named.isEmpty() || all.contains(Reporter.of(name))) {
       return Reporter.of(name);
     }
@@ -218,5 +223,17 @@ public final class ShowDrift extends ClusterCommand {
                       .collect(Collectors.joining(", "))));
     }
     return named.getFirst();
+  }
+
+  /// Drift no longer lists a silent planner whose zones a peer has, but its backends do.
+  private static List<Reporter> lostPlanners(HoldfastClient client, String name) {
+    return client
+        .backends()
+        .list(ListBackendsRequest.getDefaultInstance())
+        .flatMap(backend -> backend.getNotCountedList().stream())
+        .filter(it -> it.getVote() == VoteState.VOTE_STATE_LOST && it.getPlanner().equals(name))
+        .map(it -> new Reporter(name, it.getCaller()))
+        .distinct()
+        .toList();
   }
 }
