@@ -38,7 +38,10 @@ class MutantsIT {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.holdfast.chaos.simulation.ProtectionBugs#all")
+  @MethodSource({
+    "dev.holdfast.chaos.simulation.ProtectionBugs#all",
+    "dev.holdfast.chaos.simulation.FailOverBugs#all"
+  })
   void findsEachMissingRuleOfTheProtections(Mutation mutation, @TempDir Path folder)
       throws IOException {
     try (Mutant mutant = Mutant.of(mutation, folder)) {
@@ -49,6 +52,7 @@ class MutantsIT {
   @ParameterizedTest
   @MethodSource({
     "dev.holdfast.chaos.simulation.ScriptedBugs#all",
+    "dev.holdfast.chaos.simulation.FailOverBugs#scripted",
     "dev.holdfast.chaos.simulation.SourceBugs#scripted"
   })
   void eachScriptFindsItsBug(Mutation mutation, @TempDir Path folder) throws IOException {

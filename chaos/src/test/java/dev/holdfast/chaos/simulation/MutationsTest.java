@@ -15,6 +15,8 @@ class MutationsTest {
   @MethodSource({
     "dev.holdfast.chaos.simulation.MutantsIT#mutations",
     "dev.holdfast.chaos.simulation.ProtectionBugs#all",
+    "dev.holdfast.chaos.simulation.FailOverBugs#all",
+    "dev.holdfast.chaos.simulation.FailOverBugs#scripted",
     "dev.holdfast.chaos.simulation.SourceBugs#all",
     "dev.holdfast.chaos.simulation.SourceBugs#scripted",
     "dev.holdfast.chaos.simulation.ScriptedBugs#all"

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class ProtectionBugs {
 
   private static final String WRITE = PROTOCOL + "protocol/write/";
-  private static final String SELECTION = PROTOCOL + "wanted/Selection.java";
+  private static final String SELECTION = PROTOCOL + "protocol/selection/";
   private static final String MARKED = PROTOCOL + "protocol/sources/MarkedNames.java";
   private static final List<String> RETIREMENT = List.of("retirement");
   private static final List<String> FAIL_OVER = List.of("fail-over");
@@ -52,18 +52,24 @@ final class ProtectionBugs {
         Mutation.of(
                 "a dead address with a healthy replacement counts as a removal",
                 FAIL_OVER,
-                edit(WRITE + "RemovalLimit.java", "!leavesPoolOf(", "number >= 0 || leavesPoolOf("),
-                edit(WRITE + "RemovalLimit.java", "lost.size() - entering", "lost.size()"))
+                edit(
+                    SELECTION + "RemovalLimit.java",
+                    "!leavesPoolOf(",
+                    "number >= 0 || leavesPoolOf("),
+                edit(SELECTION + "RemovalLimit.java", "lost.size() - entering", "lost.size()"))
             .from(44),
         Mutation.of(
                 "a drain takes the last working address without force",
                 FAIL_OVER,
-                edit(SELECTION, "drained.filter(this::works).isPresent()", "drained.isPresent()"))
+                edit(
+                    SELECTION + "Selection.java",
+                    "has(drained, backends::works)",
+                    "drained.values().isPresent()"))
             .from(100),
         Mutation.of(
                 "the clients of a dead region get no healthy one",
                 FAIL_OVER,
-                edit(SELECTION, "mayBorrow && hasEnough(pool)", "areAllOut && hasEnough(pool)"))
+                edit(SELECTION + "Steps.java", "return mayBorrow ?", "return arePoolsOutOfUse() ?"))
             .from(19),
         Mutation.of(
             "an ALIAS follows its target only in a later step",
@@ -83,10 +89,7 @@ final class ProtectionBugs {
                     WRITE + "GuardCheck.java",
                     ".isBy(rule, state)",
                     ".isBy(rule, state) && !(writer instanceof Writer.Refresh && live.at(owner).definition().isEmpty())"),
-                edit(
-                    WRITE + "AnswerWriter.java",
-                    "!update.before().definition().hasTargets()",
-                    "update.before().definition().isEmpty()"))
+                edit(WRITE + "AnswerWriter.java", "!mayBreakGuard", "definition.isEmpty()"))
             .from(44),
         Mutation.of(
             "a name that answers with dead addresses counts as degraded",
@@ -101,7 +104,7 @@ final class ProtectionBugs {
                 "a guard keeps dead addresses before drained ones",
                 FAIL_OVER,
                 edit(
-                    WRITE + "RemovalLimit.java",
+                    SELECTION + "RemovalLimit.java",
                     "Comparator.comparing(Fact::isDown).thenComparing(Fact::drained)",
                     "Comparator.comparing(Fact::drained).thenComparing(Fact::isDown)"))
             .from(17),
@@ -109,14 +112,17 @@ final class ProtectionBugs {
             "a guard that keeps an address drops the weights",
             CONTAINMENT,
             edit(
-                WRITE + "RemovalLimit.java",
+                SELECTION + "RemovalLimit.java",
                 "isWeighted ? List.copyOf(weights.values()) : List.of()",
                 "List.of()")),
         Mutation.of(
                 "the healthy share of a pool is counted without weights",
                 FAIL_OVER,
-                edit(SELECTION, "works ? weight(member) : 0", "works ? 1 : 0"),
-                edit(SELECTION, "value()) ? weight(member) : 0", "value()) ? 1 : 0"))
+                edit(SELECTION + "Backends.java", "works ? weight(member) : 0", "works ? 1 : 0"),
+                edit(
+                    SELECTION + "Backends.java",
+                    "value()) ? weight(member) : 0",
+                    "value()) ? 1 : 0"))
             .from(230));
   }
 

@@ -15,6 +15,7 @@ final class ScriptedBugs {
   private static final String PLANNER =
       "../store/agents/src/main/java/dev/holdfast/agents/planner/";
   private static final String WRITE = PROTOCOL + "protocol/write/";
+  private static final String SELECTION = PROTOCOL + "protocol/selection/";
   private static final String JUDGES = SIMULATION + "protections/";
   private static final Edit NO_EXCUSE_BESIDE_LAST_RESORT =
       edit(JUDGES + "FailOverJudge.java", "|| !hasLastResort", "|| true");
@@ -53,7 +54,7 @@ final class ScriptedBugs {
         of(
             "anAliasBesideAStaticFamilyLosesWhatItsTargetLoses",
             "fail-over",
-            edit(WRITE + "Answers.java", "&& contents.has(other)", "&& false")),
+            edit(SELECTION + "Answers.java", "&& contents.has(other)", "&& false")),
         of(
             "velocityMayKeepAnAddressBesideADeadLastResort",
             "fail-over",
@@ -87,7 +88,10 @@ final class ScriptedBugs {
         of(
             "anAnswerFromTwoPoolsKeepsNoDeadAddressOfThePoolThatItLeaves",
             "fail-over",
-            edit(WRITE + "RemovalLimit.java", "|| Stream.concat(", "|| false && Stream.concat(")),
+            edit(
+                SELECTION + "RemovalLimit.java",
+                "|| Stream.concat(",
+                "|| false && Stream.concat(")),
         of(
             "anEditStaysWholeAfterAPeerHadNewerFiles",
             "containment",

@@ -1,21 +1,27 @@
 package dev.holdfast.chaos.simulation.protections;
 
+import dev.holdfast.access.Grant;
+import dev.holdfast.access.Principal;
+import dev.holdfast.access.Role;
+import dev.holdfast.access.Scope;
 import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.enactor.EnactorPass;
 import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planner.Planner;
-import dev.holdfast.chaos.simulation.actor.SimulatedHealth;
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
 import dev.holdfast.chaos.simulation.actor.SimulatedPlans;
 import dev.holdfast.chaos.simulation.actor.StoreCalls;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Checkout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The product's planners and enactors, and the leader's refreshes and retirements. Before any
 /// write of an agent, others may act, so that the write is late.
@@ -53,6 +60,9 @@ final class Agents {
   private long seenEvents;
   private Instant recheckAt = Instant.MIN;
 
+  /// The number of the newest files; 0 while they have no order.
+  private long version;
+
   private interface Work {
     void run() throws InterruptedException;
   }
@@ -70,7 +80,7 @@ final class Agents {
     this.chance = chance;
     this.beforeWrite = beforeWrite;
     for (int left = plannerCount; left > 0; left--) {
-      planners.add(new PlannerProcess("planner-" + left));
+      planners.add(new PlannerProcess(new Reporter("planner-" + left, "planner-" + left)));
     }
     EnactorOptions options = EnactorOptions.DEFAULT.withSliceSize(sliceSize);
     for (String name : ENACTORS) {
@@ -95,10 +105,17 @@ final class Agents {
     }
   }
 
+  /// Gives the files numbers. Without an order, the store takes a revert for outdated files if it
+  /// comes from a planner with a new name.
+  void numberFiles() {
+    version = 1;
+  }
+
   /// Replaces the files. Each planner gets them at one of its next steps.
   void publish(PlanFiles next) {
     files = next;
-    parsed = folder(next.contents(), Optional.empty());
+    version += version > 0 ? 1 : 0;
+    parsed = folder(next.contents(), version, Optional.empty());
     areFilesBroken = false;
   }
 
@@ -107,10 +124,14 @@ final class Agents {
     areFilesBroken = true;
   }
 
-  private static FolderContents folder(PlannedContents contents, Optional<String> problem) {
+  private static FolderContents folder(
+      PlannedContents contents, long version, Optional<String> problem) {
     SortedMap<DomainName, FolderContents.Zone> zones = new TreeMap<>();
-    Catalogue.ZONES.forEach(
-        zone -> zones.put(zone, new FolderContents.Zone(!contents.isEmpty(), problem)));
+    Catalogue.ZONES.forEach(zone ->
+        zones.put(
+            zone,
+            new FolderContents.Zone(
+                !contents.isEmpty(), problem, Optional.of(Checkout.of(version)), false)));
     return new FolderContents(contents, SortedTable.copyOf(zones), Optional.empty());
   }
 
@@ -118,10 +139,55 @@ final class Agents {
     return chance.below(planners.size());
   }
 
+  /// @param number counted from 0
+  PlannerProcess planner(int number) {
+    return planners.get(number);
+  }
+
   void restartPlanner() {
-    int index = somePlanner();
-    String name = planners.get(index).name;
-    unlessBusy(name, () -> planners.set(index, new PlannerProcess(name)));
+    PlannerProcess planner = planner(somePlanner());
+    if (!planner.isBusy()) {
+      planner.restart(false);
+    }
+  }
+
+  /// Lets time pass in steps. After each step, the planners report and the leader refreshes.
+  void keepChecking(int steps, Duration step) {
+    for (int left = steps; left > 0; left--) {
+      world.pass(step);
+      for (PlannerProcess planner : planners) {
+        planner.check();
+        refresh();
+      }
+    }
+  }
+
+  /// Ends all faults of planners.
+  void repairPlanners() {
+    for (PlannerProcess planner : planners) {
+      world.unreachable(planner.name).clear();
+      if (!world.hasRole(planner.name, Scope.STORE)) {
+        planner.toggleRole(Scope.STORE);
+      }
+      if (planner.isPaused) {
+        planner.restart(false);
+      }
+    }
+  }
+
+  /// Switches access control on. Each planner may plan in the whole store.
+  void enableAccess() {
+    Stream.concat(
+            Stream.concat(Stream.of(Commands.CALLER, "leader"), ENACTORS.stream())
+                .map(it -> new Grant(new Principal(it), Role.ADMIN, Scope.STORE)),
+            planners.stream().map(it -> World.plannerRole(it.name, Scope.STORE)))
+        .forEach(grant -> store.apply(Commands.CALLER, new Command.GrantRole(grant)));
+    store.apply(Commands.CALLER, new Command.EnableAccess());
+  }
+
+  /// Whether no agent is between a read and a write.
+  boolean areIdle() {
+    return busy.isEmpty();
   }
 
   /// One planner gets no newer files until the next rest.
@@ -169,7 +235,7 @@ final class Agents {
     unlessBusy("leader", () -> store.refresh(beforeWrite));
   }
 
-  /// Lets every agent take one step; returns whether a plan, a head or a name has changed.
+  /// Lets every agent take one step; returns whether a plan, a head, a vote or a name has changed.
   boolean round() {
     State before = store.state();
 
@@ -182,12 +248,14 @@ final class Agents {
     enact();
     return before.zones() != store.state().zones()
         || before.plans() != store.state().plans()
-        || before.sources() != store.state().sources();
+        || before.sources() != store.state().sources()
+        || before.verdicts().byCheck() != store.state().verdicts().byCheck();
   }
 
   /// Runs the agents until nothing changes any more, and has that state judged.
   void rest() {
     cutOff.clear();
+
     for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
       if (rounds > MOST_ROUNDS) {
         throw Property.PROGRESS.broken("the agents do not come to rest", rounds + " rounds");
@@ -196,12 +264,22 @@ final class Agents {
       world.pass(Duration.ofSeconds(quiet == 0 ? 3 : 11));
       quiet = round() ? 0 : quiet + 1;
     }
-    store.judgeRest(areFilesBroken ? Optional.empty() : Optional.of(files));
+    boolean areFilesKnown = !areFilesBroken && planners.stream().anyMatch(PlannerProcess::plans);
+    store.judgeRest(
+        areFilesKnown ? Optional.of(files) : Optional.empty(),
+        planners.stream()
+            .filter(it -> !it.isPaused && it.hasZones)
+            .map(it -> it.reporter)
+            .toList());
   }
 
   /// A planner from one start to the next.
-  private final class PlannerProcess {
+  final class PlannerProcess {
+    private final Reporter reporter;
+
+    /// The name of the caller, which stays when the planner gets another name.
     private final String name;
+
     private final Checks checks;
     private final Planner planner;
 
@@ -209,25 +287,66 @@ final class Agents {
     private PlanFiles own = new PlanFiles(new TreeMap<>());
     private FolderContents folder = FolderContents.NONE;
 
-    PlannerProcess(String name) {
-      this.name = name;
-      this.checks = new Checks(name, world, store);
+    private boolean isPaused;
+    private boolean hasZones;
+    private long ownVersion;
+
+    PlannerProcess(Reporter reporter) {
+      this.reporter = reporter;
+      this.name = reporter.caller();
+      this.checks = new Checks(reporter, world, store, beforeWrite);
       StoreCalls calls = store.calls(name, beforeWrite, this::wrote);
       this.planner =
           new Planner(
-              new Planner.Identity(name, "plans", ""),
+              new Planner.Identity(reporter.planner(), "plans", ""),
               () -> folder,
               FilesHistory.NONE,
-              new SimulatedHealth(name, calls, checks::run),
+              checks,
               new SimulatedPlannerStore(name, chance, EventLog.OFF, calls, () -> {}),
               world::now);
+    }
+
+    String caller() {
+      return name;
+    }
+
+    boolean isBusy() {
+      return busy.contains(name);
+    }
+
+    boolean isPaused() {
+      return isPaused;
+    }
+
+    /// The planner takes no more steps. It is gone, unless it is woken or restarted.
+    void pause() {
+      isPaused = true;
+    }
+
+    void wake() {
+      isPaused = false;
+      checks.wake();
+    }
+
+    /// Replaces this process, and returns the checks of the next one.
+    Checks restart(boolean isRenamed) {
+      PlannerProcess next =
+          new PlannerProcess(isRenamed ? new Reporter(reporter.planner() + "b", name) : reporter);
+      planners.set(planners.indexOf(this), next);
+
+      return next.checks;
+    }
+
+    private void ifRunning(Work work) {
+      if (!isPaused) {
+        unlessBusy(name, work);
+      }
     }
 
     private void wrote(Outcome outcome) {
       if (outcome instanceof Outcome.PlanOpened(long generation)) {
         store.opened(generation, own, false, own == files);
-      } else if (outcome instanceof Outcome.BackendsReported) {
-        checks.reported();
+
       } else if (outcome instanceof Outcome.PlannerReported) {
         store.retirements().reported(name, found);
       } else if (outcome instanceof Outcome.PlanSealed
@@ -236,37 +355,54 @@ final class Agents {
       }
     }
 
+    /// The files have both zones, so a planner with a role in only one of them only checks
+    /// backends.
+    private boolean plans() {
+      return !isPaused && world.hasRole(name, Scope.STORE);
+    }
+
+    /// Grants this planner's caller the role in a scope, or revokes it.
+    void toggleRole(Scope scope) {
+      Grant grant = World.plannerRole(name, scope);
+      store.apply(
+          Commands.CALLER,
+          world.hasRole(name, scope)
+              ? new Command.RevokeRole(grant)
+              : new Command.GrantRole(grant));
+    }
+
     void plan(boolean getsFiles) {
-      unlessBusy(
-          name,
-          () -> {
-            if (areFilesBroken) {
-              folder = folder(folder.contents(), Optional.of("a syntax error"));
-              found = RetirementJudge.Folder.BROKEN;
-            } else if (!cutOff.contains(name) && (getsFiles || own.entries().isEmpty())) {
-              own = files;
-              folder = parsed;
-              found = RetirementJudge.Folder.GOOD;
-            }
-            planner.followFiles();
-            planner.report();
-          });
+      if (!plans()) {
+        return;
+      }
+      ifRunning(() -> {
+        hasZones = true;
+        if (areFilesBroken) {
+          folder = folder(folder.contents(), ownVersion, Optional.of("a syntax error"));
+          found = RetirementJudge.Folder.BROKEN;
+        } else if (!cutOff.contains(name) && (getsFiles || own.entries().isEmpty())) {
+          own = files;
+          ownVersion = version;
+          folder = parsed;
+          found = RetirementJudge.Folder.GOOD;
+        }
+        planner.followFiles();
+        planner.report();
+      });
     }
 
     void loseFiles() {
-      unlessBusy(
-          name,
-          () -> {
-            own = new PlanFiles(new TreeMap<>());
-            folder = FolderContents.NONE;
-            found = RetirementJudge.Folder.GONE;
-            planner.followFiles();
-            planner.report();
-          });
+      ifRunning(() -> {
+        own = new PlanFiles(new TreeMap<>());
+        folder = FolderContents.NONE;
+        found = RetirementJudge.Folder.GONE;
+        planner.followFiles();
+        planner.report();
+      });
     }
 
     void check() {
-      unlessBusy(name, planner::followHealth);
+      ifRunning(planner::followHealth);
     }
   }
 }

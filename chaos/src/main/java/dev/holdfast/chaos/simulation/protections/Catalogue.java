@@ -24,6 +24,7 @@ final class Catalogue {
 
   static final int SITES = 4;
   static final int SERVERS = 4;
+  static final int RISE = 5;
 
   private static final double WEIGHTED = 0.3;
 
@@ -73,6 +74,11 @@ final class Catalogue {
 
   private static List<DomainName> join(List<List<DomainName>> lists) {
     return lists.stream().flatMap(List::stream).toList();
+  }
+
+  /// Checks have one of two schedules.
+  static int otherRise(int rise) {
+    return rise == RISE ? 2 : RISE;
   }
 
   static DomainName zoneOf(DomainName owner) {
@@ -178,7 +184,7 @@ final class Catalogue {
       Stated.Policy policy,
       boolean isWeighted) {
     Stated.Pooled record =
-        new Stated.Pooled(30, chain, office, own, policy, PATHS.getFirst(), new TreeMap<>());
+        new Stated.Pooled(30, chain, office, own, policy, PATHS.getFirst(), RISE, new TreeMap<>());
     if (isWeighted) {
       for (List<String> pool : record.pools()) {
         pool.stream()

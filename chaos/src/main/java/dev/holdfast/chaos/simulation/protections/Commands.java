@@ -5,10 +5,12 @@ import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -115,6 +117,12 @@ final class Commands {
   void grant(List<String> rules, List<DomainName> names, int uses) {
     send(
         new Command.GrantOverride(rules, names, uses == 1 ? HOUR : Duration.ofDays(1), uses, true));
+  }
+
+  void allowFailingClosed(List<DomainName> names) {
+    send(
+        new Command.GrantOverride(
+            List.of(Guards.FAIL_CLOSED), names, Limits.WITHOUT_END, 1, false));
   }
 
   void setStages(DomainName zone) {

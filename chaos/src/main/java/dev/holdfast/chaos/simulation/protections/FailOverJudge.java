@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.simulation.protections;
 
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Velocity;
@@ -8,6 +9,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.NameCondition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +18,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -24,9 +27,10 @@ import java.util.stream.Stream;
 
 /// No client gets a dead or drained value while its record has a healthy one that is not drained.
 ///
-/// A value is dead if the check of its record fails, and good if it is neither dead nor drained.
-/// The judge checks all names at rest. It also checks each write of a name whose backends have been
-/// reported truly, so that no undo brings a dead address back even for a moment.
+/// A value is dead if the planners have last found it so, and good if it is neither dead nor
+/// drained. The judge checks every write, however long ago those findings were, so that no dead
+/// address comes back even for a moment. At rest it checks all names, and the findings must then be
+/// the true state of the [World].
 final class FailOverJudge {
 
   private record Loss(Instant at, String address) {}
@@ -111,6 +115,47 @@ final class FailOverJudge {
     gone.forEach(address -> known.add(new Loss(world.now(), address)));
   }
 
+  /// At rest, each verdict that a name uses is the truth. The only excuses are that no planner
+  /// checks the zone, that blind planners are the majority, or that a silent planner still has its
+  /// vote.
+  ///
+  /// @param running the planners that check backends
+  void judgeKnowledge(View view, List<Reporter> running) {
+    for (DomainName zone : Catalogue.ZONES) {
+      List<Reporter> voters =
+          running.stream().filter(it -> world.mayPlan(it.caller(), zone)).toList();
+      view.names().values().stream()
+          .filter(name -> name.owner().isWithin(zone))
+          .flatMap(name -> name.probes().stream())
+          .distinct()
+          .filter(probe -> !probe.isLookup() || view.leavesStore(probe.value()))
+          .forEach(probe -> judgeKnowledge(view, zone, probe, voters));
+    }
+  }
+
+  private void judgeKnowledge(View view, DomainName zone, Probe probe, List<Reporter> voters) {
+    Optional<Ballots.Count> count = world.ballots().count(zone, probe);
+    Optional<Finding> verdict = count.map(Ballots.Count::verdict);
+    Finding truth = world.truth(probe, view);
+    if (verdict.equals(Optional.of(truth))) {
+      return;
+    }
+    Map<Reporter, Finding> votes = new HashMap<>(count.map(Ballots.Count::votes).orElse(Map.of()));
+    // The store counts a silence from the witness's next report.
+    Duration longest = Reports.MINUTE.plus(Reports.LONGEST_GAP);
+    votes
+        .keySet()
+        .removeIf(silent ->
+            voters.stream()
+                .anyMatch(it -> world.reports().silence(silent, it).compareTo(longest) >= 0));
+    voters.forEach(it -> votes.put(it, world.seenBy(it.caller(), probe, view)));
+    if (!voters.isEmpty() && !verdict.equals(Optional.of(Ballots.majority(votes)))) {
+      throw Property.FAIL_OVER.broken(
+          "answers rest on a verdict that is not true", zone, probe, truth, count);
+    }
+    world.count(Situation.EXCUSED_BY_PLANNERS);
+  }
+
   /// @param conditions that the store reports
   void judgeRest(View view, Map<DomainName, NameCondition> conditions) {
     for (View.Name name : view.names().values()) {
@@ -154,7 +199,7 @@ final class FailOverJudge {
     for (RecordType family : Catalogue.FAMILIES) {
       if (name.wanted().get(family) instanceof Stated.Alias(String target)
           && !world.isFrozen(name.owner())
-          && !leavesStore(act.after(), target)
+          && !act.after().leavesStore(target)
           && !world
               .resolve(act.before(), target, family, Stated.Client.OFFICE)
               .equals(world.resolve(act.after(), target, family, Stated.Client.OFFICE))) {
@@ -167,59 +212,46 @@ final class FailOverJudge {
   private boolean isBadAlias(View view, View.Name name, RecordType family) {
     return name.wanted().get(family) instanceof Stated.Alias(String target)
         && name.answer(family).stream()
-            .anyMatch(
-                address -> isDrained(name, address) || isDeadAt(view, target, family, address));
+            .anyMatch(address ->
+                isDrained(name, address) || world.isFoundDownAt(view, target, family, address));
   }
 
   private boolean isDrained(View.Name name, String address) {
-    return !world.drains(name.owner(), address).isEmpty();
-  }
-
-  private boolean isDeadAt(View view, String target, RecordType family, String address) {
-    if (leavesStore(view, target)) {
-      return false;
-    }
-    View.Name source = view.source(DomainName.of(target));
-    return failsCheck(source, family, address)
-        || source.answer(RecordType.CNAME).stream()
-            .anyMatch(next ->
-                isDeadAt(view, next, family, address)
-                    || failsCheck(source, RecordType.CNAME, next)
-                        && world
-                            .resolve(view, next, family, Stated.Client.ELSEWHERE)
-                            .contains(address));
-  }
-
-  private boolean failsCheck(View.Name name, RecordType type, String value) {
-    return name.wanted().get(type) instanceof Stated.Pooled record
-        && record.members().contains(value)
-        && !world.passes(new World.Probe(value, record.path()));
-  }
-
-  private static boolean leavesStore(View view, String target) {
-    return target.equals(Catalogue.CDN)
-        || view.at(DomainName.of(target)).answer(RecordType.CNAME).contains(Catalogue.CDN);
+    return world.drained(name.owner(), address) != World.Drained.NO;
   }
 
   /// An ALIAS keeps its live addresses if an edit points it at a name that has been retired.
-  private boolean hasNoAddress(View view, String target) {
+  private boolean hasNoAddress(View view, View.Name name, String target) {
     return Catalogue.FAMILIES.stream()
-        .allMatch(family -> world.resolve(view, target, family, Stated.Client.ELSEWHERE).isEmpty());
+        .allMatch(family -> offered(view, name, target, family, Stated.Client.ELSEWHERE).isEmpty());
+  }
+
+  /// The addresses of a target in the store, or those that planners have last found outside it.
+  private SortedSet<String> offered(
+      View view, View.Name name, String target, RecordType family, Stated.Client client) {
+    return view.leavesStore(target)
+        ? world
+            .ballots()
+            .verdict(name.owner(), Probe.lookup(target, family))
+            .orElse(Finding.UP)
+            .addresses()
+        : world.resolve(view, target, family, client);
   }
 
   private void judgeAlias(View view, View.Name name, RecordType family, boolean isAtRest) {
     if (!(name.wanted().get(family) instanceof Stated.Alias(String target))
-        || hasNoAddress(view, target)) {
+        || hasNoAddress(view, name, target)) {
       return;
     }
     for (Stated.Client client : Stated.Client.values()) {
-      SortedSet<String> offered = world.resolve(view, target, family, client);
+      SortedSet<String> offered = offered(view, name, target, family, client);
       SortedSet<String> answer = name.answer(family, client);
       List<String> undrained =
           offered.stream().filter(address -> !isDrained(name, address)).toList();
       boolean needsNoDrained =
           isAtRest
-              && undrained.stream().anyMatch(address -> !isDeadAt(view, target, family, address));
+              && undrained.stream()
+                  .anyMatch(address -> !world.isFoundDownAt(view, target, family, address));
       if (!(needsNoDrained ? undrained : offered).containsAll(answer)
           || !answer.containsAll(undrained)
           || answer.isEmpty() != offered.isEmpty()) {
@@ -249,39 +281,40 @@ final class FailOverJudge {
       this.client = client;
       this.answer = name.answer(type, client);
       this.members = record.members();
-      Stream.concat(members.stream(), Stream.of(record.own()))
-          .filter(value -> isDrained(value, _ -> true))
+      record.values().stream()
+          .filter(value -> drainOf(value) != World.Drained.NO)
           .forEach(drained::add);
     }
 
-    /// The target of a CNAME is drained if all its addresses are.
-    private boolean isDrained(String value, Predicate<Command.Drain> counts) {
-      Collection<String> addresses =
-          type.isAddress() ? List.of(value) : world.resolve(view, value, RecordType.A, client);
-      for (String address : addresses) {
-        List<Command.Drain> drains = world.drains(name.owner(), address);
-        if (drains.isEmpty() || drains.stream().noneMatch(counts)) {
-          return false;
-        }
-      }
-      return !addresses.isEmpty();
+    private World.Drained drainOf(String value) {
+      return world.drained(view, name.owner(), probe(value));
     }
 
-    private World.Probe probe(String value) {
-      return new World.Probe(value, record.path());
+    private Probe probe(String value) {
+      return record.probe(value);
     }
 
     private boolean isDead(String value) {
-      return members.contains(value) && !world.passes(probe(value));
+      return members.contains(value) && world.isFoundDown(name.owner(), probe(value));
     }
 
     private boolean isGood(String value) {
       return !isDead(value) && !drained.contains(value);
     }
 
+    /// Whether clients have to be moved to this value. That needs a verdict, and a fresh one if a
+    /// drain may be the reason.
+    private boolean isOffered(String value) {
+      return isGood(value)
+          && (answer.contains(value)
+              || (drained.isEmpty()
+                  ? world.ballots().verdict(name.owner(), probe(value)).isPresent()
+                  : !isUnchecked(value)));
+    }
+
     /// Whether at least half of the members that are not drained are healthy, by weight.
     private boolean hasEnough(List<String> pool) {
-      int good = weight(pool, this::isGood);
+      int good = weight(pool, this::isOffered);
       return good > 0 && 2 * good >= weight(pool, value -> !drained.contains(value));
     }
 
@@ -297,13 +330,27 @@ final class FailOverJudge {
       return answer.size() == 1 || name.weight(value, client) == record.weight(value);
     }
 
-    /// A value that a guard or a policy keeps in the answer may also keep its earlier weight.
+    /// A value that a guard or a policy keeps in the answer may keep its earlier weight, or get a
+    /// lower one. A dead value that a guard keeps gets no more clients than a healthy one.
     void judgeWeights(View.Name was) {
+      int lightest =
+          answer.stream()
+              .filter(this::isGood)
+              .mapToInt(value -> name.weight(value, client))
+              .min()
+              .orElse(Integer.MAX_VALUE);
       for (String value : answer) {
+        int weight = name.weight(value, client);
         if (!hasStatedWeight(value)
-            && !(was.answer(type, client).contains(value)
-                && was.weight(value, client) == name.weight(value, client))) {
+            && !(was.answer(type, client).contains(value) && weight <= was.weight(value, client))) {
           throw broken(Property.CONTAINMENT, "a write gives a value a weight that is not wanted");
+        }
+        if (isDead(value)
+            && weight > lightest
+            && !name.answersAs(was, type)
+            && !isOfPolicy(List.of(value))) {
+          throw broken(
+              Property.FAIL_OVER, "a guard gives a dead value more clients than a healthy one");
         }
       }
     }
@@ -317,16 +364,20 @@ final class FailOverJudge {
           && pool.stream()
               .anyMatch(
                   value -> !isDead(value) && earlier.contains(value) && !answer.contains(value))
-          && pool.stream().anyMatch(this::isGood)
-          && isHalf(pool, value -> !isDead(value))
-          && members.stream().allMatch(value -> world.isKnown(probe(value)))) {
+          && pool.stream().anyMatch(this::isOffered)
+          && isHalf(pool, value -> !isDead(value))) {
         throw broken(Property.FAIL_OVER, "a write removes a working address and keeps a dead one");
       }
     }
 
     private BreachException broken(Property property, String what) {
       return property.broken(
-          what, name, type + " for " + client, "dead " + world.dead(), "drained " + drained);
+          what,
+          name,
+          type + " for " + client,
+          "dead " + members.stream().filter(this::isDead).toList(),
+          "drained " + drained,
+          "unchecked " + members.stream().filter(this::isUnchecked).toList());
     }
 
     void judgeWrite(Act act, Set<String> earlier) {
@@ -346,19 +397,29 @@ final class FailOverJudge {
           && losesWorkingValue(act, earlier)) {
         throw broken(Property.FAIL_OVER, "an edit replaces a working value with an unchecked one");
       }
+      if (act.isEnactment()
+          && !act.plan().orElseThrow().isManual()
+          && act.editedTypes(name.owner()).contains(type)
+          && added.stream()
+              .anyMatch(value ->
+                  isOld(value) && !act.before().at(name.owner()).answer(type).contains(value))) {
+        throw broken(
+            Property.FAIL_OVER, "a planner's edit moves clients because of an old verdict");
+      }
       if (type.isAddress()
           && added.stream().anyMatch(value -> !isGood(value))
-          && members.stream().allMatch(value -> world.isKnown(probe(value)))
-          && members.stream().anyMatch(this::isGood)
+          && members.stream().anyMatch(this::isOffered)
           && !isOfPolicy(added)) {
         throw broken(Property.FAIL_OVER, "a write adds a dead or drained value");
       }
     }
 
     private boolean isUnchecked(String value) {
-      return members.contains(value)
-          && !world.isReported(probe(value), true)
-          && !world.isReported(probe(value), false);
+      return members.contains(value) && !world.ballots().isFresh(name.owner(), probe(value));
+    }
+
+    private boolean isOld(String value) {
+      return isUnchecked(value) && world.ballots().verdict(name.owner(), probe(value)).isPresent();
     }
 
     private boolean isNewCheck(Act act, String value) {
@@ -370,9 +431,11 @@ final class FailOverJudge {
     private boolean losesWorkingValue(Act act, Set<String> earlier) {
       return act.before().at(name.owner()).wanted().get(type) instanceof Stated.Pooled old
           && earlier.stream()
-              .filter(value -> !answer.contains(value) && !isDrained(value, _ -> true))
-              .map(value -> new World.Probe(value, old.path()))
-              .anyMatch(probe -> world.passes(probe) && world.isKnown(probe));
+              .filter(value -> !answer.contains(value) && drainOf(value) == World.Drained.NO)
+              .map(value -> old.probe(value))
+              .anyMatch(probe ->
+                  !world.isFoundDown(name.owner(), probe)
+                      && world.ballots().isFresh(name.owner(), probe));
     }
 
     void judgeRest() {
@@ -381,7 +444,7 @@ final class FailOverJudge {
         if (isBad) {
           world.count(Situation.EXCUSED_BY_FREEZE);
         }
-      } else if (members.stream().noneMatch(this::isGood)) {
+      } else if (members.stream().noneMatch(this::isOffered)) {
         judgeLastWorkingValue();
         world.count(Situation.NOTHING_HEALTHY);
       } else if (!isBad) {
@@ -411,17 +474,27 @@ final class FailOverJudge {
     }
 
     private boolean maySpare(String value) {
-      return !isDead(value) && !isDrained(value, Command.Drain::isForced);
+      return !isDead(value)
+          && drainOf(value) != World.Drained.FORCED
+          && (answer.contains(value)
+              || world.ballots().verdict(name.owner(), probe(value)).isPresent());
     }
 
     private void judgeFailBack() {
       List<String> first = record.poolsOf(client).getFirst();
-      if (hasEnough(first) && !first.stream().filter(this::isGood).allMatch(answer::contains)) {
+      if (hasEnough(first) && !first.stream().filter(this::isOffered).allMatch(answer::contains)) {
         throw broken(Property.FAIL_OVER, "a good member of the preferred pool is not answered");
       }
       if (hasEnough(first)
-          && !first.stream().filter(this::isGood).allMatch(this::hasStatedWeight)) {
+          && !first.stream().filter(this::isOffered).allMatch(this::hasStatedWeight)) {
         throw broken(Property.FAIL_OVER, "a good member of the preferred pool has a wrong weight");
+      }
+      if (drained.isEmpty()
+          && members.stream().allMatch(this::isOffered)
+          && !answer.equals(Set.copyOf(first))) {
+        throw broken(
+            Property.FAIL_OVER,
+            "all backends are healthy, but the answer is not that of a new name");
       }
       if (!answer.containsAll(first)) {
         world.count(Situation.FAILED_OVER);
@@ -443,7 +516,7 @@ final class FailOverJudge {
         case FAIL_OPEN -> isOpen && record.pools().stream().noneMatch(this::hasEnough);
         case KEEP_LAST ->
             chain.stream()
-                .filter(pool -> pool.stream().anyMatch(this::isGood))
+                .filter(pool -> pool.stream().anyMatch(this::isOffered))
                 .findFirst()
                 .map(pool -> isOpen && !hasEnough(pool))
                 .orElse(!hasDrained || isSpared);
@@ -469,7 +542,7 @@ final class FailOverJudge {
           || !hasLastResort
               && !keepsLastAnswer()
               && Stream.concat(record.pools().stream(), Stream.of(List.of(record.own())))
-                  .map(pool -> pool.stream().filter(this::isGood).toList())
+                  .map(pool -> pool.stream().filter(this::isOffered).toList())
                   .noneMatch(good -> !good.isEmpty() && answer.containsAll(good))) {
         return false;
       }
@@ -484,7 +557,7 @@ final class FailOverJudge {
     private boolean keepsLastAnswer() {
       return record.policy() == Stated.Policy.KEEP_LAST
           && !drained.containsAll(answer)
-          && record.poolsOf(client).stream().flatMap(List::stream).noneMatch(this::isGood);
+          && record.poolsOf(client).stream().flatMap(List::stream).noneMatch(this::isOffered);
     }
 
     private boolean isExhausted(VelocityLimit limit) {

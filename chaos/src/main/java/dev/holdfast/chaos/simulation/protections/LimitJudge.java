@@ -109,6 +109,11 @@ final class LimitJudge {
     }
   }
 
+  /// A restore deletes all plans.
+  void restored() {
+    rollingOut = Optional.empty();
+  }
+
   private boolean isReturn(Instant at, DomainName owner, SortedMap<RecordType, Stated> next) {
     Replaced last = replaced.get(owner);
     return last != null
@@ -133,6 +138,7 @@ final class LimitJudge {
               && !edits.isByHand(owner)
               && !waitsForPerson.test(owner)
               && !world.isFrozen(owner)
+              && !DeadEditJudge.hasDeadValue(world, view, owner, entry)
               && !view.at(owner).wanted().isEmpty()
               && !files.differences(view.at(owner)).isEmpty()) {
             throw Property.PROGRESS.broken("a return is held up", view.at(owner), entry);

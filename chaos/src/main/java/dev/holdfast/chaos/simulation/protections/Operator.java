@@ -5,6 +5,7 @@ import dev.holdfast.chaos.simulation.actor.SimulatedNames;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
@@ -19,12 +20,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Everything that people, gates and backends do. Each run has its own mix of these actions, so
@@ -32,7 +36,7 @@ import java.util.stream.Stream;
 final class Operator {
 
   private static final List<String> GUARDS_OF_NAMES =
-      List.of(MaxRemoval.RULE, Velocity.RULE, MinAddresses.RULE);
+      List.of(MaxRemoval.RULE, Velocity.RULE, MinAddresses.RULE, Guards.DEAD_ANSWER);
 
   private final World world;
   private final Store store;
@@ -152,6 +156,63 @@ final class Operator {
     Catalogue.ZONES.stream().filter(_ -> chance.happens(0.9)).forEach(this::allowRetiring);
   }
 
+  /// From here on, most actions disturb planners and backends.
+  void concentrateOnPlanners() {
+    PlannerFaults faults = new PlannerFaults(world, agents, chance, story);
+    List<Runnable> others = List.copyOf(actions);
+    actions.clear();
+    actions.addAll(
+        Collections.nCopies(chance.pick(List.of(1, 2, 6)), () -> chance.pick(others).run()));
+    actions.addAll(Collections.nCopies(5, faults::disturb));
+    actions.addAll(Collections.nCopies(3, faults::letPlannersReport));
+    actions.addAll(Collections.nCopies(3, this::changeHealth));
+    Stream.<Runnable>of(
+            this::drainOrUndrain, this::editSchedule, this::restore, this::submitWithoutAddresses)
+        .forEach(action ->
+            actions.addAll(Collections.nCopies(chance.pick(List.of(0, 0, 1, 2)), action)));
+    if (chance.happens(0.3)) {
+      agents.enableAccess();
+      actions.addAll(Collections.nCopies(4, faults::changeRole));
+    }
+    if (chance.happens(0.6)) {
+      commands.allowFailingClosed(chance.happens(0.7) ? Catalogue.ZONES : favourites);
+    }
+  }
+
+  private void editSchedule() {
+    PlanFiles next = files().copy();
+    for (DomainName owner : chance.happens(0.5) ? Set.of(someName()) : files().entries().keySet()) {
+      if (next.entries().containsKey(owner)) {
+        changePools(next, owner, Stated.Pooled::withOtherSchedule);
+      }
+    }
+    world.count(Situation.SCHEDULE_EDITED);
+    publish(next);
+  }
+
+  private void restore() {
+    if (agents.areIdle()) {
+      story.log(Commands.CALLER, () -> "restores a backup");
+      world.count(Situation.RESTORED);
+      store.restore();
+    }
+  }
+
+  /// A faulty plan leaves the names that may fail closed with only a text.
+  private void submitWithoutAddresses() {
+    PlanFiles faulty = new PlanFiles(new TreeMap<>());
+    for (View.Name name : store.view().names().values()) {
+      if (name.wanted().get(RecordType.A) instanceof Stated.Pooled record
+          && record.policy() == Stated.Policy.FAIL_CLOSED
+          && !Catalogue.ZONES.contains(name.owner())) {
+        faulty
+            .entries()
+            .put(name.owner(), new TreeMap<>(Map.of(RecordType.TXT, Catalogue.text(chance))));
+      }
+    }
+    commands.submit(faulty, _ -> true);
+  }
+
   private void allowRetiring(DomainName zone) {
     commands.allowRetiring(zone, 1 + chance.below(3));
   }
@@ -261,9 +322,14 @@ final class Operator {
   }
 
   private static void changePath(PlanFiles files, DomainName owner, String path) {
+    changePools(files, owner, record -> record.withPath(path));
+  }
+
+  private static void changePools(
+      PlanFiles files, DomainName owner, UnaryOperator<Stated.Pooled> change) {
     SortedMap<RecordType, Stated> entry = new TreeMap<>(files.entries().get(owner));
     entry.replaceAll(
-        (_, stated) -> stated instanceof Stated.Pooled pooled ? pooled.withPath(path) : stated);
+        (_, stated) -> stated instanceof Stated.Pooled pooled ? change.apply(pooled) : stated);
     files.entries().put(owner, entry);
   }
 
@@ -316,7 +382,8 @@ final class Operator {
 
   private void editByHand() {
     DomainName owner = someName();
-    if (store.view().at(owner).addresses().isEmpty()) {
+    View.Name name = store.view().at(owner);
+    if (name.addresses().isEmpty() && !name.pooled().containsKey(RecordType.A)) {
       return;
     }
     switch (chance.below(6)) {
@@ -442,6 +509,7 @@ final class Operator {
   void clearTheWay() {
     story.log(Commands.CALLER, () -> "clears the way for the newest files");
     agents.publish(files());
+    agents.repairPlanners();
     world.freezes().forEach(held -> commands.send(new Command.Unfreeze(held)));
     store.state().plans().sealedNewestFirst().stream()
         .filter(plan -> !plan.origin().isPlanner())

@@ -83,7 +83,7 @@ record PlanFiles(SortedMap<DomainName, SortedMap<RecordType, Stated>> entries) {
           "{type: ALIAS, ttl: %d, value: %s}".formatted(ALIAS_TTL_SECONDS, target);
       case Stated.Kept() -> "{type: %s, value: unused, octodns: {ignored: true}}".formatted(type);
       case Stated.Pooled pooled ->
-          ("{type: %s, ttl: %d, value: '%s', dynamic: %s, holdfast: {policy: %s},"
+          ("{type: %s, ttl: %d, value: '%s', dynamic: %s, holdfast: {policy: %s, rise: %d},"
                   + " octodns: {healthcheck: {host: shop.test, path: %s}}}")
               .formatted(
                   type,
@@ -91,6 +91,7 @@ record PlanFiles(SortedMap<DomainName, SortedMap<RecordType, Stated>> entries) {
                   pooled.own(),
                   dynamic(pooled),
                   pooled.policy().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                  pooled.rise(),
                   pooled.path());
     };
   }

@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 /// The properties that the judges check.
 enum Property {
   FAIL_OVER,
+  STEADINESS,
+  VERDICTS,
+  ROOM,
   CONTAINMENT,
   RETIREMENT,
   TRUTH,

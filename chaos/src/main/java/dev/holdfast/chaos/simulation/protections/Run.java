@@ -31,6 +31,9 @@ final class Run implements Scenario.Play<Situation> {
   /// In a random mix, a name seldom stays out of the files for long enough to be retired.
   private final boolean retiresNames;
 
+  /// In a random mix, the reports of several planners seldom span a minute.
+  private final boolean disturbsPlanners;
+
   private boolean isDisturbed;
 
   /// @param isLogged whether to keep a log of events
@@ -39,11 +42,16 @@ final class Run implements Scenario.Play<Situation> {
     this.chance = new SeededRandom(seed);
     this.hasOneEdit = seed % 7 == 0;
     this.retiresNames = !hasOneEdit && seed % 3 == 0;
+    this.disturbsPlanners = !hasOneEdit && seed % 3 == 2;
     this.story = new EventLog(timeline, isLogged);
     this.world = new World(timeline);
     this.store = new Store(world, story);
     SeededRandom ofAgents = chance.fork("agents");
-    int planners = 1 + (retiresNames ? ofAgents.below(3) : ofAgents.pick(List.of(0, 0, 1)));
+    int planners =
+        1
+            + (retiresNames || disturbsPlanners
+                ? ofAgents.below(3)
+                : ofAgents.pick(List.of(0, 0, 1)));
     int sliceSize = ofAgents.pick(List.of(3, 1000, 1000));
     this.agents = new Agents(world, store, planners, sliceSize, ofAgents, this::beforeWrite);
     this.operator = new Operator(world, store, agents, chance.fork("operator"), story);
@@ -61,19 +69,30 @@ final class Run implements Scenario.Play<Situation> {
 
   @Override
   public void play() {
+    if (disturbsPlanners) {
+      agents.numberFiles();
+    }
     operator.createZones();
     if (retiresNames) {
       operator.addPair();
     }
     agents.rest();
     store.enacted().clear();
-    operator.protectZones();
+    // The guards on removals keep names from failing closed.
+    if (!disturbsPlanners || chance.happens(0.5)) {
+      operator.protectZones();
+    }
     if (hasOneEdit) {
       operator.concentrateOnOneEdit();
     } else if (retiresNames) {
       operator.concentrateOnRetirement();
+    } else if (disturbsPlanners) {
+      operator.concentrateOnPlanners();
     }
-    int mostActions = retiresNames ? MOST_ACTIONS_WITH_RETIREMENT : MOST_ACTIONS;
+    int mostActions =
+        retiresNames
+            ? MOST_ACTIONS_WITH_RETIREMENT
+            : disturbsPlanners ? 2 * MOST_ACTIONS : MOST_ACTIONS;
     for (int period = 0; period < PERIODS; period++) {
       isDisturbed = true;
       for (int left = chance.below(mostActions); left >= 0; left--) {

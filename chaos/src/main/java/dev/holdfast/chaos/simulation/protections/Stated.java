@@ -23,6 +23,7 @@ sealed interface Stated {
   /// @param office the only pool of the office's clients; empty if the record has no rule for them
   /// @param own the record's own value
   /// @param path of the check
+  /// @param rise of the check
   /// @param weights of the members whose weight is not 1
   record Pooled(
       int ttl,
@@ -31,6 +32,7 @@ sealed interface Stated {
       String own,
       Policy policy,
       String path,
+      int rise,
       SortedMap<String, Integer> weights)
       implements Stated {
 
@@ -57,7 +59,22 @@ sealed interface Stated {
     }
 
     Pooled withPath(String other) {
-      return new Pooled(ttl, chain, office, own, policy, other, weights);
+      return new Pooled(ttl, chain, office, own, policy, other, rise, weights);
+    }
+
+    Pooled withOtherSchedule() {
+      return new Pooled(ttl, chain, office, own, policy, path, Catalogue.otherRise(rise), weights);
+    }
+
+    /// The members and the record's own value.
+    List<String> values() {
+      List<String> values = members();
+      values.add(own);
+      return values;
+    }
+
+    Probe probe(String value) {
+      return new Probe(value, path, rise);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.access.Scope;
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.actor.StoreCalls;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.judge.ForwardOnly;
@@ -10,6 +11,7 @@ import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.Restoration;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.sources.RetirementTransitions;
@@ -20,7 +22,6 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.server.drift.DrainSurvey;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
@@ -45,14 +46,18 @@ final class Store {
   private final EditJudge edits;
   private final List<LimitJudge> limits;
   private final FailOverJudge failOvers;
+  private final CauseJudge causes;
   private final TruthJudge truth;
   private final RetirementJudge retirements;
+  private final VerdictJudge verdicts;
+  private final ClosingJudge closings;
+  private final DeadEditJudge deadEdits;
+  private final HistoryJudge histories = new HistoryJudge();
   private final List<Promise> promises =
       List.of(
           new ForwardOnly(),
           NeverEmpty.acrossZones(
-              Catalogue.ALL,
-              (before, step, owner) -> retires(step, owner) || hidesWildcard(before, step, owner)));
+              Catalogue.ALL, (_, step, owner) -> retires(step, owner) || failsClosed(step, owner)));
   private final WaitingNames waiting = new WaitingNames();
   private final Map<Long, Act.Submitted> plans = new HashMap<>();
   private final List<Long> enacted = new ArrayList<>();
@@ -68,6 +73,10 @@ final class Store {
     this.edits = new EditJudge(world);
     this.limits = Catalogue.ZONES.stream().map(zone -> new LimitJudge(world, edits, zone)).toList();
     this.failOvers = new FailOverJudge(world);
+    this.causes = new CauseJudge(world);
+    this.verdicts = new VerdictJudge(world);
+    this.closings = new ClosingJudge(world);
+    this.deadEdits = new DeadEditJudge(world);
     this.truth = new TruthJudge(world);
     this.retirements = new RetirementJudge(world);
   }
@@ -79,14 +88,9 @@ final class Store {
         || retired.contains(Catalogue.WILDCARD) && Catalogue.BELOW_WILDCARD.contains(owner);
   }
 
-  /// A known gap of the product: `never-empty` does not judge the first records of a name. If a new
-  /// name fails closed at once, its TXT record hides the addresses of the wildcard.
-  private static boolean hidesWildcard(State before, Step step, DomainName owner) {
-    View.Name name = View.EMPTY.next(step.state().zones()).at(owner);
-    return before.zones().contents(owner).isEmpty()
-        && name.answers().containsKey(RecordType.TXT)
-        && name.wanted().get(RecordType.A) instanceof Stated.Pooled record
-        && record.policy() == Stated.Policy.FAIL_CLOSED;
+  private boolean failsClosed(Step step, DomainName owner) {
+    return step.reply().outcome() instanceof Outcome.Refreshed
+        && ClosingJudge.endsAtClosedName(view, owner);
   }
 
   RetirementJudge retirements() {
@@ -138,7 +142,16 @@ final class Store {
     };
   }
 
+  /// @param part what the command reports, in the judges' terms
+  void report(Command.ReportBackends command, Reports.Part part) {
+    apply(part.planner().caller(), command, Optional.of(part));
+  }
+
   Reply apply(String caller, Command command) {
+    return apply(caller, command, Optional.empty());
+  }
+
+  private Reply apply(String caller, Command command, Optional<Reports.Part> part) {
     State before = state;
     revisionBefore = state.revision();
     Request request = new Request(Optional.empty(), caller, "simulated", command);
@@ -158,11 +171,16 @@ final class Store {
     world.count(Situation.COMMAND);
     events += isEvent(act) ? 1 : 0;
     world.follow(command, act.outcome());
+    judgeVerdicts(act, part.filter(_ -> act.outcome() instanceof Outcome.BackendsReported));
     retirements.judge(act);
     promises.forEach(promise -> promise.judge(before, request, step));
     limits.forEach(judge -> judge.judge(act));
     edits.judge(act);
+    causes.judge(act);
     failOvers.judge(act);
+    closings.judge(act, state.zones());
+    deadEdits.judge(act);
+    histories.judge(act, before, state);
     if (act.isEnactment() && !act.edited().isEmpty()) {
       enacted.add(command.enactedPlan());
     }
@@ -178,13 +196,39 @@ final class Store {
     return step.reply();
   }
 
+  private void judgeVerdicts(Act act, Optional<Reports.Part> accepted) {
+    accepted.ifPresent(world.reports()::follow);
+    boolean changesRoles =
+        act.command() instanceof Command.GrantRole || act.command() instanceof Command.RevokeRole;
+    verdicts.judge(
+        state.verdicts(),
+        new VerdictJudge.Occasion(accepted, changesRoles, view, state.revision()));
+  }
+
+  /// Makes a backup, and restores it at once. The agents keep running.
+  void restore() {
+    state =
+        Restoration.of(state.at(world.now()), Restoration.USUAL_LEAP, Commands.CALLER, "simulated");
+    view = view.next(state.zones());
+    events++;
+    enacted.clear();
+    changeLeader();
+    world.restored();
+    limits.forEach(LimitJudge::restored);
+    verdicts.judge(
+        state.verdicts(),
+        new VerdictJudge.Occasion(Optional.empty(), false, view, state.revision()));
+  }
+
   private static boolean isEvent(Act act) {
     return act.isEnactment()
         ? act.outcome().refusals().isEmpty() || !act.edited().isEmpty()
         : !(act.command() instanceof Command.ReportPlanner
             || act.command() instanceof Command.OfferVersions
             || act.command() instanceof Command.Retire && act.retired().isEmpty()
-            || act.command() instanceof Command.ReportBackends report && report.unchanged());
+            || act.command() instanceof Command.ReportBackends report
+                && report.backends().isEmpty()
+                && act.outcome().equals(new Outcome.BackendsReported(0)));
   }
 
   /// Counts the commands after which a refused plan may pass.
@@ -220,7 +264,17 @@ final class Store {
     if (act.command() instanceof Command.StageRecordSets stage) {
       words.append(stage.endpoints().stream().map(Command.Desired::owner).toList());
     } else if (act.command() instanceof Command.ReportBackends report) {
-      words.append(report.backends().size()).append(" checks");
+      words.append(
+          "%s reports %d results, removes %d, and finds down %s"
+              .formatted(
+                  report.planner(),
+                  report.backends().size(),
+                  report.removed().size(),
+                  report.backends().stream()
+                      .filter(it -> !it.problem().isEmpty())
+                      .map(it -> Checks.probe(it.check()).value())
+                      .distinct()
+                      .toList()));
     } else {
       words.append(act.command());
     }
@@ -234,6 +288,9 @@ final class Store {
   boolean refresh(Runnable beforeWrite) {
     index.moveTo(state, world.now());
     Optional<Command.Refresh> refresh = index.nextRefresh();
+    if (refresh.isEmpty()) {
+      causes.settle(view);
+    }
     refresh.ifPresent(command -> {
       beforeWrite.run();
       apply("leader", command);
@@ -298,8 +355,12 @@ final class Store {
   /// Judges a state in which no agent has anything left to do.
   ///
   /// @param files that all planners have, unless they are broken
-  void judgeRest(Optional<PlanFiles> files) {
+  /// @param running the planners that check backends
+  void judgeRest(Optional<PlanFiles> files, List<Reporter> running) {
     world.count(Situation.REST);
+    verdicts.judgeRest(view);
+    closings.judgeRest(view);
+    failOvers.judgeKnowledge(view, running);
     failOvers.judgeRest(view, index.abnormal());
     files.ifPresent(it ->
         limits.forEach(judge -> judge.judgeRest(view, it, owner -> waitsForPerson(owner, it))));

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// What each name answers in one state, and what the store shows as wanted there. The judges trust
 /// neither: [EditJudge] checks each change of the second against the command that made it, and
@@ -30,6 +32,9 @@ import java.util.concurrent.ConcurrentHashMap;
 record View(Map<DomainName, Name> names) {
 
   static final View EMPTY = new View(Map.of()).next(Zones.NONE);
+
+  /// The TXT value of a name that has failed closed and has no other record.
+  static final String PLACEHOLDER = "\"holdfast: no healthy backend\"";
 
   private static final Map<Rdata, String> TEXTS = new ConcurrentHashMap<>();
 
@@ -58,6 +63,38 @@ record View(Map<DomainName, Name> names) {
       SortedSet<String> values = new TreeSet<>();
       answers.getOrDefault(type, List.of()).forEach(values::addAll);
       return values;
+    }
+
+    SortedMap<RecordType, Stated.Pooled> pooled() {
+      SortedMap<RecordType, Stated.Pooled> records = new TreeMap<>();
+      wanted.forEach((type, stated) -> {
+        if (stated instanceof Stated.Pooled record) {
+          records.put(type, record);
+        }
+      });
+      return records;
+    }
+
+    /// Whether all clients get the same values of this type, with the same weights.
+    boolean answersAs(Name other, RecordType type) {
+      return Stream.of(Stated.Client.values())
+          .allMatch(client ->
+              answer(type, client).equals(other.answer(type, client))
+                  && answer(type, client).stream()
+                      .allMatch(value -> weight(value, client) == other.weight(value, client)));
+    }
+
+    /// The checks of its pools, and the lookups of its ALIAS.
+    List<Probe> probes() {
+      List<Probe> probes = new ArrayList<>();
+      wanted.forEach((type, stated) -> {
+        if (stated instanceof Stated.Pooled record) {
+          record.members().forEach(value -> probes.add(record.probe(value)));
+        } else if (stated instanceof Stated.Alias(String target)) {
+          probes.add(Probe.lookup(target, type));
+        }
+      });
+      return probes;
     }
 
     SortedSet<String> addresses() {
@@ -108,7 +145,9 @@ record View(Map<DomainName, Name> names) {
               set.hasVariants()
                   ? new TreeSet<>(texts(set.type(), set.variants().getFirst().rdata()))
                   : values));
-      name.wanted.put(set.type(), new Stated.Fixed(set.ttlSeconds(), values));
+      if (!values.equals(Set.of(PLACEHOLDER))) {
+        name.wanted.put(set.type(), new Stated.Fixed(set.ttlSeconds(), values));
+      }
       readWeights(name, set);
     }
     Definition definition = live.map(Live::definition).orElse(Definition.NONE);
@@ -144,6 +183,7 @@ record View(Map<DomainName, Name> names) {
         texts(set.type(), set.lastResort().rdata()).getFirst(),
         Stated.Policy.valueOf(set.policy().action().name()),
         set.check().path(),
+        set.check().schedule().rise(),
         weights);
   }
 
@@ -180,6 +220,17 @@ record View(Map<DomainName, Name> names) {
   /// Whether anything is wanted for the clients of this name, at the name or at the wildcard.
   boolean serves(DomainName owner) {
     return !at(owner).wanted.isEmpty() || !source(owner).wanted.isEmpty();
+  }
+
+  boolean uses(DomainName zone, Probe probe) {
+    return names.values().stream()
+        .anyMatch(name -> name.owner.isWithin(zone) && name.probes().contains(probe));
+  }
+
+  /// Whether only a planner's lookup can find the addresses of an ALIAS's target.
+  boolean leavesStore(String target) {
+    return target.equals(Catalogue.CDN)
+        || at(DomainName.of(target)).answer(RecordType.CNAME).contains(Catalogue.CDN);
   }
 
   /// How many names of a zone have records.

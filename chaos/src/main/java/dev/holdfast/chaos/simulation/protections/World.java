@@ -1,8 +1,14 @@
 package dev.holdfast.chaos.simulation.protections;
 
+import dev.holdfast.protocol.state.Limits;
+
+import dev.holdfast.access.Grant;
+import dev.holdfast.access.Principal;
+import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.chaos.simulation.engine.Timeline;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
@@ -13,11 +19,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -27,16 +35,21 @@ import java.util.TreeSet;
 /// the orders of the operator that the store has accepted.
 final class World {
 
-  /// What a check contacts.
-  record Probe(String value, String path) {}
-
-  private record Report(Instant until, Map<Probe, Boolean> isUp) {}
+  /// The constants are in the order of their strength.
+  enum Drained {
+    NO,
+    YES,
+    FORCED
+  }
 
   private record Order<C>(C command, Instant until) {}
 
   private final Timeline timeline;
   private final SortedSet<String> dead = new TreeSet<>();
-  private final Map<String, Report> reports = new TreeMap<>();
+  private final Map<String, Set<String>> unreachable = new HashMap<>();
+  private final Reports reports;
+  private final Ballots ballots;
+  private final Set<Grant> grants = new HashSet<>();
   private final SortedMap<Long, Order<Command.Drain>> drains = new TreeMap<>();
   private final Map<Long, Order<Command.GrantOverride>> overrides = new TreeMap<>();
   private final List<Command.Held> freezes = new ArrayList<>();
@@ -45,9 +58,12 @@ final class World {
 
   private final Map<Situation, Long> counts = new EnumMap<>(Situation.class);
   private int cdnSite = 3;
+  private boolean hasAccessControl;
 
   World(Timeline timeline) {
     this.timeline = timeline;
+    this.reports = new Reports(timeline);
+    this.ballots = new Ballots(reports);
   }
 
   Instant now() {
@@ -72,10 +88,6 @@ final class World {
     return dead;
   }
 
-  boolean passes(Probe probe) {
-    return !dead.contains(probe.value) && !probe.path.equals(Catalogue.MISSPELT_PATH);
-  }
-
   void moveCdn(int site) {
     cdnSite = site;
   }
@@ -93,24 +105,96 @@ final class World {
     return addresses;
   }
 
-  void reported(String planner, Map<Probe, Boolean> isUp) {
-    reports.put(planner, new Report(now().plus(Duration.ofMinutes(1)), isUp));
+  /// The backends whose checks fail at this caller's planner although they may work. The set may be
+  /// changed.
+  Set<String> unreachable(String caller) {
+    return unreachable.computeIfAbsent(caller, _ -> new HashSet<>());
   }
 
-  /// Whether a report of the last minute has this result.
-  boolean isReported(Probe probe, boolean isUp) {
-    Instant now = now();
-    for (Report report : reports.values()) {
-      if (now.isBefore(report.until) && Objects.equals(report.isUp.get(probe), isUp)) {
-        return true;
+  /// The result that this caller's planner gets at this moment.
+  Finding seenBy(String caller, Probe probe, View view) {
+    Finding truth = truth(probe, view);
+    return unreachable(caller).contains(probe.value())
+        ? new Finding(true, truth.addresses())
+        : truth;
+  }
+
+  /// The true state of a backend. A lookup never fails.
+  Finding truth(Probe probe, View view) {
+    boolean isDown =
+        !probe.isLookup()
+            && (dead.contains(probe.value()) || probe.path().equals(Catalogue.MISSPELT_PATH));
+    if (!probe.isOfName()) {
+      return isDown ? Finding.DOWN : Finding.UP;
+    }
+    RecordType family =
+        probe.path().equals(RecordType.AAAA.toString()) ? RecordType.AAAA : RecordType.A;
+    return new Finding(isDown, resolve(view, probe.value(), family, Stated.Client.ELSEWHERE));
+  }
+
+  Reports reports() {
+    return reports;
+  }
+
+  Ballots ballots() {
+    return ballots;
+  }
+
+  boolean isFoundDown(DomainName owner, Probe probe) {
+    return ballots.verdict(owner, probe).filter(Finding::isDown).isPresent();
+  }
+
+  /// Whether a value has been found dead by the check of this name, or by that of its ALIAS's
+  /// target.
+  boolean isFoundDown(View view, View.Name name, RecordType type, String value) {
+    Stated stated = name.wanted().get(type);
+    return stated instanceof Stated.Alias(String target)
+        ? isFoundDownAt(view, target, type, value)
+        : stated instanceof Stated.Pooled record
+            && record.members().contains(value)
+            && isFoundDown(name.owner(), record.probe(value));
+  }
+
+  /// Whether a check on the way from `target` to an address has found that way dead.
+  boolean isFoundDownAt(View view, String target, RecordType family, String address) {
+    if (view.leavesStore(target)) {
+      return false;
+    }
+    View.Name source = view.source(DomainName.of(target));
+    return isFoundDown(view, source, family, address)
+        || source.answer(RecordType.CNAME).stream()
+            .anyMatch(next ->
+                isFoundDownAt(view, next, family, address)
+                    || isFoundDown(view, source, RecordType.CNAME, next)
+                        && resolve(view, next, family, Stated.Client.ELSEWHERE).contains(address));
+  }
+
+  /// How strongly a value of a pool is drained. The target of a CNAME is drained if all its
+  /// addresses are.
+  Drained drained(View view, DomainName owner, Probe probe) {
+    if (drains.isEmpty() || !probe.isOfName()) {
+      return drained(owner, probe.value());
+    }
+    SortedSet<String> addresses =
+        probe.value().equals(Catalogue.CDN)
+            ? ballots.verdict(owner, probe).orElse(Finding.UP).addresses()
+            : view.at(DomainName.of(probe.value())).addresses();
+    return addresses.stream()
+        .map(it -> drained(owner, it))
+        .min(Comparator.naturalOrder())
+        .orElse(Drained.NO);
+  }
+
+  Drained drained(DomainName owner, String address) {
+    Drained found = Drained.NO;
+    for (Order<Command.Drain> drain : drains.values()) {
+      if (found != Drained.FORCED
+          && now().isBefore(drain.until)
+          && covers(drain.command, owner, address)) {
+        found = drain.command.isForced() ? Drained.FORCED : Drained.YES;
       }
     }
-    return false;
-  }
-
-  /// Whether the store has been sent the true result, and no other.
-  boolean isKnown(Probe probe) {
-    return isReported(probe, passes(probe)) && !isReported(probe, !passes(probe));
+    return found;
   }
 
   void follow(Command command, Outcome outcome) {
@@ -126,7 +210,13 @@ final class World {
     } else if (command instanceof Command.GrantOverride grant) {
       overrides.put(
           ((Outcome.OverrideGranted) outcome).override(),
-          new Order<>(grant, now().plus(grant.validFor())));
+          new Order<>(grant, grant.validFor().equals(Limits.WITHOUT_END) ? Instant.MAX : now().plus(grant.validFor())));
+    } else if (command instanceof Command.GrantRole(Grant grant)) {
+      grants.add(grant);
+    } else if (command instanceof Command.RevokeRole(Grant grant)) {
+      grants.remove(grant);
+    } else if (command instanceof Command.EnableAccess) {
+      hasAccessControl = true;
     } else if (command instanceof Command.Freeze freeze) {
       freezes.add(freeze.held());
     } else if (command instanceof Command.Unfreeze unfreeze) {
@@ -138,19 +228,32 @@ final class World {
     }
   }
 
-  List<Long> drains() {
-    return List.copyOf(drains.keySet());
+  /// A restored store has no reports, and of the overrides only the permissions to fail closed.
+  void restored() {
+    reports.clear();
+    overrides.values().removeIf(it -> !it.command.rules().contains(Guards.FAIL_CLOSED));
   }
 
-  /// The drains in force that cover an address at a name.
-  List<Command.Drain> drains(DomainName owner, String address) {
-    List<Command.Drain> found = new ArrayList<>(0);
-    for (Order<Command.Drain> drain : drains.values()) {
-      if (now().isBefore(drain.until) && covers(drain.command, owner, address)) {
-        found.add(drain.command);
-      }
-    }
-    return found;
+  static Grant plannerRole(String caller, Scope scope) {
+    return new Grant(new Principal(caller), Role.PLANNER, scope);
+  }
+
+  boolean hasRole(String caller, Scope scope) {
+    return !hasAccessControl || grants.contains(plannerRole(caller, scope));
+  }
+
+  boolean mayPlan(String caller, DomainName zone) {
+    return hasRole(caller, Scope.STORE) || hasRole(caller, new Scope.OneZone(zone));
+  }
+
+  /// The operator grants this permission at an apex, or at names that have none below them.
+  boolean mayFailClosed(DomainName owner) {
+    return hasOverride(Guards.FAIL_CLOSED, owner)
+        || hasOverride(Guards.FAIL_CLOSED, Catalogue.zoneOf(owner));
+  }
+
+  List<Long> drains() {
+    return List.copyOf(drains.keySet());
   }
 
   /// The operator drains only networks of whole bytes, in one zone or in the whole store.

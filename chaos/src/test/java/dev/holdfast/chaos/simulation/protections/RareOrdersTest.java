@@ -89,6 +89,7 @@ public class RareOrdersTest {
             "127.9.1.1",
             Stated.Policy.FALLBACK,
             "/health",
+            Catalogue.RISE,
             new TreeMap<>()));
     run.agents.rest();
     run.operator.setGuards(SHOP, OptionalInt.of(2), OptionalInt.empty(), Optional.empty());

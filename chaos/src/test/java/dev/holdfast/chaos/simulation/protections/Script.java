@@ -56,7 +56,8 @@ final class Script {
   }
 
   static Stated.Pooled pooled(Stated.Policy policy, String own, List<List<String>> chain) {
-    return new Stated.Pooled(30, chain, List.of(), own, policy, "/health", new TreeMap<>());
+    return new Stated.Pooled(
+        30, chain, List.of(), own, policy, "/health", Catalogue.RISE, new TreeMap<>());
   }
 
   /// Gives these names an entry with only an A record.

@@ -1,0 +1,152 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.MinAddresses;
+import dev.holdfast.record.DomainName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.stream.IntStream;
+
+/// An answer changes only by an edit, a drain, a new result, a lost vote or the end of a guard's
+/// wait.
+///
+/// Whenever the leader has nothing to refresh, the judge notes what the answer of each name rests
+/// on. The next change of that answer needs a change of these grounds. The verdicts among them have
+/// passed [VerdictJudge], so only a new result or a lost vote changes one. So the expiry of a
+/// report, the start of a planner, a new leader and a restore are no causes.
+final class CauseJudge {
+  /// What is known of one value of a pool.
+  private record Known(Optional<Boolean> isDown, World.Drained drained) {}
+
+  /// @param awaited the checks without a fresh verdict, if a drain may be waiting for them
+  private record Grounds(List<Known> values, GuardSettings guards, List<Probe> awaited) {}
+
+  private final World world;
+
+  /// A name is missing from the time of a cause until its answer has followed.
+  private final Map<DomainName, Grounds> settled = new HashMap<>();
+
+  CauseJudge(World world) {
+    this.world = world;
+  }
+
+  /// The leader has found that no refresh is due. A frozen name has not followed its grounds.
+  void settle(View view) {
+    for (View.Name name : view.names().values()) {
+      if (!world.isFrozen(name.owner())) {
+        settled.put(name.owner(), grounds(view, name));
+      }
+    }
+  }
+
+  private Grounds grounds(View view, View.Name name) {
+    DomainName owner = name.owner();
+    List<Known> values = new ArrayList<>();
+    List<Probe> probes = new ArrayList<>();
+    name.pooled()
+        .values()
+        .forEach(record -> {
+          for (String value : record.values()) {
+            Probe probe = record.probe(value);
+            probes.add(probe);
+            values.add(
+                new Known(
+                    world.ballots().verdict(owner, probe).map(Finding::isDown),
+                    world.drained(view, owner, probe)));
+          }
+        });
+    boolean hasDrain = values.stream().anyMatch(it -> it.drained != World.Drained.NO);
+    probes.removeIf(probe -> !hasDrain || world.ballots().isFresh(owner, probe));
+    return new Grounds(values, world.guards(owner), probes);
+  }
+
+  void judge(Act act) {
+    for (DomainName owner : act.written()) {
+      View.Name was = act.before().at(owner);
+      View.Name name = act.after().at(owner);
+      if (!act.editedTypes(owner).isEmpty()) {
+        settled.remove(owner);
+      } else if (name.pooled().keySet().stream().anyMatch(type -> !name.answersAs(was, type))) {
+        Grounds earlier = settled.remove(owner);
+        if (earlier != null) {
+          judgeChange(act.after(), was, name, earlier);
+        }
+      }
+    }
+  }
+
+  private void judgeChange(View view, View.Name was, View.Name name, Grounds earlier) {
+    Grounds present = grounds(view, name);
+    if (isOnlyDrainedMore(earlier.values, present.values)
+        && present.awaited.containsAll(earlier.awaited)) {
+      judgeDrain(was, name);
+    }
+    if (!present.values.equals(earlier.values) || !present.awaited.containsAll(earlier.awaited)) {
+      world.count(Situation.CHANGED_BY_FACTS);
+    } else if (!present.guards.equals(earlier.guards) || endsWait(view, was, name)) {
+      world.count(Situation.CHANGED_AFTER_WAIT);
+    } else {
+      throw Property.STEADINESS.broken(
+          "an answer changes without a cause", was, name, present.values);
+    }
+  }
+
+  /// Whether nothing has happened but the start of drains without force.
+  private static boolean isOnlyDrainedMore(List<Known> earlier, List<Known> present) {
+    return !earlier.equals(present)
+        && IntStream.range(0, earlier.size())
+            .allMatch(i ->
+                earlier.get(i).isDown.equals(present.get(i).isDown)
+                    && earlier.get(i).drained.compareTo(present.get(i).drained) <= 0
+                    && present.get(i).drained != World.Drained.FORCED);
+  }
+
+  /// A drain moves no client from a working value to one that only an old verdict calls healthy.
+  /// The record's own value is the last resort, whatever is known of it.
+  private void judgeDrain(View.Name was, View.Name name) {
+    DomainName owner = name.owner();
+    name.pooled()
+        .forEach((type, record) -> {
+          for (Stated.Client client : Stated.Client.values()) {
+            boolean hasWorked =
+                was.answer(type, client).stream()
+                    .anyMatch(value -> !world.isFoundDown(owner, record.probe(value)));
+            if (hasWorked
+                && name.answer(type, client).stream()
+                    .allMatch(value ->
+                        !was.answer(type).contains(value)
+                            && !value.equals(record.own())
+                            && !world.ballots().isFresh(owner, record.probe(value)))) {
+              throw Property.FAIL_OVER.broken(
+                  "a drain moves clients because of an old verdict", was, name);
+            }
+          }
+        });
+  }
+
+  /// A guard only keeps values, so the end of its wait adds none. Only `min-addresses` keeps
+  /// working ones.
+  private boolean endsWait(View view, View.Name was, View.Name name) {
+    DomainName owner = name.owner();
+    boolean mayLoseWorking =
+        world.guards(owner).minAddresses().isPresent()
+            && world.hasOverride(MinAddresses.RULE, owner);
+    return name.pooled().entrySet().stream()
+        .allMatch(it -> {
+          SortedSet<String> earlier = was.answer(it.getKey());
+          SortedSet<String> answer = name.answer(it.getKey());
+          return earlier.containsAll(answer)
+              && (mayLoseWorking
+                  || earlier.stream()
+                      .filter(value -> !answer.contains(value))
+                      .map(it.getValue()::probe)
+                      .allMatch(probe ->
+                          world.isFoundDown(owner, probe)
+                              || world.drained(view, owner, probe) != World.Drained.NO));
+        });
+  }
+}

@@ -1,0 +1,250 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.backend.Ballot;
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.backend.Verdicts;
+import dev.holdfast.chaos.simulation.judge.BreachException;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.Rdata;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+
+/// Only a new result or a lost vote changes a verdict. The judge compares the stored votes before
+/// and after each step, and demands a reason for each difference from its own record of [Reports]
+/// and roles.
+final class VerdictJudge {
+  /// What has happened in a step.
+  ///
+  /// @param report the one that the store has accepted in this step
+  record Occasion(Optional<Reports.Part> report, boolean changesRoles, View view, long revision) {}
+
+  private final World world;
+  private final Map<Reporter, Duration> spanAtInheritance = new HashMap<>();
+  private Verdicts seen = Verdicts.NONE;
+
+  VerdictJudge(World world) {
+    this.world = world;
+  }
+
+  void judge(Verdicts stored, Occasion occasion) {
+    Set<String> checks =
+        new LinkedHashSet<>(occasion.changesRoles ? stored.byCheck().keySet() : Set.of());
+    seen.byCheck().differences(stored.byCheck(), (check, _, _) -> checks.add(check));
+    occasion.report.ifPresent(
+        part -> part.removed().forEach(probe -> checks.add(Checks.key(probe))));
+
+    for (DomainName zone : Catalogue.ZONES) {
+      // A check can begin with the count that its other schedule had before this step.
+      Map<Probe, Optional<Ballots.Count>> next = new HashMap<>();
+      for (String check : checks) {
+        Probe probe = Checks.probe(check);
+        Optional<Ballot> ballot = stored.ballot(check, caller -> world.mayPlan(caller, zone));
+        next.put(
+            probe,
+            new Difference(zone, probe, occasion, origin(zone, probe, ballot, occasion))
+                .judged(ballot));
+      }
+      next.forEach(
+          (probe, count) -> world.ballots().at(zone).compute(probe, (_, _) -> count.orElse(null)));
+    }
+    seen = stored;
+    occasion.report.ifPresent(part -> judgeUnconfirmed(part.planner()));
+  }
+
+  /// A planner that has reported for a minute after an expiry has no vote on a check that it does
+  /// not report. A vote that a check has taken from its other schedule begins that minute anew.
+  private void judgeUnconfirmed(Reporter planner) {
+    Map<Probe, Checks.Result> results = world.reports().of(planner);
+    Duration span = world.reports().span(planner);
+    if (results.isEmpty()
+        || span.minus(spanAtInheritance.getOrDefault(planner, Duration.ZERO))
+                .compareTo(Reports.MINUTE)
+            < 0) {
+      return;
+    }
+    for (DomainName zone : Catalogue.ZONES) {
+      world
+          .ballots()
+          .at(zone)
+          .forEach((probe, count) -> {
+            if (!results.containsKey(probe) && count.votes().containsKey(planner)) {
+              throw Property.VERDICTS.broken(
+                  "a planner keeps a vote on a check that it does not run", planner, probe);
+            }
+          });
+    }
+  }
+
+  /// The count from which a ballot goes on. After a change of roles, that is the count which the
+  /// same callers, or most of them, have had at any names.
+  private Optional<Ballots.Count> origin(
+      DomainName zone, Probe probe, Optional<Ballot> ballot, Occasion occasion) {
+    if (!occasion.changesRoles || ballot.isEmpty()) {
+      return world.ballots().count(zone, probe);
+    }
+    List<String> callers = ballot.get().callers();
+    ToLongFunction<Ballot> common = it -> it.callers().stream().filter(callers::contains).count();
+    return seen.ballots(Checks.key(probe)).stream()
+        .filter(it -> common.applyAsLong(it) > 0)
+        .max(Comparator.comparingLong(common).thenComparingInt(it -> -it.callers().size()))
+        .map(VerdictJudge::read);
+  }
+
+  private static Ballots.Count read(Ballot ballot) {
+    Map<Reporter, Finding> votes = new LinkedHashMap<>();
+    ballot
+        .votes()
+        .forEach(it -> votes.put(Reporter.of(it.planner()), finding(it.isDown(), it.found())));
+    return new Ballots.Count(
+        finding(ballot.verdict().isDown(), ballot.verdict().found()), votes, ballot.revision());
+  }
+
+  /// At rest, the store has no verdict that neither a name nor a planner needs.
+  void judgeRest(View view) {
+    for (String check : seen.byCheck().keySet()) {
+      Probe probe = Checks.probe(check);
+      if (!world.reports().has(probe)
+          && Catalogue.ZONES.stream()
+              .noneMatch(zone -> view.uses(zone, probe) || view.uses(zone, probe.sibling()))) {
+        throw Property.ROOM.broken("a verdict stays that nothing needs", probe);
+      }
+    }
+  }
+
+  private static Finding finding(boolean isDown, Optional<List<Rdata>> found) {
+    return found
+        .map(all ->
+            new Finding(isDown, new TreeSet<>(all.stream().map(Network::addressText).toList())))
+        .orElse(isDown ? Finding.DOWN : Finding.UP);
+  }
+
+  /// The change of one ballot in one step.
+  private final class Difference {
+    private final DomainName zone;
+    private final Probe probe;
+    private final Occasion occasion;
+    private final Optional<Ballots.Count> before;
+    private final Map<Reporter, Finding> votes = new LinkedHashMap<>();
+
+    Difference(DomainName zone, Probe probe, Occasion occasion, Optional<Ballots.Count> before) {
+      this.zone = zone;
+      this.probe = probe;
+      this.occasion = occasion;
+      this.before = before;
+    }
+
+    Optional<Ballots.Count> judged(Optional<Ballot> ballot) {
+      if (ballot.isEmpty()) {
+        Optional.ofNullable(world.ballots().at(zone).get(probe)).ifPresent(this::judgeEnd);
+        return Optional.empty();
+      }
+      Ballots.Count after = read(ballot.get());
+      Finding verdict = after.verdict();
+      votes.putAll(after.votes());
+      votes.forEach(this::judgeVote);
+      if (before.isPresent() && !world.ballots().at(zone).containsKey(probe)) {
+        before
+            .get()
+            .votes()
+            .keySet()
+            .forEach(it -> spanAtInheritance.put(it, world.reports().span(it)));
+      }
+      List<Reporter> lost =
+          before.stream()
+              .flatMap(it -> it.votes().keySet().stream())
+              .filter(it -> !votes.containsKey(it))
+              .toList();
+      lost.forEach(this::judgeLoss);
+      if (!verdict.equals(
+          votes.isEmpty()
+              ? before.map(Ballots.Count::verdict).orElse(verdict)
+              : Ballots.majority(votes))) {
+        throw broken("a verdict is neither that of the majority nor the last one", verdict);
+      }
+      long changed =
+          before
+              .filter(it -> lost.isEmpty() && it.verdict().isDown() == verdict.isDown())
+              .map(Ballots.Count::changed)
+              .orElse(occasion.revision);
+      return Optional.of(new Ballots.Count(verdict, votes, changed));
+    }
+
+    private void judgeEnd(Ballots.Count last) {
+      boolean isNeeded =
+          occasion.changesRoles
+              ? last.votes().keySet().stream().anyMatch(it -> world.mayPlan(it.caller(), zone))
+              : world.reports().has(probe)
+                  || occasion.view.uses(zone, probe)
+                  || occasion.view.uses(zone, probe.sibling())
+                      && !world.ballots().at(zone).containsKey(probe.sibling());
+      if (isNeeded) {
+        throw broken("a verdict is forgotten while it is needed", last.verdict());
+      }
+      world.count(Situation.VERDICT_FORGOTTEN);
+    }
+
+    private void judgeVote(Reporter planner, Finding vote) {
+      if (!world.mayPlan(planner.caller(), zone) || withdraws(planner)) {
+        throw broken("a planner keeps a vote without its role or its check", planner);
+      }
+      Optional<Finding> earlier = before.map(it -> it.votes().get(planner));
+      if (earlier.equals(Optional.of(vote))) {
+        return;
+      }
+      Checks.Result result = world.reports().of(planner).get(probe);
+      if (result == null || !result.finding().equals(vote)) {
+        throw broken("a vote is not what its planner reports", planner);
+      }
+      boolean contradicts =
+          before.filter(it -> it.verdict().isDown() != vote.isDown()).isPresent()
+              && earlier.filter(it -> it.isDown() == vote.isDown()).isEmpty();
+      if (contradicts
+          && (result.isTentative()
+              || earlier.isEmpty() && result.began() < before.get().changed())) {
+        throw broken("a result counts against a verdict although it is no news", result);
+      }
+    }
+
+    private boolean withdraws(Reporter planner) {
+      return occasion
+          .report
+          .filter(it -> it.planner().equals(planner) && it.removed().contains(probe))
+          .isPresent();
+    }
+
+    private void judgeLoss(Reporter planner) {
+      if (withdraws(planner) || !world.mayPlan(planner.caller(), zone)) {
+        return;
+      }
+      Reports reports = world.reports();
+      boolean isOutlasted =
+          votes.keySet().stream()
+              .anyMatch(
+                  witness -> reports.silence(planner, witness).compareTo(Reports.MINUTE) >= 0);
+      boolean isUnconfirmed =
+          occasion.report.filter(it -> it.planner().equals(planner)).isPresent()
+              && !reports.of(planner).containsKey(probe)
+              && reports.span(planner).compareTo(Reports.MINUTE) >= 0;
+      if (!isOutlasted && !isUnconfirmed) {
+        throw broken(
+            "a planner loses its vote before reports have spanned a minute without it", planner);
+      }
+      world.count(Situation.VOTE_LOST);
+    }
+
+    private BreachException broken(String what, Object subject) {
+      return Property.VERDICTS.broken(
+          what, subject, zone, probe, "before " + before, "after " + votes);
+    }
+  }
+}

@@ -1,0 +1,217 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import static dev.holdfast.chaos.simulation.protections.Catalogue.SHOP;
+import static dev.holdfast.chaos.simulation.protections.Script.fixed;
+import static dev.holdfast.chaos.simulation.protections.Script.name;
+import static dev.holdfast.chaos.simulation.protections.Script.pooled;
+import static dev.holdfast.chaos.simulation.protections.Script.site;
+import static dev.holdfast.chaos.simulation.protections.Stated.Policy.FAIL_CLOSED;
+import static dev.holdfast.chaos.simulation.protections.Stated.Policy.FAIL_OPEN;
+import static dev.holdfast.chaos.simulation.protections.Stated.Policy.KEEP_LAST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.access.Scope;
+import dev.holdfast.chaos.simulation.QuietAgents;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.RecordType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Fail-overs that few random runs have. `MutantsIT` runs each script with the bug that it must
+/// find.
+@ExtendWith(QuietAgents.class)
+public class RareFailOversTest {
+  private static final String OWN = "127.9.5.1";
+  private static final Duration RENEWAL = Duration.ofSeconds(15);
+
+  /// A run at rest in which `n1` has this record.
+  private static Script startWith(int planners, Stated record) {
+    Script run = new Script(planners);
+    run.write("n1", record);
+    run.agents.rest();
+    return run;
+  }
+
+  private static void kill(Script run, List<String> servers) {
+    run.world.dead().addAll(servers);
+    run.agents.rest();
+  }
+
+  private static void requireTwoAddresses(Script run) {
+    run.operator.setGuards(SHOP, OptionalInt.of(2), OptionalInt.empty(), Optional.empty());
+  }
+
+  @Test
+  public void theLastReportToExpireDoesNotDecide() {
+    Script run = startWith(2, pooled(FAIL_OPEN, OWN, List.of(site(1, 1), site(2, 1))));
+    run.world.unreachable(run.agents.planner(1).caller()).addAll(site(1, 1));
+    run.agents.rest();
+
+    run.agents.planner(0).pause();
+    run.agents.keepChecking(2, RENEWAL);
+    run.agents.planner(1).pause();
+    run.agents.keepChecking(2, RENEWAL);
+    // A new leader looks at all names, while only the blind planner's report has not expired.
+    run.store.changeLeader();
+    run.agents.keepChecking(4, RENEWAL);
+
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(1, 1));
+  }
+
+  @Test
+  public void aDeadAddressThatAGuardKeepsIsNoHeavierThanTheSpare() {
+    Stated.Pooled record = pooled(FAIL_OPEN, OWN, List.of(site(1, 2), site(2, 1)));
+    record.weights().putAll(Map.of("127.9.1.1", 70, "127.9.1.2", 30));
+    Script run = startWith(1, record);
+    requireTwoAddresses(run);
+
+    kill(run, site(1, 2));
+
+    assertThat(run.addresses("n1")).hasSize(2).containsAll(site(2, 1));
+    assertThat(run.store.view().at(name("n1")).weights()).isEmpty();
+  }
+
+  @Test
+  public void noSpareStaysOnceAllBackendsAreHealthy() {
+    Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 1), site(2, 2))));
+    requireTwoAddresses(run);
+    kill(run, site(1, 1));
+
+    run.world.dead().clear();
+    run.agents.rest();
+
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(1, 1));
+  }
+
+  @Test
+  public void aNewNameWaitsWhileItWouldHideAWorkingWildcard() {
+    Script run = new Script(1);
+    run.write("a.w", pooled(FAIL_CLOSED, OWN, List.of(site(2, 2))));
+    kill(run, site(2, 2));
+    assertThat(run.waiting()).containsExactly(name("a.w"));
+
+    run.world.dead().clear();
+    run.agents.rest();
+
+    assertThat(run.addresses("a.w")).containsExactlyElementsOf(site(2, 2));
+  }
+
+  @Test
+  public void aNewNameBelowADeadWildcardDoesNotFailClosed() {
+    Script run = new Script(1);
+    run.write("*.w", pooled(FAIL_OPEN, OWN, List.of(site(1, 2))));
+    kill(run, site(1, 3));
+
+    run.write("a.w", pooled(FAIL_CLOSED, OWN, List.of(site(1, 3))));
+    run.agents.rest();
+    assertThat(run.addresses("a.w")).isNotEmpty();
+
+    run.operator.allowFailingClosed(List.of(name("a.w")));
+    run.agents.rest();
+    assertThat(run.store.view().source(name("a.w")).addresses()).isEmpty();
+  }
+
+  @Test
+  public void anEditWaitsForTheClientsOfARuleThatItRemoves() {
+    Script run =
+        startWith(
+            1,
+            new Stated.Pooled(
+                30,
+                List.of(site(1, 2)),
+                site(3, 2),
+                OWN,
+                KEEP_LAST,
+                "/health",
+                Catalogue.RISE,
+                new TreeMap<>()));
+    kill(run, site(1, 2));
+
+    run.write("n1", fixed(2));
+    run.agents.rest();
+
+    assertThat(run.addresses("n1")).containsAll(site(3, 2));
+  }
+
+  @Test
+  public void aRollBackDoesNotWaitForDeadBackends() {
+    Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 2))));
+    run.write("n1", pooled(FAIL_OPEN, OWN, List.of(site(2, 2))));
+    run.write("n2", pooled(FAIL_OPEN, OWN, List.of(site(1, 2))));
+    kill(run, site(1, 2));
+
+    run.operator.rollBack(new Command.Selection.Endpoints(List.of(name("n1"))));
+
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(1, 2));
+  }
+
+  @Test
+  public void anEditMovesNoClientOnAnOldVerdict() {
+    Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 2), site(2, 2))));
+    run.write("n1", pooled(FAIL_OPEN, OWN, List.of(site(2, 2), site(1, 2))));
+    run.agents.plan(0, true);
+    run.agents.planner(0).pause();
+    run.world.pass(Reports.MINUTE);
+    run.agents.rest();
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(1, 2));
+
+    run.agents.repairPlanners();
+    run.agents.rest();
+
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(2, 2));
+  }
+
+  @Test
+  public void anOverrideOfNeverEmptyLetsNoPlanEmptyAHealthyNameThatMayFailClosed() {
+    Script run = startWith(1, pooled(FAIL_CLOSED, OWN, List.of(site(1, 2))));
+    run.operator.grant(List.of("never-empty"), List.of(name("n1")), 1000);
+    kill(run, site(1, 2));
+    assertThat(run.addresses("n1")).isEmpty();
+    run.world.dead().clear();
+    run.agents.rest();
+
+    run.write("n1", Map.of(RecordType.TXT, Stated.Fixed.of(60, List.of("token"))));
+    run.agents.rest();
+
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(1, 2));
+  }
+
+  @Test
+  public void aScheduleThatNobodyHasReportedKeepsADeadBackendOut() {
+    Stated.Pooled record = pooled(FAIL_OPEN, OWN, List.of(site(1, 3)));
+    Script run = startWith(1, record);
+    kill(run, site(1, 1));
+    run.agents.planner(0).pause();
+
+    run.write("n1", record.withOtherSchedule());
+    run.operator.submit(run.files(), name("n1")::equals);
+    run.agents.rest();
+    run.agents.keepChecking(5, RENEWAL);
+
+    assertThat(run.waiting()).isEmpty();
+    assertThat(run.addresses("n1")).containsExactly("127.9.1.2", "127.9.1.3");
+  }
+
+  @Test
+  public void clientsDoNotMoveToAPoolBecauseOfItsFirstSuccess() {
+    Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 4), site(2, 1))));
+    run.agents.enableAccess();
+    kill(run, site(1, 3));
+    // The verdicts go with the role of the only planner.
+    run.agents.planner(0).toggleRole(Scope.STORE);
+    run.world.pass(Reports.MINUTE);
+    run.agents.planner(0).toggleRole(Scope.STORE);
+
+    run.agents.planner(0).restart(false).startSlowly();
+    run.agents.round();
+
+    assertThat(run.store.state().verdicts().byCheck()).hasSize(2);
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(2, 1));
+  }
+}
