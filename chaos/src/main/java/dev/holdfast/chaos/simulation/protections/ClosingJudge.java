@@ -7,7 +7,9 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zones;
 
-/// A record fails closed only in a refresh, and when none of its backends works. The last addresses of a name also need a permission. The name then still exists, so that no wildcard answers for it.
+/// A record fails closed only in a refresh, and when none of its backends works. The last addresses
+/// of a name also need a permission. The name then still exists, so that no wildcard answers for
+/// it.
 final class ClosingJudge {
   private final World world;
 
@@ -53,7 +55,8 @@ final class ClosingJudge {
   private void judgeClosing(Act act, View.Name name, Stated.Pooled record) {
     if (!(act.command() instanceof Command.Refresh)
         || !asksToClose(name, record)
-        || name.addresses().isEmpty() && !world.mayFailClosed(name.owner())
+        || name.addresses().isEmpty()
+            && !world.mayFailClosed(name.owner())
             && !world.hasOverride(NeverEmpty.RULE, name.owner())) {
       throw Property.FAIL_OVER.broken("a record fails closed that may not", name, act.command());
     }

@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.protections;
 
-import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.protections;
 
-import dev.holdfast.record.Network;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.HealthCheck;

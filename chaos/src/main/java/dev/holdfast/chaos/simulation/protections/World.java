@@ -1,7 +1,5 @@
 package dev.holdfast.chaos.simulation.protections;
 
-import dev.holdfast.protocol.state.Limits;
-
 import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
@@ -10,6 +8,7 @@ import dev.holdfast.chaos.simulation.engine.Timeline;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
@@ -210,7 +209,11 @@ final class World {
     } else if (command instanceof Command.GrantOverride grant) {
       overrides.put(
           ((Outcome.OverrideGranted) outcome).override(),
-          new Order<>(grant, grant.validFor().equals(Limits.WITHOUT_END) ? Instant.MAX : now().plus(grant.validFor())));
+          new Order<>(
+              grant,
+              grant.validFor().equals(Limits.WITHOUT_END)
+                  ? Instant.MAX
+                  : now().plus(grant.validFor())));
     } else if (command instanceof Command.GrantRole(Grant grant)) {
       grants.add(grant);
     } else if (command instanceof Command.RevokeRole(Grant grant)) {

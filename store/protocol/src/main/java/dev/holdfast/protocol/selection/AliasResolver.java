@@ -48,6 +48,11 @@ public final class AliasResolver {
         .map(zone -> answer(zone, name));
   }
 
+  /// The name itself, or the wildcard that answers for it until it gets its first records.
+  public static NameState answeringUntilEdit(Zones zones, NameState name) {
+    return name.wanted().isEmpty() ? answering(zones, name.owner()).orElse(name) : name;
+  }
+
   /// Whether `contents` lead to something in `live` that a delegation or DNAME hides in `after`.
   public static boolean isHidden(Zones live, Zones after, RecordSets contents) {
     return new AliasResolver(live, after).from(contents, 0).outside()

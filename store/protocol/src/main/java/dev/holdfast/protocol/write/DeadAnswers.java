@@ -16,6 +16,8 @@ import dev.holdfast.zone.Zones;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Finds the edits that would turn a working answer into one that is known to be dead.
 final class DeadAnswers {
@@ -35,8 +37,7 @@ final class DeadAnswers {
   }
 
   static Optional<Refusal> refusal(Zones zones, Answers answers, NameState name, Wanted wanted) {
-    NameState before =
-        name.wanted().isEmpty() ? AliasResolver.answering(zones, name.owner()).orElse(name) : name;
+    NameState before = AliasResolver.answeringUntilEdit(zones, name);
     if (before.contents().isEmpty()) {
       return Optional.empty();
     }
@@ -91,8 +92,20 @@ final class DeadAnswers {
     return before.contents().asList().stream()
         .filter(set ->
             before.contents().has(type) ? set.type().equals(type) : RecordSet.canVary(set.type()))
-        .flatMap(set -> set.forClientsOf(conditions, variant).answered().stream())
+        .flatMap(set ->
+            variant == 0
+                ? outside(conditions, set)
+                : Stream.of(set.forClientsOf(conditions, variant)))
+        .flatMap(part -> part.answered().stream())
         .anyMatch(this::works);
+  }
+
+  /// The parts of `set` whose clients get the catch-all after the edit. They include the clients of
+  /// a rule that the edit removes.
+  private static Stream<RecordSet> outside(List<Clients> conditions, RecordSet set) {
+    return IntStream.rangeClosed(0, set.variants().size())
+        .filter(number -> number == 0 || !conditions.contains(set.conditions().get(number - 1)))
+        .mapToObj(set::variant);
   }
 
   /// A value that passes its present check works, even if the edit gives it a check that fails.

@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.selection.Answer;
 import dev.holdfast.protocol.selection.Answers;
 import dev.holdfast.protocol.selection.RemovalLimit;
@@ -133,12 +134,16 @@ final class Proposals {
     } else if (!definition.isEmpty()) {
       Answer answer = answers().edited(name, wanted, trusted(name, wanted, isUndo));
       // Only a refresh withdraws a record set, so that `never-empty` refuses no edit for its
-      // health.
+      // health. A new name would withdraw that of its wildcard.
+      NameState answering =
+          state.has(Feature.WORKING_ANSWERS)
+              ? AliasResolver.answeringUntilEdit(state.zones(), name)
+              : name;
       contents =
           RemovalLimit.apply(
                   name,
                   definition,
-                  answer.withdrawingNothingOf(name.wanted(), wanted),
+                  answer.withdrawingNothingOf(answering.wanted(), wanted),
                   _ -> false,
                   state)
               .contents();
