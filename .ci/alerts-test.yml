@@ -494,3 +494,40 @@ tests:
             exp_annotations:
               summary: 'The nodes have different files of places'
               runbook: runbook.md#HoldfastPlacesDiffer
+
+  - name: a fallback lasts through an election, a planner is lost, and an edit waits for dead backends; n3 has an old state
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_role{instance="n1", role="leader"}', values: '1x29 0x40'}
+      - {series: 'holdfast_role{instance="n2", role="leader"}', values: '0x31 1x38'}
+      - {series: 'holdfast_role{instance="n3", role="leader"}', values: '0x70'}
+      - {series: 'holdfast_condition_names{instance="n1", zone="eu.", condition="on-fallback"}', values: '3x70'}
+      - {series: 'holdfast_condition_names{instance="n2", zone="eu.", condition="on-fallback"}', values: '3x70'}
+      - {series: 'holdfast_condition_names{instance="n2", zone="eu.", condition="degraded"}', values: '9x70'}
+      - {series: 'holdfast_condition_names{instance="n3", zone="us.", condition="on-fallback"}', values: '1x70'}
+      - {series: 'holdfast_planner_votes_lost{instance="n1", planner="east"}', values: '1x10 stale'}
+      - {series: 'holdfast_planner_votes_lost{instance="n3", planner="west"}', values: '1x70'}
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="dead-answer"}', values: '0+60x20'}
+    alert_rule_test:
+      - {eval_time: 59m, alertname: HoldfastNamesOnFallback, exp_alerts: []}
+      - eval_time: 61m
+        alertname: HoldfastNamesOnFallback
+        exp_alerts:
+          - exp_labels: {severity: ticket, zone: eu.}
+            exp_annotations: {summary: '3 names of eu. answer from a fallback', runbook: runbook.md#HoldfastNamesOnFallback}
+      - {eval_time: 4m, alertname: HoldfastPlannerLost, exp_alerts: []}
+      - eval_time: 6m
+        alertname: HoldfastPlannerLost
+        exp_alerts:
+          - exp_labels: {severity: ticket, planner: east}
+            exp_annotations:
+              summary: 'Planner east has lost its votes, so fewer planners decide which backends are down'
+              runbook: runbook.md#HoldfastPlannerLost
+      - {eval_time: 12m, alertname: HoldfastPlannerLost, exp_alerts: []}
+      - eval_time: 16m
+        alertname: HoldfastDrift
+        exp_alerts:
+          - exp_labels: {severity: page, cause: dead-answer}
+            exp_annotations:
+              summary: 'Names have differed from what their planner wants for 16m 0s: dead-answer'
+              runbook: runbook.md#HoldfastDrift

@@ -115,6 +115,17 @@ groups:
           summary: '{{ $value }} names of {{ $labels.zone }} are unchecked, and would not fail over'
           runbook: runbook.md#HoldfastNamesUnchecked
 
+      - alert: HoldfastNamesOnFallback
+        # The previous leader counts for five minutes, so that an election does not restart the hour.
+        expr: >-
+          max by (job, zone) (holdfast_condition_names{condition="on-fallback"}
+          and on (job, instance) max_over_time(holdfast_role{role="leader"}[5m]) == 1) > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $value }} names of {{ $labels.zone }} answer from a fallback'
+          runbook: runbook.md#HoldfastNamesOnFallback
+
       - alert: HoldfastRefreshLags
         expr: max by (job) (holdfast_refresh_lag_seconds and on (job, instance) holdfast_role{role="leader"} == 1) > 60
         labels: {severity: page}
@@ -220,6 +231,14 @@ groups:
         annotations:
           summary: 'Planner {{ $labels.planner }} is stuck or gone: its zones follow neither files nor health checks'
           runbook: runbook.md#HoldfastPlannerStuck
+
+      - alert: HoldfastPlannerLost
+        expr: max by (job, planner) (holdfast_planner_votes_lost and on (job, instance) holdfast_role{role="leader"} == 1) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'Planner {{ $labels.planner }} has lost its votes, so fewer planners decide which backends are down'
+          runbook: runbook.md#HoldfastPlannerLost
 
       - alert: HoldfastPlannerTrouble
         expr: min by (job, planner) (holdfast_planner_trouble) > 0

@@ -231,6 +231,28 @@ class RecordCommandsIT {
   }
 
   @Test
+  void onlyThePermissionToFailClosedNeedsNoTime() {
+    String grant = "override grant --at shut.records.test. --reason meant --rule ";
+    assertThat(SharedNode.run((grant + "never-empty").split(" ")).err())
+        .contains("--for is missing");
+
+    Cli granted = SharedNode.done((grant + "fail-closed").split(" "));
+
+    assertThat(SharedNode.done("override", "list").out())
+        .containsPattern("fail-closed +shut.records.test. +revoked +any +fail-overs");
+    SharedNode.done("override", "revoke", granted.out().split(" ")[1]);
+  }
+
+  @Test
+  void anExportPointsOutPlaceholders() {
+    SharedNode.done(
+        "records", "put", "shut.records.test.", "5", "TXT", '"' + Placeholder.TEXT + '"');
+
+    assertThat(SharedNode.done("zone", "export", "records.test.").err())
+        .contains("1 name that failed closed, such as shut.records.test.");
+  }
+
+  @Test
   void anOverrideIsRevoked() {
     Cli granted =
         SharedNode.done(

@@ -4,15 +4,26 @@ import static dev.holdfast.server.PooledNames.pooled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.server.refresh.RestoredBackends;
+import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AbortRollOutRequest;
+import dev.holdfast.v1.AccessRole;
+import dev.holdfast.v1.AccessScope;
+import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftEntry;
+import dev.holdfast.v1.EnableAccessRequest;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.GetRollOutRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
+import dev.holdfast.v1.GrantRoleRequest;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PreviewActionRequest;
@@ -108,6 +119,27 @@ class DeadBackendsTest {
                 .containsExactly(
                     "These restored backends are down, and clients get them: 192.0.2.1 (at web.example.). See 'holdfast conditions'.",
                     "These restored backends are down, and stay out of the answers: 192.0.2.1 (at api.example.). See 'holdfast conditions'."));
+  }
+
+  @Test
+  void theWarningsLeaveOutNamesThatTheCallerMayNotRead() {
+    names.down(OLD);
+    var access = AccessServiceGrpc.newBlockingStub(one.node().channel());
+    access.grantRole(
+        GrantRoleRequest.newBuilder()
+            .setPrincipal("tester")
+            .setRole(AccessRole.ACCESS_ROLE_ADMIN)
+            .setScope(AccessScope.newBuilder().setStore(true))
+            .build());
+    access.enableAccess(EnableAccessRequest.getDefaultInstance());
+    names.enact(pooled(WEB, NEW));
+    Command command = PlanRequests.rollBack(RollBackRequest.newBuilder().addEndpoints(WEB).build());
+
+    Outcome outcome = one.replica().submit(Request.of("tester", command)).join().reply().outcome();
+
+    State after = one.replica().applied().state();
+    assertThat(RestoredBackends.warnings(command, outcome, after, "tester")).hasSize(1);
+    assertThat(RestoredBackends.warnings(command, outcome, after, "stranger")).isEmpty();
   }
 
   @Test

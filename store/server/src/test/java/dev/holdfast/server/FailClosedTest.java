@@ -4,14 +4,20 @@ import static dev.holdfast.server.PooledNames.failingClosed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.server.translation.Times;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Placeholder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +70,7 @@ class FailClosedTest {
   @Test
   void theConditionRecommendsThePermissionWhichServesEveryOutage() {
     assertThat(names.condition(WEB).getNextStep()).contains("--rule fail-closed");
+    assertThat(names.drift().getFirst().getNextStep()).contains("--rule fail-closed");
     failClosed();
     names.up(SERVER);
     names.awaitAnswer(WEB, SERVER);
@@ -88,6 +95,32 @@ class FailClosedTest {
         .singleElement()
         .asString()
         .contains("--rule fail-closed");
+  }
+
+  @Test
+  void aPlanThatEmptiesTheHealthyNamePassesWithTheOverrideThatItsRefusalNames() {
+    names.up(SERVER);
+    long plan = names.seal(new Command.Desired(DomainName.of(WEB), RecordSets.NONE, Intent.NONE));
+    var diff = DiffPlanRequest.newBuilder().setGeneration(plan);
+    assertThat(
+            one.node().plans().diffPlan(diff.build()).getEndpoints(0).getRefusals(0).getMessage())
+        .contains("--rule never-empty", "--override ID")
+        .doesNotContain("--for-enactors");
+
+    long id =
+        one.node()
+            .overrides()
+            .grantOverride(
+                permission(WEB)
+                    .setRules(0, "never-empty")
+                    .setWithoutEnd(false)
+                    .setExpiresIn(Times.message(Duration.ofHours(1)))
+                    .build())
+            .getOverride()
+            .getId();
+
+    assertThat(one.node().plans().diffPlan(diff.addOverrideIds(id).build()).getWouldEnactCount())
+        .isOne();
   }
 
   @Test

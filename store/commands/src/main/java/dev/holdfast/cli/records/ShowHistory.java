@@ -70,7 +70,7 @@ final class ShowHistory extends ClusterCommand {
         .map(LiveEndpoint::getCause)
         .anyMatch(it ->
             it != ChangeCause.CHANGE_CAUSE_UNSPECIFIED && it != ChangeCause.CHANGE_CAUSE_UNDO)) {
-      lines.add("Earlier fail-overs are not kept here; 'holdfast audit' lists the recent ones.");
+      lines.add("Of the earlier fail-overs, only the last is kept. 'holdfast audit' lists more.");
     }
     if (history.hasFreeze()) {
       lines.add(frozen(history.getFreeze()));

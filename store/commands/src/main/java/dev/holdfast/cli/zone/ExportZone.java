@@ -58,7 +58,9 @@ final class ExportZone extends ClusterCommand {
         export.forEachRemaining(endpoint ->
             console.showLine(ExportChunk.newBuilder().addEndpoints(endpoint), () -> ""));
       } else {
-        write(ExportedZone.read(export), export.zone().getSigned(), console);
+        ZoneFile exported = ExportedZone.read(export);
+        write(exported, export.zone().getSigned(), console);
+        ExportedZone.failedClosed(exported).ifPresent(console::note);
       }
       if (export.zone().getSigned()) {
         console.note(ZoneFileWriter.WITHOUT_SIGNATURES);

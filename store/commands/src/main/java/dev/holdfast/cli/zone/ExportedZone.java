@@ -1,13 +1,21 @@
 package dev.holdfast.cli.zone;
 
 import dev.holdfast.agents.planfile.EndpointMessages;
+import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.ZoneExport;
+import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Zone;
+import dev.holdfast.wanted.Placeholder;
 import dev.holdfast.zone.Soa;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -30,6 +38,26 @@ final class ExportedZone {
         soa(zone.getSoa()),
         Integer.toUnsignedLong(zone.getSerial()),
         endpoints);
+  }
+
+  /// A note on the names whose addresses the file lacks, because they have failed closed.
+  static Optional<String> failedClosed(ZoneFile file) {
+    List<Rdata> placeholder =
+        List.of(RdataText.parse(RecordType.TXT, '"' + Placeholder.TEXT + '"'));
+    List<DomainName> names =
+        file.endpoints().entrySet().stream()
+            .filter(it ->
+                it.getValue()
+                    .find(RecordType.TXT)
+                    .filter(set -> set.rdata().equals(placeholder))
+                    .isPresent())
+            .map(Map.Entry::getKey)
+            .toList();
+    return names.stream()
+        .findFirst()
+        .map(first ->
+            "The export has only a placeholder TXT record at %s that failed closed, such as %s Export the zone again when the backends work."
+                .formatted(Texts.counted(names.size(), "name"), first));
   }
 
   static RecordSets contents(LiveEndpoint endpoint) {

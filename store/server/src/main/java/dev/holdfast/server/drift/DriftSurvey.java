@@ -435,6 +435,10 @@ public final class DriftSurvey {
       case Held held ->
           message
               .setRule(held.condition().guard())
+              .setNextStep(
+                  ConditionMessages.lacksPermissionToFailClosed(held.condition())
+                      ? ConditionMessages.nextStep(held.condition())
+                      : message.getNextStep())
               .setDetail(
                   cause == DriftCause.DRIFT_CAUSE_FROZEN
                       ? "a freeze keeps the answer from following health checks and drains"

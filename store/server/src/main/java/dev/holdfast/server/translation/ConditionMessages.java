@@ -81,7 +81,7 @@ public final class ConditionMessages {
     return switch (condition.obstacle()) {
       case REFRESH_DUE -> "";
       case NO_DEFINITION ->
-          "Run an upgraded planner with the name's plan file. Until then, only a planner of release 0.2.0 lets the name fail over.";
+          "Run an upgraded planner with the name's plan file. If one runs, 'holdfast drift' shows why its plan is not live. Until then, the store cannot let the name fail over.";
       case FROZEN ->
           "Fail-over goes on after 'holdfast unfreeze'. 'holdfast freezes NAME' shows the freeze.";
       case GUARD ->
@@ -92,7 +92,7 @@ public final class ConditionMessages {
     };
   }
 
-  private static boolean lacksPermissionToFailClosed(NameCondition condition) {
+  public static boolean lacksPermissionToFailClosed(NameCondition condition) {
     return condition.guard().equals(NeverEmpty.RULE)
         && condition.choices().stream().anyMatch(it -> it.step() == SelectionStep.FAIL_CLOSED);
   }

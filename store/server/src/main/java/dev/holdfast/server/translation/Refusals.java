@@ -2,6 +2,7 @@ package dev.holdfast.server.translation;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Command;
@@ -72,7 +73,8 @@ public final class Refusals {
     Refusal message = message(refusal);
     Refusal.Builder detailed =
         message.toBuilder()
-            .setMessage(message.getMessage() + left(command, after) + nextSteps(refusal, command));
+            .setMessage(
+                message.getMessage() + left(command, after) + nextSteps(refusal, command, after));
     if (refusal.rule().equals(Rule.STALE_GENERATION)) {
       detailed
           .setOfferedGeneration(command.enactedPlan())
@@ -111,8 +113,14 @@ public final class Refusals {
   }
 
   /// The next steps that depend on the command.
-  private static String nextSteps(dev.holdfast.protocol.state.Refusal refusal, Command command) {
+  private static String nextSteps(
+      dev.holdfast.protocol.state.Refusal refusal, Command command, State after) {
     if (command instanceof Command.EnactPlan enact && refusal instanceof GuardBroken broken) {
+      if (broken.rule().equals(NeverEmpty.RULE)
+          && after.zones().at(broken.name()).definition().failsClosed()) {
+        return ". The name has the policy fail-closed, so enact the plan yourself: run 'holdfast override grant --rule never-empty --at %s --for 1h --reason TEXT', and then 'holdfast plan enact %d --override ID'"
+            .formatted(broken.name(), enact.generation());
+      }
       return (". Enactors use an override from 'holdfast override grant --rule %s --at %s --for 1h"
               + " --reason TEXT --for-enactors'; without --for-enactors, run 'holdfast plan"
               + " enact %d --override ID' afterwards")

@@ -134,7 +134,9 @@ class RefusalTextTest {
             .filter(field -> field.getType() == String.class)
             .map(RefusalTextTest::value);
     Stream<String> guards = Stream.concat(Guards.LIFTABLE.stream(), Stream.of(Guards.CNAME_ALONE));
-    return new TreeSet<>(Stream.concat(constants, guards).toList());
+    // The rule fail-closed is a permission. Without it, never-empty is the rule that refuses.
+    return new TreeSet<>(
+        Stream.concat(constants, guards).filter(rule -> !rule.equals(Guards.FAIL_CLOSED)).toList());
   }
 
   private static String value(Field constant) {
