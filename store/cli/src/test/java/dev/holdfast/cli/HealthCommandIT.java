@@ -69,6 +69,7 @@ class HealthCommandIT {
     try (TestCluster cluster = TestCluster.start();
         HoldfastClient client = cluster.client("site")) {
       Supplier<String> health = () -> Cli.at(cluster.grpcAddresses(), "health").succeeded().out();
+      report(client, "running", "timeout");
       report(client, "gone", "");
       cluster.leader().skip(Duration.ofSeconds(15));
       for (int i = 0; i < 5; i++) {
