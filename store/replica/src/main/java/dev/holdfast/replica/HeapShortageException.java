@@ -2,7 +2,8 @@ package dev.holdfast.replica;
 
 import dev.holdfast.replica.heap.HeapShortage;
 
-/// A request was refused because some member's heap is too small for it. Nothing was done.
+/// A request was refused because some member's heap is too small for it. Nothing was done, except
+/// that a report of backends has stored the results of its known checks.
 public final class HeapShortageException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
 
 /// Gives replicas a leader without a wait for the election timeout.
-final class Leaders {
+public final class Leaders {
 
   private final List<RatisReplica> nodes;
   private int elections;
@@ -22,7 +22,7 @@ final class Leaders {
   }
 
   /// The leader among `nodes`, which is elected if there is none.
-  static RatisReplica among(Collection<RatisReplica> nodes) {
+  public static RatisReplica among(Collection<RatisReplica> nodes) {
     Leaders search = new Leaders(nodes);
     return search
         .findOrElect()

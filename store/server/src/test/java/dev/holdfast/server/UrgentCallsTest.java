@@ -9,7 +9,10 @@ import dev.holdfast.contract.Failure;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.NotLeaderException;
+import dev.holdfast.v1.BackendReport;
+import dev.holdfast.v1.BackendServiceGrpc;
 import dev.holdfast.v1.RecordSetServiceGrpc;
+import dev.holdfast.v1.UpdateBackendsRequest;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,6 +87,15 @@ class UrgentCallsTest {
         new OperatorActions(one.node(), "api.example.").round();
       }
 
+      var report =
+          UpdateBackendsRequest.newBuilder()
+              .setPlanner("planner")
+              .addBackends(BackendReport.newBuilder().setCheck("check"));
+      assertThat(
+              BackendServiceGrpc.newBlockingStub(first.channel())
+                  .updateBackends(report.build())
+                  .hasAgreed())
+          .isTrue();
       assertThat(held).noneMatch(CompletableFuture::isDone);
       never.completeExceptionally(new NotLeaderException("enough"));
       held.forEach(CompletableFuture::join);

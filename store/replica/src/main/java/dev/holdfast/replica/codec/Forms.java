@@ -13,6 +13,8 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.HealthCheck;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
@@ -99,7 +101,9 @@ final class Forms {
     KNOWN.put(
         RecordType.class,
         Scalar.number(RecordType.class, RecordType::code, code -> RecordType.of((int) code)));
-    KNOWN.put(RecordSets.class, new RecordSetsForm(message(RecordSet.class)));
+    KNOWN.put(RecordSets.class, new RecordSetsForm(shared(RecordSet.class)));
+    KNOWN.put(HealthCheck.Options.class, shared(HealthCheck.Options.class));
+    KNOWN.put(Definition.class, shared(Definition.class));
     KNOWN.put(Change.class, change());
     // This comes last, because the causes are made of the forms above.
     KNOWN.put(
@@ -124,6 +128,22 @@ final class Forms {
   private static Object duration(Object value) {
     Time time = (Time) value;
     return Duration.ofSeconds(time.seconds().value(), time.nanos());
+  }
+
+  /// The usual form of a record whose objects occur many times; see [WireOutput#shared].
+  private static Form shared(Class<?> type) {
+    Form usual = message(type);
+    return new Form() {
+      @Override
+      public void write(Object value, WireOutput out) {
+        out.shared(value, usual);
+      }
+
+      @Override
+      public Object read(WireInput in) throws IOException {
+        return usual.read(in);
+      }
+    };
   }
 
   private static Form change() {

@@ -17,6 +17,7 @@ import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import dev.holdfast.zone.Sweep;
 import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.ZoneSettings;
 
 /// Writes each item of a state completely, changes included. Items that every write touches are
 /// encoded by hand, for speed; the others in their stored form.
@@ -50,6 +51,7 @@ final class ItemCodec {
     POOLS,
     ROLL_OUT,
     INTENT,
+    DEFINITION,
     SOURCE,
     VERDICT
   }
@@ -98,6 +100,13 @@ final class ItemCodec {
     zone.settings().rollOutPolicy().ifPresent(form::stored);
   }
 
+  /// Continues the item of [#zone] with the settings that formats before 8 leave out of the sum.
+  static void laterSettings(ItemEncoder form, ZoneSettings settings) {
+    form.count(settings.retirements().size());
+    settings.retirements().forEach(form::stored);
+    settings.gateTrial().ifPresent(form::stored);
+  }
+
   static void deletedZone(ItemEncoder form, DomainName apex, long floor) {
     of(form, Item.DELETED_ZONE).name(apex).number(floor);
   }
@@ -122,9 +131,20 @@ final class ItemCodec {
       form.number(live.change().generation());
     }
     live.change().cause().ifPresent(cause -> form.text(cause.name()));
-    if (!live.basis().equals(Basis.NONE)) {
-      form.storedOften(live.basis());
-    }
+  }
+
+  /// Continues the item of [#live]. The fence identifies the item that has the definition.
+  static void basisWithoutDefinition(ItemEncoder form, Basis basis) {
+    form.number(basis.fence()).count(basis.drained().size());
+    basis.drained().forEach(form::rdata);
+  }
+
+  static void definition(ItemEncoder form, DomainName zone, DomainName owner, Live live) {
+    of(form, Item.DEFINITION)
+        .name(zone)
+        .name(owner)
+        .number(live.fence())
+        .storedOften(live.definition());
   }
 
   static void removals(ItemEncoder form, DomainName zone, DomainName owner, Removals removals) {

@@ -138,13 +138,13 @@ final class ItemEncoder {
       set.weights().forEach(this::count);
       if (set.hasVariants()) {
         count(set.variants().size());
-        set.variants().forEach(this::stored);
+        set.variants().forEach(this::storedOften);
       }
     }
     return this;
   }
 
-  private void rdata(Rdata value) {
+  void rdata(Rdata value) {
     count(value.length());
     need(value.length());
     value.copyTo(octets, length);

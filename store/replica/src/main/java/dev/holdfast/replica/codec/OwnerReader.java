@@ -17,6 +17,7 @@ import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Intent;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -72,6 +73,11 @@ final class OwnerReader {
   private final Map<ByteString, Object> intents = new HashMap<>();
   private final Set<Definition> definitions = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  private final ValueInterner interner = new ValueInterner();
+
+  /// The places of the present owner's contents that have passed the interner.
+  private final BitSet interned = new BitSet();
+
   OwnerReader(ChangeTable changes, StateBuilder building) {
     this.changes = changes;
     this.building = building;
@@ -104,7 +110,7 @@ final class OwnerReader {
       distinct.add(RecordSetsForm.read(in));
     }
     List<RecordSets> contents = ValueInterner.recordSets(distinct);
-    building.heap().owner(name, contents);
+    interned.clear();
     for (; tag == ENDPOINTS; tag = in.readTag()) {
       int behind = in.pushLimit(in.readRawVarint32());
       endpoint(in, name, contents);
@@ -114,6 +120,12 @@ final class OwnerReader {
       int behind = in.pushLimit(in.readRawVarint32());
       wanted(in, name, contents);
       in.popLimit(behind);
+    }
+    building.heap().owner(name);
+    for (int place = interned.nextClearBit(0);
+        place < contents.size();
+        place = interned.nextClearBit(place + 1)) {
+      building.heap().contents(contents.get(place));
     }
     requireEnd(tag);
   }
@@ -196,7 +208,7 @@ final class OwnerReader {
       }
     }
     count(intent.definition());
-    building.wanted(generation, owner, at(place, contents), pools, intent);
+    building.wanted(generation, owner, at(place, contents, intent.definition()), pools, intent);
   }
 
   private Live live(CodedInputStream in, List<RecordSets> contents) throws IOException {
@@ -215,7 +227,10 @@ final class OwnerReader {
     }
     count(basis.definition());
     return new Live(
-        generation, at(place, contents), change.orElseThrow(OwnerReader::unchanged), basis);
+        generation,
+        at(place, contents, basis.definition()),
+        change.orElseThrow(OwnerReader::unchanged),
+        basis);
   }
 
   private Object shared(CodedInputStream in, MessageForm form, Map<ByteString, Object> known)
@@ -238,6 +253,16 @@ final class OwnerReader {
 
   private static CodecException unchanged() {
     return new CodecException("a record has neither a change nor a reference to one");
+  }
+
+  /// Static names seldom have equal contents, so only those of definitions are looked up.
+  private RecordSets at(int place, List<RecordSets> contents, Definition definition) {
+    RecordSets read = at(place, contents);
+    if (!definition.isEmpty() && !interned.get(place)) {
+      interned.set(place);
+      contents.set(place, interner.answer(read, building.heap()::answer));
+    }
+    return contents.get(place);
   }
 
   private static RecordSets at(int place, List<RecordSets> contents) {

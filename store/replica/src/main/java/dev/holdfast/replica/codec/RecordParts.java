@@ -1,5 +1,6 @@
 package dev.holdfast.replica.codec;
 
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -15,6 +16,8 @@ final class RecordParts implements MessageForm.Parts {
   RecordParts(Class<?> type) {
     RecordComponent[] components = type.getRecordComponents();
     accessors = Arrays.stream(components).map(RecordComponent::getAccessor).toArray(Method[]::new);
+    // This spares each call the check of its caller.
+    AccessibleObject.setAccessible(accessors, true);
     try {
       constructor =
           type.getDeclaredConstructor(

@@ -110,7 +110,7 @@ final class StateBuilder {
   private final SortedMap<String, ReportInProgress> reports = new TreeMap<>();
   private final SortedMap<String, Voter> voters = new TreeMap<>();
   private final SortedMap<String, List<Ballot>> ballots = new TreeMap<>();
-  private final Map<List<Ballot>, List<Ballot>> sharedBallots = new HashMap<>();
+  private final ValueInterner interner = new ValueInterner();
   private Freezes freezes = Freezes.NONE;
   private Drains drains = Drains.NONE;
   private Sources sources = Sources.NONE;
@@ -162,8 +162,10 @@ final class StateBuilder {
       case StateRecord.RolledBackName it ->
           head(it.source(), it.zone()).rolledBack().add(it.owner(), it.revision());
       case StateRecord.KnownVoter it -> voters.put(it.planner(), it.voter());
-      case StateRecord.Ballots it ->
-          ballots.put(it.check(), sharedBallots.computeIfAbsent(it.ballots(), List::copyOf));
+      case StateRecord.Ballots it -> {
+        heap.ballots(it.check(), it.ballots());
+        ballots.put(it.check(), interner.ballots(it.ballots()));
+      }
       case StateRecord.Effect it -> effects.add(it);
       case StateRecord.RollOutHead it -> rollOut(it);
       case StateRecord.RollOutCopy it -> copy(it);

@@ -1,11 +1,13 @@
 package dev.holdfast.replica.codec;
 
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.AuditLog;
@@ -39,14 +41,24 @@ final class StateItems {
   private final Sink sink;
   private final ItemEncoder form = new ItemEncoder();
 
-  private StateItems(Sink sink) {
+  /// Whether definitions are items of their own. Earlier formats have a definition within each
+  /// content of its endpoint, so that each fail-over encodes it again.
+  private final boolean separatesDefinitions;
+
+  /// @param state gives the format of the items
+  private StateItems(State state, Sink sink) {
     this.sink = sink;
+    this.separatesDefinitions = state.has(Feature.FAIL_OVER_ROOM);
   }
 
   /// Reports to `sink` what to subtract from `before` and add to it to get `after`. An item that is
   /// equal in both may be reported, but then for both.
   static void differences(State before, State after, Sink sink) {
-    StateItems items = new StateItems(sink);
+    StateItems items = new StateItems(after, sink);
+    if (before.has(Feature.FAIL_OVER_ROOM) != items.separatesDefinitions) {
+      new StateItems(before, sink).dependingOnFormat(GONE, before);
+      items.dependingOnFormat(NEW, before);
+    }
     items.totals(before, after);
     before.zones().byName().differences(after.zones().byName(), items::zone);
     before
@@ -67,6 +79,29 @@ final class StateItems {
             items.pair(was, is, (form, entry) -> ItemCodec.entry(form, item, entry)));
     items.requests(before.requests(), after.requests());
     items.audit(before.audit(), after.audit());
+  }
+
+  /// Reports the items that are not the same in all formats.
+  private void dependingOnFormat(int sign, State state) {
+    for (Zone zone : state.zones().all()) {
+      report(sign, 0, zone, this::zoneHead);
+      zone.endpoints()
+          .forEach((owner, endpoint) -> {
+            for (int place = 0; place <= endpoint.history().size(); place++) {
+              if (!content(endpoint, place).definition().isEmpty()) {
+                live(sign, zone.name(), owner, content(endpoint, place));
+              }
+            }
+            definitions(sign, zone.name(), owner, Optional.of(endpoint), Optional.empty());
+          });
+    }
+  }
+
+  private void zoneHead(ItemEncoder form, Zone zone) {
+    ItemCodec.zone(form, zone);
+    if (separatesDefinitions) {
+      ItemCodec.laterSettings(form, zone.settings());
+    }
   }
 
   private interface Writing<T> {
@@ -97,7 +132,7 @@ final class StateItems {
   }
 
   private void zone(DomainName name, Optional<Zone> was, Optional<Zone> is) {
-    pair(was, is, ItemCodec::zone);
+    pair(was, is, this::zoneHead);
     MapDiff.differences(
         was.map(it -> it.settings().guardsAt()),
         is.map(it -> it.settings().guardsAt()),
@@ -122,6 +157,8 @@ final class StateItems {
   private void endpoint(
       DomainName zone, DomainName owner, Optional<Endpoint> was, Optional<Endpoint> is) {
     contents(zone, owner, was, is);
+    definitions(GONE, zone, owner, was, is);
+    definitions(NEW, zone, owner, is, was);
     Optional<Provenance> then = provenance(was);
     Optional<Provenance> now = provenance(is);
     if (!then.equals(now)) {
@@ -177,7 +214,45 @@ final class StateItems {
 
   private void live(int sign, DomainName zone, DomainName owner, Live live) {
     ItemCodec.live(form.begin(0), zone, owner, live);
+    if (separatesDefinitions && !live.definition().isEmpty()) {
+      ItemCodec.basisWithoutDefinition(form, live.basis());
+    } else if (!live.basis().equals(Basis.NONE)) {
+      form.storedOften(live.basis());
+    }
     sink.item(sign, form);
+  }
+
+  /// Reports the definitions that `endpoint` has and `other` lacks. An edit and the fail-overs
+  /// after it have the same fence, and share one item.
+  private void definitions(
+      int sign,
+      DomainName zone,
+      DomainName owner,
+      Optional<Endpoint> endpoint,
+      Optional<Endpoint> other) {
+    if (!separatesDefinitions) {
+      return;
+    }
+    for (int place = 0; place < count(endpoint); place++) {
+      Live live = content(endpoint.get(), place);
+      if (!live.definition().isEmpty()
+          && !hasDefinitionOf(live, endpoint, place)
+          && !hasDefinitionOf(live, other, count(other))) {
+        ItemCodec.definition(form.begin(0), zone, owner, live);
+        sink.item(sign, form);
+      }
+    }
+  }
+
+  /// @param newest how many contents of the endpoint to search
+  private static boolean hasDefinitionOf(Live live, Optional<Endpoint> endpoint, int newest) {
+    for (int place = 0; place < newest; place++) {
+      Live other = content(endpoint.orElseThrow(), place);
+      if (other.fence() == live.fence() && other.definition().equals(live.definition())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static int count(Optional<Endpoint> endpoint) {

@@ -16,7 +16,8 @@ import java.nio.ByteBuffer;
 /// @param octets their total size, each encoded by itself
 public record StateSum(long first, long second, long third, long fourth, long items, long octets) {
 
-  /// To be raised whenever items are written differently: sums of two versions cannot be compared.
+  /// To be raised whenever the items of a released format are written differently: sums of two
+  /// versions cannot be compared.
   public static final int VERSION = 2;
 
   public static final StateSum ZERO = new StateSum(0, 0, 0, 0, 0, 0);

@@ -12,10 +12,19 @@ final class WireOutput {
 
   private static final int FIRST_OCTETS = 512;
   private static final int LONGEST_VARINT = 10;
+  private static final int RECENT_VALUES = 16;
+  private static final Object[] NO_VALUES = {};
+  private static final byte[][] NO_OCTETS = {};
 
   private final Changes changes;
   private byte[] octets = new byte[FIRST_OCTETS];
   private int length;
+
+  /// The values that [#shared] has written lately, and their octets. Most outputs never need them.
+  private Object[] recent = NO_VALUES;
+
+  private byte[][] recentOctets = NO_OCTETS;
+  private int oldest;
 
   WireOutput(Changes changes) {
     this.changes = changes;
@@ -45,6 +54,31 @@ final class WireOutput {
 
   void octets(byte[] value) {
     varint(value.length);
+    append(value);
+  }
+
+  /// Writes an immutable value that contains no change, or copies its octets if the same object was
+  /// written lately. A definition occurs in each version of a name, and often at its neighbours
+  /// too.
+  void shared(Object value, Form form) {
+    for (int i = 0; i < recent.length; i++) {
+      if (recent[i] == value) {
+        append(recentOctets[i]);
+        return;
+      }
+    }
+    if (recent.length == 0) {
+      recent = new Object[RECENT_VALUES];
+      recentOctets = new byte[RECENT_VALUES][];
+    }
+    int start = length;
+    form.write(value, this);
+    recent[oldest] = value;
+    recentOctets[oldest] = Arrays.copyOfRange(octets, start, length);
+    oldest = (oldest + 1) % RECENT_VALUES;
+  }
+
+  private void append(byte[] value) {
     need(value.length);
     System.arraycopy(value, 0, octets, length, value.length);
     length += value.length;

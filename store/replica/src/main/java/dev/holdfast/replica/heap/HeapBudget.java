@@ -1,10 +1,15 @@
 package dev.holdfast.replica.heap;
 
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +17,8 @@ import java.util.function.Supplier;
 
 /// Admits only requests that every voter's heap can hold. The budget is the smallest configured
 /// maximum heap of all voters, not the memory that happens to be free at the leader.
+///
+/// The state counts with its [FailOverRoom], so a fail-over is [AlwaysAdmitted].
 ///
 /// Each admitted request counts with the most it may need until the state is measured again. That
 /// happens in the background, every [#MEASURE_EVERY] and whenever such requests have reserved half
@@ -24,6 +31,9 @@ public final class HeapBudget {
 
   /// The share for repairs such as roll-backs, which are refused only if they would crash a node.
   private static final double USABLE_IN_NEED = 0.95;
+
+  /// The reports of one caller may take one of this many parts of a heap.
+  private static final int PARTS_FOR_REPORTS = 3;
 
   /// The heap of a node without any state: class metadata, the end of the log, open calls.
   private static final long IDLE = 48L << 20;
@@ -40,12 +50,17 @@ public final class HeapBudget {
   private final StateHeap heap = new StateHeap();
   private Map<String, Long> heaps = Map.of();
   private Optional<Map.Entry<String, Long>> smallest = Optional.empty();
+  private StateHeap.Measure last = StateHeap.Measure.NONE;
+  private int measuredFormat;
   private long known;
   private boolean isKnown;
   private long measuredNanos;
 
   /// The octets reserved for requests that were admitted and have not been applied yet.
   private long underWay;
+
+  /// The chunks of plans among those requests.
+  private final Map<Room.Taken, Command.StageRecordSets> chunks = new IdentityHashMap<>();
 
   /// Ids of those requests.
   private final Set<String> ids = new HashSet<>();
@@ -55,6 +70,9 @@ public final class HeapBudget {
 
   /// The part of `applied` that the last measurement includes.
   private long measured;
+
+  /// What the reports of each caller have added since the last measurement.
+  private final Map<String, Long> reported = new HashMap<>();
 
   /// @param state the newest one
   public HeapBudget(Supplier<State> state) {
@@ -69,15 +87,20 @@ public final class HeapBudget {
 
   /// Measures the state.
   ///
-  /// @return its octets of heap
+  /// @return its octets of heap, with the room for fail-overs
   public long look() {
     long includes = applied();
     // Without the lock: after large changes this takes a second, and every request would wait.
-    long octets = heap.moveTo(state.get());
+    State now = state.get();
+    StateHeap.Measure measure = heap.measure(now);
+    long octets = measure.used() + (now.has(Feature.FAIL_OVER_ROOM) ? measure.reserved() : 0);
     synchronized (this) {
       if (includes >= measured) {
         measured = includes;
         known = octets;
+        last = measure;
+        measuredFormat = now.rules().format();
+        reported.clear();
       }
       isKnown = true;
       measuredNanos = System.nanoTime();
@@ -103,7 +126,8 @@ public final class HeapBudget {
     }
     long free =
         smallest.map(it -> (long) (USABLE * it.getValue())).orElse(Long.MAX_VALUE) - IDLE - known;
-    return applied - measured > Math.max(0, free / 2)
+    return hasNewFormat()
+        || applied - measured > Math.max(0, free / 2)
         || System.nanoTime() - measuredNanos >= MEASURE_EVERY.toNanos();
   }
 
@@ -125,18 +149,69 @@ public final class HeapBudget {
   /// Reserves heap for a request until [#applied] is called, unless some member has too little.
   ///
   /// @param octets the size of the request in the log
-  /// @param inNeed whether the request repairs harm or frees memory, and may therefore use more of
-  ///   the heap
+  /// @param inNeed whether the request repairs harm, and may therefore use more of the heap
   public Room admit(Request request, int octets, boolean inNeed) {
-    if (isUnknown()) {
+    // The chunks are read first. Otherwise one that is applied meanwhile would be missing from
+    // both.
+    List<Command.StageRecordSets> unapplied = unappliedChunks();
+    State now = state.get();
+    Demand demand = demand(request, octets, now, unapplied);
+    if (demand.needsRoom() && (isUnknown() || hasNewFormat())) {
       look();
     }
-    Room room = reserve(request, octets, inNeed);
+    Room room = reserve(request, demand, inNeed);
     if (room instanceof Room.Lacking && isOutdated()) {
       look();
-      return reserve(request, octets, inNeed);
+      return reserve(request, demand, inNeed);
     }
     return room;
+  }
+
+  /// What a request asks for. It is computed without the lock, because a large plan takes long.
+  ///
+  /// @param octets of the request in the log
+  /// @param growth of the [FailOverRoom]
+  private record Demand(int octets, boolean needsRoom, long growth, Optional<ReportRoom> report) {}
+
+  private Demand demand(
+      Request request, int octets, State now, List<Command.StageRecordSets> unapplied) {
+    Command command = request.command();
+    if (command instanceof Command.ReportBackends report) {
+      ReportRoom room =
+          ReportRoom.of(
+              report, now, beyondShare(Reporter.of(report.planner()).caller(), 0).isEmpty());
+      // A new result also brings a vote and a verdict, of about its own size.
+      return new Demand(octets, room.needsRoom(), 2 * room.octets(), Optional.of(room));
+    }
+    return new Demand(
+        octets,
+        !AlwaysAdmitted.includes(command, now),
+        FailOverRoom.growth(now.zones(), Edits.of(command, now, unapplied)),
+        Optional.empty());
+  }
+
+  private synchronized List<Command.StageRecordSets> unappliedChunks() {
+    return List.copyOf(chunks.values());
+  }
+
+  private synchronized Optional<HeapShortage> beyondShare(String caller, long more) {
+    long needed =
+        more
+            + reported.getOrDefault(caller, 0L)
+            + last.reports().entrySet().stream()
+                .filter(it -> Reporter.of(it.getKey()).caller().equals(caller))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    return smallest
+        .map(it ->
+            new HeapShortage(
+                it.getKey(), it.getValue(), it.getValue() / PARTS_FOR_REPORTS, needed, true))
+        .filter(it -> it.needed() > it.limit());
+  }
+
+  /// The switch of the format is no request, and yet it can shorten all histories.
+  private synchronized boolean hasNewFormat() {
+    return isKnown && measuredFormat != state.get().rules().format();
   }
 
   private synchronized boolean isUnknown() {
@@ -147,7 +222,7 @@ public final class HeapBudget {
     return applied > measured;
   }
 
-  private synchronized Room reserve(Request request, int octets, boolean inNeed) {
+  private synchronized Room reserve(Request request, Demand demand, boolean inNeed) {
     Optional<String> id = request.key().map(Request.Key::id);
     if (id.isPresent() && ids.contains(id.get())) {
       // Sent again while the first is still being applied: it only gets the same reply.
@@ -156,31 +231,45 @@ public final class HeapBudget {
     Room room =
         smallest.isEmpty()
             ? new Room.Taken(0, id)
-            : reserve(request.command(), octets, inNeed, id, smallest.get());
-    if (room instanceof Room.Taken) {
+            : reserve(request, demand, inNeed, id, smallest.get());
+    if (room instanceof Room.Taken taken) {
       id.ifPresent(ids::add);
+      if (request.command() instanceof Command.StageRecordSets chunk) {
+        chunks.put(taken, chunk);
+      }
     }
     return room;
   }
 
   private Room reserve(
-      Command command,
-      int octets,
+      Request request,
+      Demand demand,
       boolean inNeed,
       Optional<String> id,
       Map.Entry<String, Long> least) {
     State now = state.get();
-    HeapNeed need = HeapNeed.of(command, octets, now);
+    Command command = request.command();
+    int octets = demand.octets();
+    HeapNeed need = HeapNeed.of(command, octets, now).plus(command, demand.growth());
     long most = (long) ((inNeed ? USABLE_IN_NEED : USABLE) * least.getValue());
     long taken = need.now() + (long) need.endpoints() * RefusalCount.OCTETS;
     long other = IDLE + known + (applied - measured) + underWay + need.later();
     if (other + taken > most && need.endpoints() > 0) {
       taken = need.now() + RefusalCount.count(command, now) * RefusalCount.OCTETS;
     }
-    if (other + taken > most) {
-      return new Room.Lacking(
-          new HeapShortage(least.getKey(), least.getValue(), most, other + taken));
+    if (demand.needsRoom()) {
+      Optional<HeapShortage> shortage =
+          demand.report().flatMap(it -> beyondShare(it.caller(), it.octets()));
+      if (other + taken > most) {
+        shortage =
+            Optional.of(
+                new HeapShortage(least.getKey(), least.getValue(), most, other + taken, false));
+      }
+      if (shortage.isPresent()) {
+        return new Room.Lacking(shortage.get(), demand.report().map(ReportRoom::known));
+      }
     }
+    demand.report().ifPresent(it -> reported.merge(it.caller(), it.octets(), Long::sum));
     underWay += taken;
     return new Room.Taken(taken, id);
   }
@@ -190,6 +279,7 @@ public final class HeapBudget {
     underWay -= room.octets();
     applied += room.octets();
     room.id().ifPresent(ids::remove);
+    chunks.remove(room);
   }
 
   /// Whether a request may go into the log.
@@ -199,6 +289,8 @@ public final class HeapBudget {
     /// @param id of the request, if it has one
     record Taken(long octets, Optional<String> id) implements Room {}
 
-    record Lacking(HeapShortage shortage) implements Room {}
+    /// @param knownChecks the part of a report of backends that needs no room
+    record Lacking(HeapShortage shortage, Optional<Command.ReportBackends> knownChecks)
+        implements Room {}
   }
 }

@@ -101,6 +101,13 @@ record HeapNeed(long now, long later, int endpoints) {
     };
   }
 
+  /// This need with more room for fail-overs, which a sealed plan takes only when it goes live.
+  HeapNeed plus(Command command, long room) {
+    return command instanceof Command.SealPlan
+        ? new HeapNeed(now, later + room, endpoints)
+        : new HeapNeed(now + room, later, endpoints);
+  }
+
   private static long simple(int octets) {
     return PER_REQUEST + (long) PER_OCTET * octets;
   }

@@ -6,19 +6,25 @@ package dev.holdfast.replica.heap;
 /// @param heap its maximum
 /// @param limit how much of it may be used
 /// @param needed with the request, and with the plan live that it stages
-public record HeapShortage(String node, long heap, long limit, long needed) {
+/// @param isOfReports whether `limit` and `needed` are those of one caller's reports of backends
+public record HeapShortage(String node, long heap, long limit, long needed, boolean isOfReports) {
 
   public String subject() {
     return "memory of node %s (memory-alarm)".formatted(node);
   }
 
   public String limitText() {
-    return "%d MiB of its heap of %d MiB".formatted(limit >> 20, heap >> 20);
+    return "%d MiB of its heap of %d MiB".formatted(limit >> 20, heap >> 20)
+        + (isOfReports ? " for the health reports of one caller" : "");
   }
 
   /// The figure, and the next step.
   public String figureText() {
-    return "%d MiB with this request and what it stages live; send fewer endpoints, delete, clean up plans that were left open too, or give the node more with -Xmx"
+    if (isOfReports) {
+      return "%d MiB with this report; run fewer planners or checks, or give the node more with -Xmx"
+          .formatted(needed >> 20);
+    }
+    return "%d MiB with this request, what it stages live, and the room for fail-overs; send fewer endpoints, delete, clean up plans that were left open too, or give the node more with -Xmx"
         .formatted(needed >> 20);
   }
 

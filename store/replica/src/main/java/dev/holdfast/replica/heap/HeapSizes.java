@@ -1,8 +1,11 @@
 package dev.holdfast.replica.heap;
 
+import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
+import dev.holdfast.backend.Vote;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -14,6 +17,7 @@ import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
 import java.util.List;
+import java.util.Optional;
 
 /// Octets of heap that values take in a JVM with compact object headers, as the launcher starts it.
 final class HeapSizes {
@@ -33,9 +37,14 @@ final class HeapSizes {
   /// One of the smaller things in a state: a remembered reply, an audit entry, a freeze, a report.
   static final int ITEM = 320;
 
+  /// What an answer was selected from, without the definition.
+  static final int BASIS = 24;
+
   private static final int SMALL_OBJECT = 16;
   private static final int STRING = 24;
   private static final int CHECK_RESULT = 96;
+  private static final int BALLOT = 96;
+  private static final int VOTE = 32;
   private static final int RECORD_SET = 32;
   private static final int POOL = 24;
   private static final int DEFINITION = 200;
@@ -53,21 +62,52 @@ final class HeapSizes {
   }
 
   static long of(RecordSets contents) {
-    if (contents.isEmpty()) {
-      return 0;
-    }
-    if (contents.isPacked()) {
-      return SMALL_OBJECT + array(contents.packedLength());
-    }
-    long octets = SMALL_OBJECT + list(contents.size());
-    for (RecordSet set : contents) {
-      octets += RECORD_SET + of(set.rdata(), set.weights());
-      if (set.hasVariants()) {
-        octets +=
-            list(set.variants().size()) + set.variants().stream().mapToLong(HeapSizes::of).sum();
+    long octets = shell(contents);
+    if (!contents.isPacked()) {
+      for (RecordSet set : contents) {
+        octets += of(set);
       }
     }
     return octets;
+  }
+
+  /// Contents without their [RecordSet] objects, of which packed contents have none.
+  static long shell(RecordSets contents) {
+    if (contents.isEmpty()) {
+      return 0;
+    }
+    return contents.isPacked()
+        ? packed(contents.packedLength())
+        : SMALL_OBJECT + list(contents.size());
+  }
+
+  static long packed(long length) {
+    return SMALL_OBJECT + array(length);
+  }
+
+  static long of(RecordSet set) {
+    long octets = RECORD_SET + of(set.rdata(), set.weights());
+    return set.hasVariants()
+        ? octets
+            + list(set.variants().size())
+            + set.variants().stream().mapToLong(HeapSizes::of).sum()
+        : octets;
+  }
+
+  /// A record set whose values and conditions belong to a definition, or to the target of an ALIAS.
+  static long selected(RecordSet set) {
+    long octets = selected(set.rdata().size(), set.isWeighted());
+    for (Variant variant : set.variants()) {
+      octets += selected(variant.rdata().size(), !variant.weights().isEmpty());
+    }
+    return octets;
+  }
+
+  /// The catch-all or one variant of such a record set.
+  static long selected(int values, boolean isWeighted) {
+    return RECORD_SET
+        + list(values)
+        + (isWeighted ? list(values) + (long) SMALL_OBJECT * values : 0);
   }
 
   private static long of(List<Rdata> values, List<Integer> weights) {
@@ -81,9 +121,11 @@ final class HeapSizes {
   }
 
   private static long of(Variant variant) {
-    Clients clients = variant.clients();
-    long octets = VARIANT + of(variant.rdata(), variant.weights());
-    octets += SMALL_OBJECT + list(clients.subnets().size()) + list(clients.places().size());
+    return VARIANT + of(variant.rdata(), variant.weights()) + of(variant.clients());
+  }
+
+  private static long of(Clients clients) {
+    long octets = SMALL_OBJECT + list(clients.subnets().size()) + list(clients.places().size());
     octets +=
         clients.subnets().stream()
             .mapToLong(it -> 2 * SMALL_OBJECT + array(it.base().length()))
@@ -114,6 +156,9 @@ final class HeapSizes {
               + of(set.lastResort().rdata(), List.of())
               + of(set.check().host())
               + of(set.check().path());
+      for (PooledSet.Rule rule : set.rules()) {
+        octets += SMALL_OBJECT + list(rule.pools().size()) + of(rule.clients());
+      }
       for (int variant = 0; variant <= set.rules().size(); variant++) {
         for (Pool pool : set.poolsOf(variant)) {
           octets +=
@@ -129,13 +174,46 @@ final class HeapSizes {
 
   /// A backend in the report of a planner, with what a node keeps beside the state to list it.
   static long of(String check, CheckResult result) {
-    long octets = SLOT + CHECK_RESULT + of(check) + of(result.problem());
-    for (String pool : result.pools()) {
+    return result(check) + of(result.problem()) + details(result.pools(), result.found());
+  }
+
+  /// A result without its problem and its details.
+  static long result(String check) {
+    return SLOT + CHECK_RESULT + of(check);
+  }
+
+  /// The names of the pools and the looked-up addresses of a result.
+  static long details(List<String> pools, Optional<List<Rdata>> found) {
+    long octets = list(pools.size()) + found(found);
+    for (String pool : pools) {
       octets += of(pool);
     }
-    return octets
-        + list(result.pools().size())
-        + result.found().map(it -> of(it, List.of())).orElse(0L);
+    return octets;
+  }
+
+  /// The verdicts and votes on one check. A vote has the text of its problem from a result.
+  static long of(String check, List<Ballot> ballots) {
+    long octets = SLOT + of(check) + list(ballots.size());
+    for (Ballot ballot : ballots) {
+      octets +=
+          BALLOT
+              + list(ballot.votes().size())
+              + of(ballot.verdict().problem())
+              + found(ballot.verdict().found());
+      for (Vote vote : ballot.votes()) {
+        octets += VOTE + found(vote.found());
+      }
+    }
+    return octets;
+  }
+
+  private static long found(Optional<List<Rdata>> addresses) {
+    return addresses.map(it -> of(it, List.of())).orElse(0L);
+  }
+
+  /// How much the text of a problem can still grow.
+  static long roomForProblem(String problem) {
+    return Math.max(0, STRING + array(Limits.PROBLEM) - of(problem));
   }
 
   /// A character takes one octet if all of the text is Latin-1, and otherwise two.
@@ -150,12 +228,13 @@ final class HeapSizes {
     return SLOT
         + ENDPOINT
         + (endpoint.live().definition().isEmpty() ? 0 : INDEXED_NAME)
+        + (endpoint.live().definition().hasTargets() ? INDEXED_NAME : 0)
         + (long) LIVE * (1 + past)
         + (past == 0 ? 0 : list(past))
         + (long) SMALL_OBJECT * 2 * endpoint.removals().oldestFirst().size();
   }
 
-  private static long list(int size) {
+  static long list(int size) {
     return size <= 2 ? SMALL_OBJECT : SMALL_OBJECT + array((long) REFERENCE * size);
   }
 

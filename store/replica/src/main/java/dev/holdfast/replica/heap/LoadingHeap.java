@@ -1,5 +1,6 @@
 package dev.holdfast.replica.heap;
 
+import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Pools;
@@ -17,11 +18,20 @@ public final class LoadingHeap {
 
   private long octets;
 
-  /// A name, with the record sets that endpoints and plans share under it.
-  public void owner(DomainName name, List<RecordSets> contents) {
+  public void owner(DomainName name) {
     octets += HeapSizes.of(name);
-    for (RecordSets one : contents) {
-      octets += HeapSizes.of(one);
+  }
+
+  /// The record sets that endpoints and plans share under one name.
+  public void contents(RecordSets contents) {
+    octets += HeapSizes.of(contents);
+  }
+
+  /// An answer that no earlier name has had.
+  public void answer(RecordSets contents) {
+    octets += HeapSizes.shell(contents);
+    if (!contents.isPacked()) {
+      contents.forEach(set -> octets += HeapSizes.selected(set));
     }
   }
 
@@ -47,6 +57,10 @@ public final class LoadingHeap {
   /// A backend in the report of a planner.
   public void result(String check, CheckResult result) {
     octets += HeapSizes.of(check, result) + COLLECTED;
+  }
+
+  public void ballots(String check, List<Ballot> ballots) {
+    octets += HeapSizes.of(check, ballots) + COLLECTED;
   }
 
   public long octets() {

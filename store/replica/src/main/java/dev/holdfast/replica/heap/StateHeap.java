@@ -1,5 +1,6 @@
 package dev.holdfast.replica.heap;
 
+import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.collection.NearbyLookup;
 import dev.holdfast.collection.SortedTable;
@@ -13,22 +14,29 @@ import dev.holdfast.plan.Plans;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.Zone;
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Octets of heap that a state takes, updated from one state to the next by the difference.
 ///
 /// A plan and the endpoints it made live share names and record sets. Those count for the plan
-/// while it is kept, and for the endpoints afterwards.
+/// while it is kept, and for the endpoints afterwards. Definitions, pools and larger answers count
+/// once, however many names have them.
 public final class StateHeap {
 
   /// A name, a mark or the key of a commit, with its place in a list.
@@ -37,6 +45,10 @@ public final class StateHeap {
   /// A head or the copy of a planner, with the id, author and subject of its commit.
   private static final long VERSION = 2L * HeapSizes.ITEM;
 
+  /// A shorter answer counts for each name, because finding its other users would take as much
+  /// heap.
+  private static final int LEAST_SHARED = 64;
+
   private State state = State.EMPTY;
   private long endpointsAndPlans;
 
@@ -44,8 +56,27 @@ public final class StateHeap {
   /// with those, so only an excess takes memory of its own.
   private long excessOfHeads;
 
-  /// How many endpoints and names in plans have each object. Many names share their pools.
-  private final Map<Object, Integer> poolUsers = new IdentityHashMap<>();
+  /// Definitions, pools, and record sets that have values of their own.
+  private final SharedObjects whole = new SharedObjects();
+
+  /// Selected answers that [FailOverRoom] does not cover, such as the first one of an ALIAS.
+  private final Answers lasting = new Answers();
+
+  /// The answers that fail-overs have given the present definitions.
+  private final Answers failOvers = new Answers();
+
+  private long roomForAnswers;
+  private long roomForProblems;
+
+  /// The results in each planner's report, with their longest problems.
+  private final Map<String, Long> reports = new HashMap<>();
+
+  /// @param used octets that the state takes
+  /// @param reserved octets that fail-overs may add to that
+  /// @param reports octets of both that belong to each planner's report
+  record Measure(long used, long reserved, Map<String, Long> reports) {
+    static final Measure NONE = new Measure(0, 0, Map.of());
+  }
 
   /// Measures a whole state.
   public static long of(State state) {
@@ -58,13 +89,28 @@ public final class StateHeap {
       endpointsAndPlans += difference(state, next);
       state = next;
     }
-    return endpointsAndPlans + SMALL_ITEM * Math.max(0, excessOfHeads) + others(next);
+    return endpointsAndPlans
+        + whole.octets()
+        + lasting.octets()
+        + failOvers.octets()
+        + SMALL_ITEM * Math.max(0, excessOfHeads)
+        + others(next);
   }
 
-  private long difference(State before, State after) {
-    Count count = new Count();
+  synchronized Measure measure(State next) {
+    long used = moveTo(next);
+    return new Measure(
+        used,
+        Math.max(0, roomForAnswers - failOvers.octets()) + roomForProblems,
+        Map.copyOf(reports));
+  }
+
+  private void zones(State before, State after, Count count) {
     SharedWithPlan sharedBefore = new SharedWithPlan(before.plans());
     SharedWithPlan sharedAfter = new SharedWithPlan(after.plans());
+    boolean hasSameZones = before.zones().apexes() == after.zones().apexes();
+    boolean hasFollowers = after.zones().aliases().followers() > 0;
+    List<DomainName> edited = new ArrayList<>();
     before
         .zones()
         .byName()
@@ -76,13 +122,48 @@ public final class StateHeap {
                         endpoints(is),
                         (owner, gone, added) -> {
                           excessOfHeads += (gone.isPresent() ? 1 : 0) - (added.isPresent() ? 1 : 0);
-                          gone.ifPresent(it -> count.octets -= endpoint(owner, it, sharedBefore));
-                          added.ifPresent(it -> count.octets += endpoint(owner, it, sharedAfter));
-                          count.octets +=
-                              pools(gone.map(Endpoint::pools), added.map(Endpoint::pools));
-                          added.ifPresent(it -> count.octets += definitions(it, 1));
-                          gone.ifPresent(it -> count.octets += definitions(it, -1));
+                          // Adding first keeps the objects that both have from being measured
+                          // again.
+                          added.ifPresent(
+                              it -> count.octets += endpoint(owner, it, 1, sharedAfter));
+                          gone.ifPresent(
+                              it -> count.octets -= endpoint(owner, it, -1, sharedBefore));
+                          if (hasSameZones
+                              && (hasFollowers || isDefined(gone) || isDefined(added))
+                              && !wantsTheSame(gone, added)) {
+                            edited.add(owner);
+                          }
                         }));
+    roomForAnswers =
+        hasSameZones
+            ? roomForAnswers + FailOverRoom.difference(before.zones(), after.zones(), edited)
+            : FailOverRoom.of(after.zones());
+  }
+
+  private static boolean isDefined(Optional<Endpoint> endpoint) {
+    return endpoint.isPresent() && !endpoint.get().live().definition().isEmpty();
+  }
+
+  private static boolean wantsTheSame(Optional<Endpoint> was, Optional<Endpoint> is) {
+    return was.isPresent()
+        && is.isPresent()
+        && was.get().live().fence() == is.get().live().fence()
+        && isDefined(is)
+        && was.get().live().definition() == is.get().live().definition();
+  }
+
+  private long difference(State before, State after) {
+    Count count = new Count();
+    zones(before, after, count);
+    before
+        .verdicts()
+        .byCheck()
+        .differences(
+            after.verdicts().byCheck(),
+            (check, gone, added) -> {
+              added.ifPresent(it -> count.octets += ballots(check, it, 1));
+              gone.ifPresent(it -> count.octets -= ballots(check, it, -1));
+            });
     before
         .requests()
         .bySequence()
@@ -97,7 +178,8 @@ public final class StateHeap {
         .differences(
             after.backends(),
             (planner, check) ->
-                count.octets += result(after, planner, check) - result(before, planner, check));
+                count.octets +=
+                    result(after, planner, check, 1) - result(before, planner, check, -1));
     before
         .sources()
         .byZone()
@@ -124,60 +206,45 @@ public final class StateHeap {
     return count.octets;
   }
 
-  /// The octets that are added when one user of `gone` becomes a user of `added`.
-  private long pools(Optional<Pools> gone, Optional<Pools> added) {
-    return added.map(it -> use(it, 1)).orElse(0L) + gone.map(it -> use(it, -1)).orElse(0L);
-  }
-
-  private long use(Pools pools, int more) {
-    return !pools.isEmpty() && isFirstOrLast(pools, more)
-        ? more * (HeapSizes.of(pools) + 2 * HeapSizes.SLOT)
-        : 0;
-  }
-
-  private long use(Definition definition, int more) {
-    return !definition.isEmpty() && isFirstOrLast(definition, more)
-        ? more * HeapSizes.of(definition)
-        : 0;
-  }
-
-  private long definitions(Endpoint endpoint, int more) {
-    long octets = use(endpoint.live().definition(), more);
-    for (Live past : endpoint.history()) {
-      octets += use(past.definition(), more);
+  private void use(Pools pools, int sign) {
+    if (!pools.isEmpty()) {
+      whole.use(pools, sign, HeapSizes::of);
     }
-    return octets;
   }
 
-  /// Counts one user of a shared object more or less.
-  private boolean isFirstOrLast(Object shared, int more) {
-    int users = poolUsers.merge(shared, more, Integer::sum);
-    if (users == 0) {
-      poolUsers.remove(shared);
+  private void use(Definition definition, int sign) {
+    if (!definition.isEmpty()) {
+      whole.use(definition, sign, HeapSizes::of);
     }
-    return users == Math.max(more, 0);
   }
 
   private void plan(long generation, State before, State after, Count count) {
     PlanContents had = planContents(before.plans().find(generation));
     PlanContents has = planContents(after.plans().find(generation));
-    had.pools().differences(has.pools(), (_, gone, added) -> count.octets += pools(gone, added));
+    had.pools()
+        .differences(
+            has.pools(),
+            (_, gone, added) -> {
+              added.ifPresent(it -> use(it, 1));
+              gone.ifPresent(it -> use(it, -1));
+            });
     count.octets += (long) HeapSizes.SLOT * (has.pools().size() - had.pools().size());
     had.intents()
         .differences(
             has.intents(),
             (_, gone, added) -> {
-              added.ifPresent(it -> count.octets += use(it.definition(), 1) + HeapSizes.SLOT);
-              gone.ifPresent(it -> count.octets += use(it.definition(), -1) - HeapSizes.SLOT);
+              added.ifPresent(it -> use(it.definition(), 1));
+              gone.ifPresent(it -> use(it.definition(), -1));
             });
+    count.octets += (long) HeapSizes.SLOT * (has.intents().size() - had.intents().size());
     SortedTable<DomainName, RecordSets> then = contents(before.plans().find(generation));
     SortedTable<DomainName, RecordSets> now = contents(after.plans().find(generation));
     excessOfHeads += then.size() - now.size();
     then.differences(
         now,
         (owner, gone, added) -> {
-          gone.ifPresent(it -> count.octets -= planned(owner, it));
-          added.ifPresent(it -> count.octets += planned(owner, it));
+          gone.ifPresent(it -> count.octets -= inPlan(owner, it, -1));
+          added.ifPresent(it -> count.octets += inPlan(owner, it, 1));
         });
     if (!then.isEmpty() && now.isEmpty()) {
       count.octets += leftToEndpoints(generation, then, before, after);
@@ -213,9 +280,30 @@ public final class StateHeap {
                 + source.lineages().stream().mapToLong(it -> it.ancestors().size()).sum());
   }
 
-  private static long result(State state, String planner, String check) {
-    CheckResult result = state.backends().resultsOf(planner).get(check);
-    return result == null ? 0 : HeapSizes.of(check, result);
+  private long inPlan(DomainName owner, RecordSets contents, int sign) {
+    if (!contents.isPacked()) {
+      contents.forEach(set -> whole.use(set, sign, HeapSizes::of));
+    }
+    return HeapSizes.SLOT + HeapSizes.of(owner) + HeapSizes.shell(contents);
+  }
+
+  private long ballots(String check, List<Ballot> ballots, int sign) {
+    ballots.forEach(
+        it -> roomForProblems += sign * HeapSizes.roomForProblem(it.verdict().problem()));
+    return HeapSizes.of(check, ballots);
+  }
+
+  private long result(State of, String planner, String check, int sign) {
+    CheckResult result = of.backends().resultsOf(planner).get(check);
+    if (result == null) {
+      return 0;
+    }
+    long octets = HeapSizes.of(check, result);
+    long room = HeapSizes.roomForProblem(result.problem());
+    roomForProblems += sign * room;
+    reports.merge(planner, sign * (octets + room), Long::sum);
+    reports.remove(planner, 0L);
+    return octets;
   }
 
   private static long refusals(Outcome outcome) {
@@ -237,30 +325,46 @@ public final class StateHeap {
       Optional<Endpoint> endpoint = namesAfter.at(owner).endpoint();
       if (endpoint.isPresent() && namesBefore.at(owner).endpoint().orElse(null) == endpoint.get()) {
         octets +=
-            endpoint
-                .get()
-                .at(generation)
+            Stream.concat(Stream.of(endpoint.get().live()), endpoint.get().history().stream())
                 .filter(live ->
-                    live.generation() == generation && live.contents() == planned.getValue())
-                .map(live -> contents(owner, live))
-                .orElse(0L);
+                    live.generation() == generation
+                        && !live.change().isRefresh()
+                        && live.contents() == planned.getValue())
+                .mapToLong(live -> contents(owner, live))
+                .sum();
       }
     }
     return octets;
   }
 
-  private static long endpoint(DomainName owner, Endpoint endpoint, SharedWithPlan shared) {
+  /// Counts the endpoint as one more or one less user of what it shares.
+  ///
+  /// @return the octets that are its own
+  private long endpoint(DomainName owner, Endpoint endpoint, int sign, SharedWithPlan shared) {
+    use(endpoint.pools(), sign);
     long octets = HeapSizes.frame(endpoint);
-    octets += shared.has(owner, endpoint.live()) ? 0 : contents(owner, endpoint.live());
-    for (Live past : endpoint.history()) {
-      octets += shared.has(owner, past) ? 0 : contents(owner, past);
+    Definition newer = Definition.NONE;
+    for (int place = 0; place <= endpoint.history().size(); place++) {
+      Live live = place == 0 ? endpoint.live() : endpoint.history().get(place - 1);
+      if (live.definition() != newer) {
+        newer = live.definition();
+        use(newer, sign);
+      }
+      if (live.change().isRefresh()) {
+        (newer == endpoint.live().definition() && !newer.isEmpty() ? failOvers : lasting)
+            .refreshed(live, sign);
+        octets -= HeapSizes.LIVE;
+      } else {
+        lasting.sets(live.contents(), sign, type -> live.definition().alias(type).isPresent());
+        octets += shared.has(owner, live) ? 0 : contents(owner, live);
+      }
     }
     return octets;
   }
 
   /// The name too: each content came with one of its own, and the first of them is the key.
   private static long contents(DomainName owner, Live live) {
-    return HeapSizes.of(owner) + HeapSizes.of(live.contents());
+    return HeapSizes.of(owner) + HeapSizes.shell(live.contents());
   }
 
   /// The octets of a name in a plan.
@@ -276,7 +380,7 @@ public final class StateHeap {
     return planContents(plan).endpoints();
   }
 
-  private static PlanContents planContents(Optional<Plan> plan) {
+  static PlanContents planContents(Optional<Plan> plan) {
     return switch (plan.orElse(null)) {
       case Plan.Open open -> open.contents();
       case Plan.Sealed sealed -> sealed.contents();
@@ -286,7 +390,7 @@ public final class StateHeap {
   }
 
   private static long others(State state) {
-    long items = state.planners().entries();
+    long items = state.planners().entries() + state.verdicts().voters().size();
     items += state.requests().bySequence().size() + state.audit().entries().size();
     items += state.plans().byGeneration().size() + state.overrides().size();
     items += state.drains().byId().size() + state.sources().members().size();
@@ -300,6 +404,40 @@ public final class StateHeap {
       items += zone.rollOut().map(it -> 1 + it.copies().size()).orElse(0);
     }
     return items * HeapSizes.ITEM + SMALL_ITEM * state.zones().hosts().uses().size();
+  }
+
+  /// Counts answers whose values belong to a definition or to another name.
+  private final class Answers {
+    private final SharedObjects shared = new SharedObjects();
+    private long own;
+
+    void refreshed(Live live, int sign) {
+      RecordSets contents = live.contents();
+      own += (long) sign * (HeapSizes.LIVE + HeapSizes.BASIS);
+      if (contents.isPacked() && contents.packedLength() < LEAST_SHARED) {
+        own += sign * HeapSizes.shell(contents);
+      } else {
+        shared.use(contents, sign, HeapSizes::shell);
+      }
+      sets(contents, sign, live.definition()::has);
+    }
+
+    void sets(RecordSets contents, int sign, Predicate<RecordType> isSelected) {
+      if (contents.isPacked()) {
+        return;
+      }
+      for (RecordSet set : contents) {
+        if (isSelected.test(set.type())) {
+          shared.use(set, sign, HeapSizes::selected);
+        } else {
+          whole.use(set, sign, HeapSizes::of);
+        }
+      }
+    }
+
+    long octets() {
+      return own + shared.octets();
+    }
   }
 
   private static final class Count {

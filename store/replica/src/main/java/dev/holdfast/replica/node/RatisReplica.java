@@ -34,7 +34,6 @@ import dev.holdfast.replica.format.FormatRaiser;
 import dev.holdfast.replica.format.FormatRounds;
 import dev.holdfast.replica.heap.HeapBudget;
 import dev.holdfast.replica.heap.HeapForecast;
-import dev.holdfast.replica.heap.HeapShortage;
 import dev.holdfast.replica.port.NodeChannels;
 import dev.holdfast.replica.port.PeerChannels;
 import dev.holdfast.replica.queue.LogBatcher;
@@ -188,8 +187,7 @@ public final class RatisReplica implements Replica {
     boolean isRepair =
         !request.command().addsData() || AlarmGate.isFailOver(request, applied().state());
     return switch (heap.admit(request, encoded.size(), isRepair)) {
-      case HeapBudget.Room.Lacking(HeapShortage shortage) ->
-          CompletableFuture.failedFuture(new HeapShortageException(shortage));
+      case HeapBudget.Room.Lacking lacking -> refuse(request, lacking);
       case HeapBudget.Room.Taken taken -> {
         // A dependent future wraps its failure, so callers get the original one.
         CompletableFuture<Committed> written = write(request, encoded);
@@ -197,6 +195,20 @@ public final class RatisReplica implements Replica {
         yield written;
       }
     };
+  }
+
+  /// A planner sends new and known checks together. The results of the known ones are written
+  /// before the refusal, so that they still lead to fail-overs.
+  private CompletableFuture<Committed> refuse(Request request, HeapBudget.Room.Lacking lacking) {
+    HeapShortageException refusal = new HeapShortageException(lacking.shortage());
+    if (lacking.knownChecks().isEmpty()) {
+      return CompletableFuture.failedFuture(refusal);
+    }
+    CompletableFuture<Committed> refused = new CompletableFuture<>();
+    submit(Request.of(request.caller(), lacking.knownChecks().get()))
+        .whenComplete(
+            (_, failure) -> refused.completeExceptionally(failure == null ? refusal : failure));
+    return refused;
   }
 
   private CompletableFuture<Committed> write(Request request, EncodedRequest encoded) {

@@ -8,6 +8,10 @@ import dev.holdfast.protocol.state.Command;
 public enum Priority {
   /// An urgent request goes into the next entry, before all others.
   FAST(8L << 20),
+  /// A refresh goes next. It has a queue of its own, which callers cannot fill.
+  REFRESH(8L << 20),
+  /// A report of backends goes before ordinary requests, because a fail-over may wait for it.
+  REPORT(32L << 20),
   /// An ordinary request shares an entry with other requests.
   BULK(64L << 20),
   /// A request that takes long to apply gets an entry of its own, in turns with the bulk requests.
@@ -28,6 +32,12 @@ public enum Priority {
   }
 
   public static Priority of(Command command) {
+    if (command instanceof Command.Refresh) {
+      return REFRESH;
+    }
+    if (command instanceof Command.ReportBackends) {
+      return REPORT;
+    }
     if (command.isUrgent()) {
       return FAST;
     }

@@ -61,19 +61,21 @@ public final class ProposalQueue {
   /// Waits for requests and takes those of the next entry, which is in flight until [#finished] is
   /// called.
   ///
-  /// An entry has either the fast requests followed by bulk requests, or a single large request.
-  /// Large and bulk requests take turns. Requests that have timed out are left out, because their
-  /// callers have received the error that nothing was done.
+  /// An entry has either fast requests, refreshes, reports and bulk requests, or a single large
+  /// request. Large and bulk requests take turns. Requests that have timed out are left out,
+  /// because their callers have received the error that nothing was done.
   synchronized List<PendingRequest> take(int maxRequests, long octets) throws InterruptedException {
     while (!mayTake()) {
       wait();
     }
-    if (mayTakeLarge() && queues.get(Priority.FAST).isEmpty() && (largeIsNext || !mayTakeBulk())) {
+    if (mayTakeLarge() && !hasUrgent() && (largeIsNext || !mayTakeBulk())) {
       return takeLarge(octets);
     }
     largeIsNext = true;
     Batch batch = new Batch(maxRequests, octets);
     queues.get(Priority.FAST).moveTo(batch);
+    queues.get(Priority.REFRESH).moveTo(batch);
+    queues.get(Priority.REPORT).moveTo(batch);
     if (mayTakeBulk()) {
       queues.get(Priority.BULK).moveTo(batch);
     }
@@ -92,7 +94,11 @@ public final class ProposalQueue {
   }
 
   private boolean mayTake() {
-    return !queues.get(Priority.FAST).isEmpty() || mayTakeBulk() || mayTakeLarge();
+    return hasUrgent() || !queues.get(Priority.REPORT).isEmpty() || mayTakeBulk() || mayTakeLarge();
+  }
+
+  private boolean hasUrgent() {
+    return !queues.get(Priority.FAST).isEmpty() || !queues.get(Priority.REFRESH).isEmpty();
   }
 
   private boolean mayTakeLarge() {

@@ -52,6 +52,10 @@ class ReportInPartsTest {
     State before = story.apply(part(0, 5_000, "")).state();
     State after = story.apply(part(7, 8, "timeout")).state();
 
+    // The ballots of the backend and the voter change too.
+    List<ItemCodec.Item> all = new ArrayList<>();
+    StateParts.differences(before, after, (item, _, _) -> all.add(item));
+    assertThat(all).hasSize(4);
     assertThat(entries(before, after))
         .hasSize(2)
         .first()
@@ -69,12 +73,20 @@ class ReportInPartsTest {
     long up = StateHeap.of(story.apply(part(0, 1_000, "")).state());
     long down = StateHeap.of(story.apply(part(0, 1_000, "x".repeat(200))).state());
 
-    assertThat(down - up).isBetween(200_000L, 300_000L);
+    // The result has the text, and so has the verdict, which outlasts it.
+    assertThat(down - up).isBetween(400_000L, 600_000L);
   }
 
   private static List<StateRecord> entries(State before, State after) {
     List<StateRecord> entries = new ArrayList<>();
-    StateParts.differences(before, after, (_, _, is) -> entries.add(is.orElseThrow()));
+    StateParts.differences(
+        before,
+        after,
+        (item, _, is) -> {
+          if (item == ItemCodec.Item.PLANNER_REPORT) {
+            entries.add(is.orElseThrow());
+          }
+        });
     return entries;
   }
 

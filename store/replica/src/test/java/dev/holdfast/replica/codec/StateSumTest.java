@@ -2,9 +2,20 @@ package dev.holdfast.replica.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.endpoint.Basis;
+import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Story;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,8 +24,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +75,34 @@ class StateSumTest {
     }
 
     assertRunningSumIsRight(states);
+  }
+
+  @Test
+  void coversDefinitionsRetirementsAndTheTrialOfAGate() {
+    State last = Story.ofNewestFormat().getLast();
+    Zone retiring = last.zones().find(DomainName.of("retiring.example.")).orElseThrow();
+    Zone wanted = last.zones().find(DomainName.of("wanted.example.")).orElseThrow();
+    NameState name = wanted.at(DomainName.of("www.wanted.example."));
+    Endpoint endpoint = name.endpoint().orElseThrow();
+    Basis basis = endpoint.live().basis();
+    Definition other =
+        new Definition(List.of(), List.of(new Alias(RecordType.A, 1, retiring.name())));
+    Stream<Zones> withOtherBasis =
+        Stream.of(
+                new Basis(other, basis.fence(), basis.drained()),
+                basis.withFence(1),
+                new Basis(basis.definition(), basis.fence(), List.of(Rdata.of(new byte[4]))))
+            .map(it -> last.zones().with(List.of(new EndpointUpdate(name, endpoint.with(it)))));
+    Stream<Zones> withOtherSettings =
+        Stream.of(
+                retiring.settings().withRetirements(List.of()),
+                retiring.settings().withGateTrial(Optional.empty()))
+            .map(it -> last.zones().with(retiring.with(it)));
+
+    assertThat(
+            Stream.concat(withOtherBasis, withOtherSettings)
+                .map(it -> StateSum.difference(last, last.with(it))))
+        .doesNotContain(StateSum.ZERO);
   }
 
   private static void assertRunningSumIsRight(List<State> states) {

@@ -160,14 +160,13 @@ class HeapBudgetTest {
   }
 
   @Test
-  void aDrainNeedsRoomOnlyForZonesThatHaveAPlanner() {
+  void aDrainReservesRoomOnlyForZonesThatHaveAPlanner() {
     plans.importInto(Plans.ZONE, plans.seal(0, 100_000));
     budget.members(Map.of("n1", 90 * MIB));
     Command drain =
         new Command.Drain(
             List.of(Network.of("10.0.0.0/8")), List.of(Scope.STORE), Optional.empty());
-    assertThat(admit(budget, drain, 100, true)).isInstanceOf(HeapBudget.Room.Taken.class);
-
+    assertThat(((HeapBudget.Room.Taken) admit(budget, drain, 100, true)).octets()).isLessThan(MIB);
     plans.apply(
         new Command.ReportPlanner(
             "planner-1",
@@ -177,10 +176,8 @@ class HeapBudgetTest {
             List.of(),
             List.of(),
             List.of()));
-    assertThat(admit(budget, drain, 100, true)).isInstanceOf(HeapBudget.Room.Lacking.class);
-
-    budget.members(Map.of("n1", 160 * MIB));
-    assertThat(admit(budget, drain, 100, true)).isInstanceOf(HeapBudget.Room.Taken.class);
+    assertThat(((HeapBudget.Room.Taken) admit(budget, drain, 100, true)).octets())
+        .isGreaterThan(10 * MIB);
   }
 
   @Test

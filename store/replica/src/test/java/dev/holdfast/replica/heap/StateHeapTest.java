@@ -128,7 +128,7 @@ class StateHeapTest {
   }
 
   /// The serial collector leaves dead objects in place, but for each fourth collection.
-  private static long used() {
+  static long used() {
     for (int collection = 0; collection < 4; collection++) {
       System.gc();
     }

@@ -146,19 +146,41 @@ class LogBatcherTest {
   }
 
   @Test
+  void refreshesAndReportsAreQueuedWhileTheQueuesOfOtherRequestsAreFull() {
+    for (int i = 1; i <= ENTRIES_UNDER_WAY; i++) {
+      submit(UNFREEZE);
+      int entries = i;
+      await().atMost(TestTimeouts.WAIT).until(() -> log.size() == entries);
+    }
+    for (Priority priority : List.of(Priority.FAST, Priority.BULK)) {
+      CompletableFuture<Committed> last;
+      do {
+        last = submit(ENCODED_CHUNK, priority);
+      } while (!last.isCompletedExceptionally());
+    }
+
+    assertThat(
+            List.of(
+                new Command.Refresh(List.of()), new Command.ReportBackends("planner", List.of())))
+        .map(it -> submit(ENCODED_CHUNK, Priority.of(it)))
+        .noneMatch(CompletableFuture::isDone);
+  }
+
+  @Test
   void theNextEntryBeginsWithUrgentRequests() {
+    Command report = new Command.ReportBackends("planner", List.of());
     Command put = Story.put(Story.endpoint(1), 1);
     for (int i = 1; i <= ENTRIES_UNDER_WAY; i++) {
       submit(UNFREEZE);
       int entries = i;
       await().atMost(TestTimeouts.WAIT).until(() -> log.size() == entries);
     }
-    List.of(put, FREEZE, put, ROLL_BACK).forEach(this::submit);
+    List.of(put, FREEZE, put, report, ROLL_BACK).forEach(this::submit);
 
     log.getFirst().applied();
 
     await().atMost(TestTimeouts.WAIT).until(() -> log.size() == ENTRIES_UNDER_WAY + 1);
-    assertThat(log.getLast().first(4)).containsExactly(FREEZE, ROLL_BACK, put, put);
+    assertThat(log.getLast().first(5)).containsExactly(FREEZE, ROLL_BACK, report, put, put);
   }
 
   @Test

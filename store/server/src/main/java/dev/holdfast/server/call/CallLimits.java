@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.contract.RequestSize;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.v1.ExchangeRequest;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -35,6 +36,7 @@ public final class CallLimits implements ServerInterceptor {
   public CallLimits(Lanes lanes, int calls, int streams, int octets) {
     this.lanes = lanes;
     capacities.put(Lane.FAST, Capacity.ofFast());
+    capacities.put(Lane.REPORTS, Capacity.ofReports());
     capacities.put(Lane.READS, Capacity.ofReads(calls, streams, octets));
     capacities.put(Lane.BULK, Capacity.ofBulk(calls, streams, octets));
   }
@@ -208,9 +210,26 @@ public final class CallLimits implements ServerInterceptor {
     private static final int FAST_CALLS = 64;
     private static final int FAST_OCTETS = 8 << 20;
 
+    /// Each planner sends one report at a time.
+    private static final int REPORT_CALLS = 2 * (int) Limit.PLANNERS.usual();
+
+    private static final int REPORT_OCTETS = 16 << 20;
+
     /// The capacity for rare calls that must always succeed. It has no limit for each caller.
     static Capacity ofFast() {
       return shared("urgent calls", FAST_CALLS, FAST_CALLS, FAST_OCTETS);
+    }
+
+    /// Capacity for reports of backends, of which no caller may take more than half.
+    static Capacity ofReports() {
+      return new Capacity(
+          new SharedQuota("reports under way at this node", "", REPORT_CALLS, half(REPORT_CALLS)),
+          new SharedQuota("streams of reports open at this node", "", 0, 0),
+          new SharedQuota(
+              "reports under way at this node together",
+              " octets",
+              REPORT_OCTETS,
+              half(REPORT_OCTETS)));
     }
 
     /// Capacity for reads. Their requests are small.

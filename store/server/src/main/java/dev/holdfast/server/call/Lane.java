@@ -6,6 +6,9 @@ public enum Lane {
   /// Repairs (roll-back, freezes, overrides), and calls by which nodes and people observe the
   /// cluster. They are few, so little capacity is reserved.
   FAST,
+
+  /// The reports of backends, for which a fail-over may wait.
+  REPORTS,
   /// Calls that change nothing.
   READS,
   /// All other changes.

@@ -1,5 +1,6 @@
 package dev.holdfast.server.call;
 
+import dev.holdfast.v1.BackendServiceGrpc;
 import io.grpc.MethodDescriptor;
 import java.util.Set;
 
@@ -19,7 +20,12 @@ public record Lanes(Set<String> changing, Set<String> fast) {
     if (fast.contains(method.getFullMethodName())) {
       return Lane.FAST;
     }
-    return isChanging(method) ? Lane.BULK : Lane.READS;
+    if (!isChanging(method)) {
+      return Lane.READS;
+    }
+    return BackendServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
+        ? Lane.REPORTS
+        : Lane.BULK;
   }
 
   boolean isChanging(MethodDescriptor<?, ?> method) {

@@ -139,7 +139,7 @@ public final class Peers implements AutoCloseable {
     return Optional.ofNullable(byId.get(id))
         .map(peer ->
             switch (lane) {
-              case FAST, READS -> peer.other();
+              case FAST, REPORTS, READS -> peer.other();
               case BULK -> peer.bulk();
             });
   }

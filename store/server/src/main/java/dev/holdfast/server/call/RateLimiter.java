@@ -15,7 +15,8 @@ import java.util.function.LongSupplier;
 /// once.
 ///
 /// Nodes and the fast lane are exempt, so an operator can freeze an endpoint even while a flood of
-/// their own calls is changing it. A forwarded call counts at both nodes, under the same name.
+/// their own calls is changing it. Reports of backends are exempt too. A forwarded call counts at
+/// both nodes, under the same name.
 public final class RateLimiter implements ServerInterceptor {
 
   /// How many callers are tracked at a time. Further callers share one rate until others become
@@ -40,7 +41,8 @@ public final class RateLimiter implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    if (lanes.of(call.getMethodDescriptor()) != Lane.FAST) {
+    Lane lane = lanes.of(call.getMethodDescriptor());
+    if (lane != Lane.FAST && lane != Lane.REPORTS) {
       admit(CallerInterceptor.identity());
     }
     return next.startCall(call, headers);

@@ -8,6 +8,7 @@ import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.server.translation.PlanMessages;
@@ -37,9 +38,19 @@ public record Change(
   /// An endpoint counts as one more entry for each KiB of its contents.
   private static final int OCTETS_PER_ENTRY = 1 << 10;
 
+  /// Histories keep the contents of edits anyway. The answers of earlier fail-overs stay in memory
+  /// only for watches, so they count for more.
+  private static final int OCTETS_PER_FAIL_OVER_ENTRY = 1 << 7;
+
   public record Enacted(DomainName zone, DomainName owner, Live live) {
 
-    private long entries() {
+    /// @param previous the contents of the endpoint before this one in its change
+    private long entries(RecordSets previous) {
+      if (live.change().isRefresh()) {
+        return live.contents() == previous
+            ? 1
+            : 1 + PlanContents.octets(owner, live.contents()) / OCTETS_PER_FAIL_OVER_ENTRY;
+      }
       // Packed contents are smaller than that.
       return live.contents().isPacked()
           ? 1
@@ -181,8 +192,11 @@ public record Change(
   /// The size of the change, for the limit on kept changes.
   long entries() {
     long entries = gone.size() + plans.size() + (rules ? 1 : 0);
+    RecordSets previous = RecordSets.NONE;
     for (int i = 0; i < endpoints.size(); i++) {
-      entries += endpoints.get(i).entries();
+      Enacted endpoint = endpoints.get(i);
+      entries += endpoint.entries(previous);
+      previous = endpoint.live().contents();
     }
     return entries;
   }

@@ -1,0 +1,164 @@
+package dev.holdfast.replica.heap;
+
+import dev.holdfast.plan.PlanContents;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.Zone;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a command may make names want, as far as it matters to [FailOverRoom].
+///
+/// @param lookup gives nothing for a name that stays as it is, and one value for each put at a name
+record Edits(Collection<DomainName> names, Function<DomainName, List<Wanted>> lookup) {
+
+  static final Edits NONE = new Edits(List.of(), _ -> List.of());
+
+  List<Wanted> at(DomainName owner) {
+    return lookup.apply(owner);
+  }
+
+  /// @param unapplied the chunks that are on their way into `state`. A client sends the command
+  ///   that seals or imports a plan without waiting for them
+  static Edits of(Command command, State state, List<Command.StageRecordSets> unapplied) {
+    return switch (command) {
+      case Command.SealPlan seal -> ofPlan(seal.generation(), state, unapplied);
+      case Command.ImportZone file -> ofPlan(file.generation(), state, unapplied);
+      case Command.EnactPlan enact -> {
+        Edits all = ofPlan(enact.generation(), state, unapplied);
+        yield all != NONE && enact.scope() instanceof Command.Scope.Named(var names)
+            ? new Edits(names, all.lookup)
+            : all;
+      }
+      case Command.PutRecordSets put -> ofPuts(put.puts().stream(), state);
+      case Command.Transact it ->
+          ofPuts(Stream.concat(it.then().puts().stream(), it.otherwise().puts().stream()), state);
+      case Command.RollBack back -> ofRollBack(back, state);
+      case Command.AbortRollOut abort -> ofAbort(abort.zone(), state);
+      case Command.ReportGate report ->
+          report.answer().verdict() == GateAnswer.Verdict.FAILED
+              ? ofAbort(report.zone(), state)
+              : NONE;
+      case Command.OpenPlan _,
+          Command.StageRecordSets _,
+          Command.DeleteRecordSets _,
+          Command.CleanUp _,
+          Command.AbandonPlan _,
+          Command.Drain _,
+          Command.Refresh _,
+          Command.ReportOrphans _,
+          Command.Retire _,
+          Command.CreateZone _,
+          Command.DeleteZone _,
+          Command.ChangeKeys _,
+          Command.Bookkeeping _ ->
+          NONE;
+    };
+  }
+
+  private static Edits ofPlan(
+      long generation, State state, List<Command.StageRecordSets> unapplied) {
+    PlanContents plan = StateHeap.planContents(state.plans().find(generation));
+    List<Command.Desired> coming =
+        unapplied.stream()
+            .filter(it -> it.generation() == generation)
+            .flatMap(it -> it.endpoints().stream())
+            .toList();
+    if (state.zones().aliases().followers() == 0
+        && plan.intents().isEmpty()
+        && coming.stream().allMatch(it -> it.intent().isEmpty())) {
+      return NONE;
+    }
+    Map<DomainName, Wanted> more = new HashMap<>();
+    coming.stream()
+        .filter(it -> !plan.covers(it.owner()))
+        .forEach(it ->
+            more.put(
+                it.owner(),
+                new Wanted(it.contents(), it.intent().orElse(Intent.NONE).definition())));
+    Set<DomainName> staged = plan.endpoints().keySet();
+    return new Edits(
+        more.isEmpty() ? staged : Stream.concat(staged.stream(), more.keySet().stream()).toList(),
+        owner -> {
+          Wanted wanted = plan.covers(owner) ? plan.wanted(owner) : more.get(owner);
+          return wanted == null || state.zones().at(owner).generation() >= generation
+              ? List.of()
+              : List.of(wanted);
+        });
+  }
+
+  /// A put brings no definition, so it matters only at the target of an ALIAS.
+  private static Edits ofPuts(Stream<Command.Put> puts, State state) {
+    if (state.zones().aliases().followers() == 0) {
+      return NONE;
+    }
+    // The store refuses an SOA, which contents cannot hold.
+    return of(
+        puts.filter(it -> !it.recordSet().type().equals(RecordType.SOA))
+            .collect(
+                Collectors.groupingBy(
+                    Command.Put::owner,
+                    Collectors.mapping(
+                        it -> Wanted.of(RecordSets.of(it.recordSet())), Collectors.toList()))));
+  }
+
+  private static Edits of(Map<DomainName, List<Wanted>> byName) {
+    return new Edits(byName.keySet(), owner -> byName.getOrDefault(owner, List.of()));
+  }
+
+  private static Edits ofRollBack(Command.RollBack back, State state) {
+    Stream<DomainName> names =
+        switch (back.selection()) {
+          case Command.Selection.Endpoints(var endpoints) -> endpoints.stream();
+          // The contents of the plan may have been cleaned up.
+          case Command.Selection.LiveFrom(long generation) ->
+              state.zones().all().stream()
+                  .flatMap(zone -> zone.endpoints().entrySet().stream())
+                  .filter(it -> it.getValue().lastEdit().change().generation() == generation)
+                  .map(Map.Entry::getKey);
+        };
+    boolean hasFollowers = state.zones().aliases().followers() > 0;
+    NameLookup lookup = new NameLookup(state.zones());
+    Map<DomainName, List<Wanted>> restored = new HashMap<>();
+    names.forEach(owner ->
+        lookup
+            .at(owner)
+            .endpoint()
+            .flatMap(endpoint ->
+                switch (back.destination()) {
+                  case Command.Destination.Previous() -> endpoint.previousOther();
+                  case Command.Destination.Generation(long generation) -> endpoint.at(generation);
+                })
+            .filter(past -> hasFollowers || !past.definition().isEmpty())
+            .ifPresent(past -> restored.put(owner, List.of(past.wanted()))));
+    return of(restored);
+  }
+
+  private static Edits ofAbort(DomainName apex, State state) {
+    return state
+        .zones()
+        .find(apex)
+        .flatMap(Zone::rollOut)
+        .map(RollOut::copies)
+        .map(copies ->
+            new Edits(
+                copies.keySet(),
+                owner ->
+                    copies.containsKey(owner) ? List.of(copies.get(owner).wanted()) : List.of()))
+        .orElse(NONE);
+  }
+}
