@@ -58,7 +58,8 @@ final class FormatEightStory {
 
   void run() {
     submit(new Command.Unfreeze(new Command.Held.WholeStore()));
-    firstCommit();
+    new VerdictsStory(story).run();
+firstCommit();
     retirement();
     latePlanner();
     goingBack();
