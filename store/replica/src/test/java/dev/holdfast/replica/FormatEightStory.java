@@ -59,7 +59,7 @@ final class FormatEightStory {
   void run() {
     submit(new Command.Unfreeze(new Command.Held.WholeStore()));
     new VerdictsStory(story).run();
-firstCommit();
+    firstCommit();
     retirement();
     latePlanner();
     goingBack();

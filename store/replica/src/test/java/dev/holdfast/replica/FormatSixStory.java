@@ -232,7 +232,14 @@ final class FormatSixStory {
     Command.Put put = new Command.Put(retired, FormatStory.addresses(60, 84, 85));
     story.submit(new Command.PutRecordSets(List.of(put), List.of(), List.of()));
     story.submit(
-        new Command.GrantOverride(Guards.LIFTABLE.stream().filter(rule -> !List.of(Guards.DEAD_ANSWER, Guards.FAIL_CLOSED).contains(rule)).toList(), List.of(retired), Duration.ofDays(7), 2, true));
+        new Command.GrantOverride(
+            Guards.LIFTABLE.stream()
+                .filter(rule -> !List.of(Guards.DEAD_ANSWER, Guards.FAIL_CLOSED).contains(rule))
+                .toList(),
+            List.of(retired),
+            Duration.ofDays(7),
+            2,
+            true));
     long plan = ((Outcome.PlanOpened) story.submit(new Command.OpenPlan()).outcome()).generation();
     List<Command.Desired> endpoints = List.of(new Command.Desired(retired, RecordSets.NONE));
     var staged =

@@ -1,6 +1,5 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.protocol.state.Request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.FilesVersion;
@@ -12,6 +11,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -42,8 +42,10 @@ final class VerdictsStory {
   private static final DomainName WWW = name("www");
   private static final String PLANNER = "voter-8";
   private static final String SILENT = "silent-8";
-  private static final HealthCheck.Options CHECK = new HealthCheck.Options(HealthCheck.Protocol.TCP, 88, "", "");
-  private static final FailurePolicy FAIL_CLOSED = new FailurePolicy(50, FailurePolicy.Action.FAIL_CLOSED);
+  private static final HealthCheck.Options CHECK =
+      new HealthCheck.Options(HealthCheck.Protocol.TCP, 88, "", "");
+  private static final FailurePolicy FAIL_CLOSED =
+      new FailurePolicy(50, FailurePolicy.Action.FAIL_CLOSED);
 
   private final FormatStory story;
   private long revision;
@@ -53,8 +55,11 @@ final class VerdictsStory {
   }
 
   void run() {
-    RecordSet server = RecordSet.of(RecordType.NS, 60, Rdata.of(DomainName.of("ns.invalid.").toWire()));
-    submit(new Command.CreateZone(ZONE, new Soa(60, WWW, WWW, 1, 1, 1, 1), Serial.FIRST, RecordSets.of(server)));
+    RecordSet server =
+        RecordSet.of(RecordType.NS, 60, Rdata.of(DomainName.of("ns.invalid.").toWire()));
+    submit(
+        new Command.CreateZone(
+            ZONE, new Soa(60, WWW, WWW, 1, 1, 1, 1), Serial.FIRST, RecordSets.of(server)));
     report(PLANNER, revision, false);
     Definition alias = new Definition(List.of(), List.of(new Alias(RecordType.A, 30, WWW)));
     enact(plan(true, pooled(CLOSED, FAIL_CLOSED, 2), pooled(WWW, FailurePolicy.STANDARD, 1, 2)));
@@ -82,21 +87,30 @@ final class VerdictsStory {
 
     // Each entry of the log takes one second.
     for (int second = 0; second <= 60; second++) {
-      story.send(new Request(Optional.empty(), "tester", "", new Command.ReportBackends(PLANNER, List.of(), true)));
+      story.send(
+          new Request(
+              Optional.empty(),
+              "tester",
+              "",
+              new Command.ReportBackends(PLANNER, List.of(), true)));
     }
     assertThat(refresh(WWW)).as("after a lost vote").isOne();
   }
 
   private void failingClosed() {
     assertThat(refresh(CLOSED)).isZero();
-    submit(new Command.GrantOverride(List.of(Guards.FAIL_CLOSED), List.of(ZONE), Limits.WITHOUT_END, 1));
+    submit(
+        new Command.GrantOverride(
+            List.of(Guards.FAIL_CLOSED), List.of(ZONE), Limits.WITHOUT_END, 1));
     assertThat(refresh(CLOSED)).isOne();
   }
 
   private void deadAnswer() {
     long plan = plan(true, pooled(WWW, FailurePolicy.STANDARD, 2));
     story.refused(FormatStory.enactment(plan), Guards.DEAD_ANSWER);
-    submit(new Command.GrantOverride(List.of(Guards.DEAD_ANSWER), List.of(WWW), Duration.ofDays(1), 2, true));
+    submit(
+        new Command.GrantOverride(
+            List.of(Guards.DEAD_ANSWER), List.of(WWW), Duration.ofDays(1), 2, true));
     enact(plan);
   }
 
@@ -105,8 +119,15 @@ final class VerdictsStory {
     DomainName fixed = name("static");
     RecordSets both = RecordSets.of(FormatStory.addresses(60, 1, 2));
     Pools pools = Pools.of(definition(FailurePolicy.STANDARD, 1, 2));
-    enact(plan(false, new Command.Desired(added, both, pools), new Command.Desired(fixed, both, pools)));
-    plan(true, pooled(added, FailurePolicy.STANDARD, 1, 2, 3), new Command.Desired(fixed, RecordSets.of(FormatStory.addresses(60, 3))));
+    enact(
+        plan(
+            false,
+            new Command.Desired(added, both, pools),
+            new Command.Desired(fixed, both, pools)));
+    plan(
+        true,
+        pooled(added, FailurePolicy.STANDARD, 1, 2, 3),
+        new Command.Desired(fixed, RecordSets.of(FormatStory.addresses(60, 3))));
 
     assertThat(refresh(added, fixed)).as("the definitions").isEqualTo(2);
     assertThat(refresh(added, fixed)).as("the fail-over").isOne();
@@ -121,9 +142,20 @@ final class VerdictsStory {
   }
 
   private void report(String planner, long checkedAfter, boolean isTentative, Integer... down) {
-    submit(new Command.ReportBackends(planner, Stream.of(1, 2, 3)
-        .map(it -> new Backend(check(it), Set.of(down).contains(it) ? "timeout" : "", it == 3 ? 30 : 0, List.of(), Optional.empty(), checkedAfter, isTentative))
-        .toList()));
+    submit(
+        new Command.ReportBackends(
+            planner,
+            Stream.of(1, 2, 3)
+                .map(it ->
+                    new Backend(
+                        check(it),
+                        Set.of(down).contains(it) ? "timeout" : "",
+                        it == 3 ? 30 : 0,
+                        List.of(),
+                        Optional.empty(),
+                        checkedAfter,
+                        isTentative))
+                .toList()));
   }
 
   private static String check(int last) {
@@ -135,19 +167,32 @@ final class VerdictsStory {
   }
 
   private static Command.Desired pooled(DomainName owner, FailurePolicy policy, int... last) {
-    return new Command.Desired(owner, RecordSets.of(FormatStory.addresses(60, last)), Intent.of(definition(policy, last)));
+    return new Command.Desired(
+        owner, RecordSets.of(FormatStory.addresses(60, last)), Intent.of(definition(policy, last)));
   }
 
   private static Definition definition(FailurePolicy policy, int... last) {
     RecordSet all = FormatStory.addresses(60, last);
-    Pool pool = new Pool("main", all.rdata().stream().map(it -> new Pool.Member(it, 1, Pool.Status.OBEY)).toList());
-    return new Definition(List.of(new PooledSet(all, List.of(pool), policy, List.of(), CHECK)), List.of());
+    Pool pool =
+        new Pool(
+            "main",
+            all.rdata().stream().map(it -> new Pool.Member(it, 1, Pool.Status.OBEY)).toList());
+    return new Definition(
+        List.of(new PooledSet(all, List.of(pool), policy, List.of(), CHECK)), List.of());
   }
 
   private long plan(boolean statesDefinitions, Command.Desired... endpoints) {
-    PlanOrigin origin = new PlanOrigin(PlanOrigin.Source.FILES, PLANNER, new FilesVersion(revision, revision), false, statesDefinitions);
-    long plan = ((Outcome.PlanOpened) submit(new Command.OpenPlan(Optional.of(origin)))).generation();
-    var staged = (Outcome.RecordSetsStaged) submit(new Command.StageRecordSets(plan, 0, List.of(endpoints)));
+    PlanOrigin origin =
+        new PlanOrigin(
+            PlanOrigin.Source.FILES,
+            PLANNER,
+            new FilesVersion(revision, revision),
+            false,
+            statesDefinitions);
+    long plan =
+        ((Outcome.PlanOpened) submit(new Command.OpenPlan(Optional.of(origin)))).generation();
+    var staged =
+        (Outcome.RecordSetsStaged) submit(new Command.StageRecordSets(plan, 0, List.of(endpoints)));
     submit(new Command.SealPlan(plan, staged.digest(), staged.endpoints(), staged.recordSets()));
     return plan;
   }

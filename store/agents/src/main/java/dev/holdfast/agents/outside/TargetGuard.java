@@ -1,5 +1,6 @@
 package dev.holdfast.agents.outside;
 
+import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.guard.Guard;
@@ -12,12 +13,16 @@ import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Velocity;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GuardsSet;
 import dev.holdfast.v1.ListGuardsRequest;
+import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Refusal;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Wanted;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -191,8 +196,29 @@ final class TargetGuard {
       return true;
     }
     GetHistoryRequest request = GetHistoryRequest.newBuilder().setName(owner.toString()).build();
-    return client.recordSets().history(request).getContentsList().stream()
-        .anyMatch(earlier -> store.contents(owner, earlier).equals(difference.target().contents()));
+    List<LiveEndpoint> history = client.recordSets().history(request).getContentsList();
+    RecordSets held = difference.target().contents();
+    long written = difference.target().generation();
+    // A history keeps only the last fail-overs, and the target may have an earlier one.
+    boolean isDropped =
+        written > 0 && history.stream().noneMatch(it -> it.getGeneration() == written);
+    return history.stream()
+        .anyMatch(earlier -> {
+          RecordSets contents = store.contents(owner, earlier);
+          return contents.equals(held)
+              || isDropped
+                  && isFailOver(
+                      contents, held, DefinitionMessages.definition(earlier.getDefinition()));
+        });
+  }
+
+  /// Whether a name with this definition can get from `answer` to `held` without an edit.
+  private static boolean isFailOver(RecordSets answer, RecordSets held, Definition definition) {
+    return new Wanted(answer, definition).isSameAs(new Wanted(held, definition))
+        && definition.pooled().stream()
+            .allMatch(set ->
+                set.values()
+                    .containsAll(held.find(set.type()).map(RecordSet::rdata).orElse(List.of())));
   }
 
   private boolean isOverridden(String rule, DomainName place) {

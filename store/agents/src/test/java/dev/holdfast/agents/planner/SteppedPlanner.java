@@ -83,10 +83,14 @@ final class SteppedPlanner implements AutoCloseable {
 
   /// @param folder to make the planner's own folder in
   SteppedPlanner(String name, LiveZone zone, Path folder) throws IOException {
+    this(name, zone, folder, TestCluster.shared());
+  }
+
+  SteppedPlanner(String name, LiveZone zone, Path folder, TestCluster cluster) throws IOException {
     this.name = name + "@" + zone.name();
     this.zone = zone;
     this.folder = Files.createDirectory(folder.resolve(name));
-    this.client = TestCluster.shared().client("stepped-planner");
+    this.client = cluster.client("stepped-planner");
     restart();
   }
 
