@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.holdfast.v1.GetRecordSetsResponse;
 import dev.holdfast.v1.WatchRecordSetsResponse;
+import dev.holdfast.wanted.Placeholder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
