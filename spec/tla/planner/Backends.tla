@@ -1,13 +1,12 @@
 ------------------------------- MODULE Backends -------------------------------
 (***************************************************************************)
-(* Several planners check the health of one backend.  Its address leaves   *)
-(* the answer only while most of the reports that have not expired say     *)
-(* that it is down.  Any caller may report, but a report counts only if    *)
-(* its caller plans in the zone.  Each caller has one vote, which follows  *)
-(* the majority of its planners.                                           *)
+(* The majority among planners that check one backend.  Its address leaves *)
+(* the answer only while most of them say that it is down.  Any caller may *)
+(* report, but a report counts only if its caller plans in the zone.  Each *)
+(* caller has one vote, which follows the majority of its planners.        *)
 (*                                                                         *)
-(* The store counts the votes in the step that changes the answer.         *)
-(* Wanted.tla takes the result of that count as a fact.                    *)
+(* Here a vote ends with its report, as in the formats without verdicts.   *)
+(* Verdicts.tla describes when stored votes begin and end.                 *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets, TLC, Rules
 

@@ -49,6 +49,30 @@ ASSUME Without \subseteq
       "alias follows at once", "alias has variants", "alias refuses nothing",
       "drift has conditions" }
     \cup
+    { "undo never waits", "verdicts stay", "verdict outlives votes",
+      "weight stays", "tentative waits", "stale result waits",
+      "weights disagree", "lost vote is news", "newer vote stays",
+      "refused result is repeated", "restart keeps votes",
+      "silence ends vote", "only voters outlast", "gap is capped",
+      "long gap is void", "removal ends vote", "unconfirmed vote ends",
+      "role ends vote", "ballot needs caller", "grant brings no news",
+      "sibling is inherited", "unused verdicts go", "used verdicts stay",
+      "verdicts are restored", "upgrade makes verdicts",
+      "first verdicts wait", "drain doubts old", "edit doubts old",
+      "minimum is kept", "usual answer suffices", "kept weighs least",
+      "dead edit waits", "wildcard counts", "closing needs permission",
+      "permission lasts", "permission covers zone", "permission ends at zone",
+      "permission is restored", "only refresh closes",
+      "edit withdraws nothing", "old permission serves", "healthy name stays",
+      "closed name stays", "one fail-over stays", "aliases in slices",
+      "index finds aliases", "new leader goes on", "live is defined",
+      "undefined is listed", "values are stored", "defining keeps fence",
+      "check is tried" }
+    \cup
+    { "no-verdict", "fallback-pool", "last-working-answer", "few-healthy",
+      "pools-out-of-use", "awaiting-checks", "keep-last", "fail-closed",
+      "own-values" }
+    \cup
     { "drain needs role", "undrain needs role", "drain scope heeded",
       "at once leaves one", "at once spares plans" }
     \cup
@@ -455,6 +479,177 @@ AliasRefusesNothing == "alias refuses nothing" \notin Without
 
 \* A name that answers with dead or drained addresses is listed as drift.
 DriftHasConditions == "drift has conditions" \notin Without
+
+\* The selection takes this step.
+IsTaken(step) == step \notin Without
+
+\* An undo passes even if its backends are dead.
+UndoNeverWaits == "undo never waits" \notin Without
+
+-----------------------------------------------------------------------------
+(* Verdicts *)
+
+\* The store keeps votes and verdicts when reports expire.
+VerdictsStay == "verdicts stay" \notin Without
+
+\* A ballot without votes keeps its verdict.
+VerdictOutlivesVotes == "verdict outlives votes" \notin Without
+
+\* A verdict keeps the last weight that was known.
+WeightStays == "weight stays" \notin Without
+
+\* A result of fewer checks than `rise` does not count against the verdict.
+TentativeWaits == "tentative waits" \notin Without
+
+\* A planner without a vote contradicts the verdict only with checks that began later.
+StaleResultWaits == "stale result waits" \notin Without
+
+\* Another weight contradicts the verdict too.
+WeightsDisagree == "weights disagree" \notin Without
+
+\* Those checks must also be later than the last loss of a vote.
+LostVoteIsNews == "lost vote is news" \notin Without
+
+\* A result does not count against a newer vote of its planner.
+NewerVoteStays == "newer vote stays" \notin Without
+
+\* A planner repeats the checks of a result that has not counted.
+RefusedResultIsRepeated == "refused result is repeated" \notin Without
+
+\* A planner that starts leaves its earlier results in its report.
+RestartKeepsVotes == "restart keeps votes" \notin Without
+
+\* A planner loses its vote when another voter's reports span a minute without it.
+SilenceEndsVote == "silence ends vote" \notin Without
+
+\* The reports of a planner without a vote in that ballot do not count for this.
+OnlyVotersOutlast == "only voters outlast" \notin Without
+
+\* A gap between two reports counts for at most 20 seconds.
+GapIsCapped == "gap is capped" \notin Without
+
+\* A gap of a minute or more does not count.
+LongGapIsVoid == "long gap is void" \notin Without
+
+\* A planner loses its vote when it removes the check from its report.
+RemovalEndsVote == "removal ends vote" \notin Without
+
+\* So it does when it has reported again for a minute without the check.
+UnconfirmedVoteEnds == "unconfirmed vote ends" \notin Without
+
+\* A planner loses its votes with its role.
+RoleEndsVote == "role ends vote" \notin Without
+
+\* A ballot goes when all its callers have lost their roles.
+BallotNeedsCaller == "ballot needs caller" \notin Without
+
+\* When a planner gains a role, its stored results count only where they agree.
+GrantBringsNoNews == "grant brings no news" \notin Without
+
+\* A check whose schedule was edited begins with the votes that it had.
+SiblingIsInherited == "sibling is inherited" \notin Without
+
+\* The leader forgets a verdict that no name uses and no planner reports.
+UnusedVerdictsGo == "unused verdicts go" \notin Without
+
+\* It keeps those that a name uses.
+UsedVerdictsStay == "used verdicts stay" \notin Without
+
+\* A restore keeps votes and verdicts.
+VerdictsAreRestored == "verdicts are restored" \notin Without
+
+\* The upgrade makes votes of the reports.
+UpgradeMakesVerdicts == "upgrade makes verdicts" \notin Without
+
+-----------------------------------------------------------------------------
+(* Policies *)
+
+\* Unchecked members count as dead for clients whose answer works without their pool.
+FirstVerdictsWait == "first verdicts wait" \notin Without
+
+\* A drain moves no client to a backend with an old verdict.
+DrainDoubtsOld == "drain doubts old" \notin Without
+
+\* A plan waits for such a backend.
+EditDoubtsOld == "edit doubts old" \notin Without
+
+\* A refresh keeps as many addresses as min-addresses demands.
+MinimumIsKept == "minimum is kept" \notin Without
+
+\* That guard keeps nothing beside the usual answer.
+UsualAnswerSuffices == "usual answer suffices" \notin Without
+
+\* An address that a guard keeps weighs no more than the lightest healthy one.
+KeptWeighsLeast == "kept weighs least" \notin Without
+
+\* A plan waits while it would turn a working answer into a dead one.
+DeadEditWaits == "dead edit waits" \notin Without
+
+\* That includes the answer of a wildcard.
+WildcardCounts == "wildcard counts" \notin Without
+
+\* A name fails closed only with a permission.
+ClosingNeedsPermission == "closing needs permission" \notin Without
+
+\* That permission is never used up.
+PermissionLasts == "permission lasts" \notin Without
+
+\* It covers the names below its own.
+PermissionCoversZone == "permission covers zone" \notin Without
+
+\* It covers no name of another zone.
+PermissionEndsAtZone == "permission ends at zone" \notin Without
+
+\* It survives a restore.
+PermissionIsRestored == "permission is restored" \notin Without
+
+\* No plan can use it.
+OnlyRefreshCloses == "only refresh closes" \notin Without
+
+\* A plan leaves failing closed to the next refresh.
+EditWithdrawsNothing == "edit withdraws nothing" \notin Without
+
+\* An override of never-empty for enactors also lets a name fail closed.
+OldPermissionServes == "old permission serves" \notin Without
+
+\* It lets no plan empty such a name while that has a healthy backend.
+HealthyNameStays == "healthy name stays" \notin Without
+
+\* A name that has failed closed still exists.
+ClosedNameStays == "closed name stays" \notin Without
+
+\* A refresh leaves at most one earlier fail-over in the history.
+OneFailOverStays == "one fail-over stays" \notin Without
+
+-----------------------------------------------------------------------------
+(* Many ALIASes *)
+
+\* Only the first ALIASes follow their target in its own step.
+AliasesInSlices == "aliases in slices" \notin Without
+
+\* The leader's index finds the others.
+IndexFindsAliases == "index finds aliases" \notin Without
+
+\* A new leader finds the unfinished refreshes in the state.
+NewLeaderGoesOn == "new leader goes on" \notin Without
+
+-----------------------------------------------------------------------------
+(* Stored pools *)
+
+\* While a plan waits at a name with stored pools, a refresh defines what is live.
+LiveIsDefined == "live is defined" \notin Without
+
+\* Until the name has a check, its condition is "unchecked".
+UndefinedIsListed == "undefined is listed" \notin Without
+
+\* That definition has the stored values, and none of the plan.
+ValuesAreStored == "values are stored" \notin Without
+
+\* The refresh that defines a name leaves its fence.
+DefiningKeepsFence == "defining keeps fence" \notin Without
+
+\* The name takes the check of the plan only after one of its own backends has passed it.
+CheckIsTried == "check is tried" \notin Without
 
 -----------------------------------------------------------------------------
 (* Drains *)

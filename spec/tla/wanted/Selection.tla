@@ -1,14 +1,16 @@
 ------------------------------ MODULE Selection ------------------------------
 (***************************************************************************)
 (* How the answer of a name follows from its definition and from the       *)
-(* facts.  This module has no variables.  Wanted.tla uses its operators in *)
-(* every write, undo, refresh and preview.                                 *)
+(* facts.  This module has no variables.  The other modules of this folder *)
+(* use its operators in every write, undo, refresh and preview.            *)
 (*                                                                         *)
-(* The facts have two fields.  `health` gives each address the value "up", *)
-(* "down" or "unchecked", and `drain` gives it NoDrain, Gentle or Forced.  *)
-(* An answer gives each client a set of addresses.                         *)
+(* The facts have three fields.  `health` gives each address its verdict,  *)
+(* which is "up" or "down", or else "unchecked" or "no check".  `old` has  *)
+(* the addresses whose verdicts no planner reports any more.  `drain`      *)
+(* gives each address NoDrain, Gentle or Forced.  An answer gives each     *)
+(* client a set of addresses.                                              *)
 (***************************************************************************)
-EXTENDS Integers, Sequences, FiniteSets, Rules
+EXTENDS Integers, Sequences, FiniteSets, TLC, Rules
 
 Clients   == {"europe", "others"}
 Addresses == 1..5
@@ -17,23 +19,44 @@ NoDrain == 0
 Gentle  == 1
 Forced  == 2
 
-(* The definitions that a name can have, with the pools of each client in  *)
-(* the order of preference.  All but "keep-last" have the policy           *)
-(* fail-open.  "static" stands for records without a check.                *)
-Pools(definition, client) ==
-    CASE definition \in {"usual", "keep-last"} -> <<{1, 2}, {3}>>
-      [] definition = "wide"    -> <<{1, 2, 3}>>
-      [] definition = "narrow"  -> <<{2, 3}>>
-      [] definition = "moved"   -> <<{4}>>
-      [] definition = "regions" -> IF client = "europe" THEN <<{3}>> ELSE <<{1, 2}>>
-      [] definition = "static"  -> <<{5}>>
-      [] definition \in {"alias", "none"} -> <<{}>>
+Record(policy, pools)   == [policy |-> policy, others |-> pools, europe |-> pools, own |-> pools[1]]
+Regional(policy)        == [Record(policy, <<{1, 2}>>) EXCEPT !.europe = <<{3}>>]
+WithSorryPage(record)   == [record EXCEPT !.own = {5}]
 
-HasChecks(definition) == definition \notin {"static", "alias", "none"}
+(* The definitions that a name can have.  Each has a policy, the pools of  *)
+(* each client in the order of preference, and the record's own values.    *)
+(* "static" stands for records without a check.                            *)
+Definitions ==
+       "usual"             :> Record("fail-open", <<{1, 2}, {3}>>)
+    @@ "weighted"          :> Record("fail-open", <<{1, 2, 3}, {4}>>)
+    @@ "wide"              :> Record("fail-open", <<{1, 2, 3}>>)
+    @@ "narrow"            :> Record("fail-open", <<{2, 3}>>)
+    @@ "moved"             :> Record("fail-open", <<{4}>>)
+    @@ "one spare"         :> Record("fail-open", <<{1, 2, 3}, {4}>>)
+    @@ "two spares"        :> Record("fail-open", <<{1}, {2, 3}>>)
+    @@ "regions"           :> Regional("fail-open")
+    @@ "keep-last"         :> Record("keep-last", <<{1, 2}, {3}>>)
+    @@ "keep-last wide"    :> Record("keep-last", <<{1, 2, 3}>>)
+    @@ "keep-last regions" :> Regional("keep-last")
+    @@ "fallback"          :> WithSorryPage(Record("fallback", <<{1, 2}, {3}>>))
+    @@ "closed"            :> WithSorryPage(Record("fail-closed", <<{3}>>))
+    @@ "closed wide"       :> Record("fail-closed", <<{1, 2, 3}>>)
+    @@ "closed regions"    :> Regional("fail-closed")
+    @@ "static"            :> Record("none", <<{5}>>)
+    @@ "alias"             :> Record("none", <<{}>>)
+    @@ "none"              :> Record("none", <<{}>>)
+
+Policy(definition)        == Definitions[definition].policy
+Pools(definition, client) == Definitions[definition][client]
+OwnValues(definition)     == Definitions[definition].own
+HasChecks(definition)     == Policy(definition) # "none"
+HasRules(definition)      == Pools(definition, "europe") # Pools(definition, "others")
 
 AllIn(sets)          == UNION {sets[key] : key \in DOMAIN sets}
 AllPools(definition) == Pools(definition, "others") \o Pools(definition, "europe")
-Members(definition)  == AllIn(AllPools(definition))
+MembersByDefinition  == TLCEval([definition \in DOMAIN Definitions |-> AllIn(AllPools(definition))])
+Members(definition)  == MembersByDefinition[definition]
+Values(definition)   == Members(definition) \cup OwnValues(definition)
 
 (* The answer while everything is healthy.                                 *)
 Whole(definition) == [client \in Clients |-> Pools(definition, client)[1]]
@@ -41,11 +64,17 @@ Whole(definition) == [client \in Clients |-> Pools(definition, client)[1]]
 With(facts, health)      == {a \in Addresses : facts.health[a] = health}
 Drained(facts, strength) == {a \in Addresses : facts.drain[a] >= strength}
 
+(* The addresses that have no verdict, or only an old one.                 *)
+Unchecked(facts) == With(facts, "unchecked") \cup facts.old
+
 (* The addresses that clients should not get.                              *)
 Out(facts) == {a \in Addresses : facts.health[a] = "down" \/ facts.drain[a] # NoDrain}
 
 (* `a | b | c` is the first of these sets that is not empty.               *)
 a | b == IF a # {} THEN a ELSE b
+
+Min(numbers) == CHOOSE x \in numbers : \A y \in numbers : x <= y
+Max(numbers) == CHOOSE x \in numbers : \A y \in numbers : y <= x
 
 If(condition, set) == IF condition THEN set ELSE {}
 
@@ -55,43 +84,91 @@ First(pools, Part(_)) ==
     IN  IF found = <<>> THEN {} ELSE Part(found[1])
 
 -----------------------------------------------------------------------------
-(* The addresses for one client, without the `drained` ones.  A pool       *)
-(* answers if half of its known members work, counted with or without the  *)
-(* drained ones.  The policy waits while an unknown member may turn out to *)
-(* work.                                                                   *)
-Choose(definition, client, working, unknown, drained, previous) ==
-    LET own  == Pools(definition, client)
-        all  == IF RegionsBorrow THEN own \o AllPools(definition) ELSE own
-        last == (previous \cap Members(definition)) \ drained
-        HalfWorks(pool) == 2 * Cardinality(pool \cap working) >= Cardinality(pool \ unknown)
+(* The steps.  A choice has some addresses, and the step that chose them. *)
+
+Step(step, addresses) == [step |-> step, addresses |-> If(IsTaken(step), addresses)]
+
+(* `a ++ b` is the choice a, unless that has no address.  The set makes    *)
+(* TLC evaluate a only once.                                               *)
+a ++ b == CHOOSE choice \in {IF first.addresses # {} THEN first ELSE b : first \in {a}} : TRUE
+
+(* The choice for one client, without the `drained` addresses.  A pool has *)
+(* enough healthy members if half of them work, counted with or without    *)
+(* the drained ones.  Its `unknown` members count as dead for a client     *)
+(* whose answer works without the pool, and otherwise not at all.          *)
+Steps(definition, client, working, unknown, drained, previous) ==
+    LET policy == Policy(definition)
+        own    == Pools(definition, client)
+        all    == IF RegionsBorrow THEN own \o AllPools(definition) ELSE own
+        last   == (previous \cap Values(definition)) \ drained
+
         Healthy(pool)   == (pool \cap working) \ drained
         Open(pool)      == IF DrainIsNoFailure THEN pool \ drained ELSE pool
-    IN  First(all, LAMBDA pool : If(HalfWorks(pool) \/ HalfWorks(pool \ drained), Healthy(pool)))
-        | If(definition = "keep-last" \/ unknown \ drained # {}, last)
-        | First(all, LAMBDA pool : If(Healthy(pool) # {}, Open(pool)))
-        | First(own \o Pools(definition, "others"), Open)
+        HalfWorks(pool) == \/ 2 * Cardinality(pool \cap working) >= Cardinality(pool)
+                           \/ 2 * Cardinality(Healthy(pool)) >= Cardinality(pool \ drained)
+        IfEnough(pool)  == If(\/ HalfWorks(pool)
+                              \/ HalfWorks(pool \ unknown) /\ (FirstVerdictsWait => Healthy(last \ pool) = {}),
+                              Healthy(pool))
+
+        takesFew    == policy \in {"keep-last", "fail-closed"}
+        best        == First(own, LAMBDA pool : If((IF takesFew THEN Healthy(pool) ELSE IfEnough(pool)) # {}, pool))
+        areOutOfUse == AllIn(own) \subseteq drained
+        mayBorrow   == policy \in {"fail-open", "fail-closed"} \/ areOutOfUse
+    IN  Step("first-pool",          IfEnough(own[1])) ++
+        Step("fallback-pool",       IfEnough(best)) ++
+        Step("last-working-answer", If(policy = "keep-last" /\ best # {} /\ Healthy(last) # {}, last)) ++
+        Step("few-healthy",         If(takesFew, Healthy(best))) ++
+        Step("pools-out-of-use",    If(areOutOfUse, Healthy(OwnValues(definition)))) ++
+        Step("other-pool",          If(mayBorrow, First(all, IfEnough))) ++
+        Step("awaiting-checks",     If(unknown \ drained # {}, last)) ++
+        Step("keep-last",           If(policy = "keep-last", last)) ++
+        IF policy = "fail-closed" /\ ~HasRules(definition) /\ IsTaken("fail-closed")
+        THEN Step("fail-closed", {}) ELSE
+        Step("fail-closed",         If(policy = "fail-closed", First(all, Healthy))) ++
+        Step("own-values",          If(policy \in {"fallback", "fail-closed"}, Open(OwnValues(definition)))) ++
+        Step("fail-open",           First(all, LAMBDA pool : If(Healthy(pool) # {}, Open(pool)))
+                                    | First(own, Open) | Open(OwnValues(definition)))
 
 (* An unchecked member counts as working only if it is `trusted`.          *)
 Working(definition, facts, trusted) ==
-    {a \in Members(definition) :
-        facts.health[a] = "up" \/ (facts.health[a] = "unchecked" /\ a \in trusted)}
+    {a \in Values(definition) :
+        facts.health[a] # "down" /\ (facts.health[a] = "unchecked" => a \in trusted)}
 
-(* The answer of a definition with checks.  A drain spares the last        *)
-(* working address unless it is forced, and always spares the last         *)
-(* address.                                                                *)
-Select(definition, facts, previous, trusted) ==
-    LET working == Working(definition, facts, trusted)
+(* The choice for one client.  A drain spares the last working address     *)
+(* unless it is forced, and always spares the last address.  It moves no   *)
+(* client to an address that only an old verdict calls healthy.            *)
+Choice(definition, client, facts, previous, trusted) ==
+    LET working == TLCEval(Working(definition, facts, trusted))
         unknown == (Members(definition) \cap With(facts, "unchecked")) \ trusted
-        IfWorks(addresses) == If(addresses \cap working # {}, addresses)
-    IN  [client \in Clients |->
-            LET Heeding(drained) ==
-                    Choose(definition, client, working, unknown, drained, previous[client])
-                allDrains  == Heeding(Drained(facts, Gentle))
-                onlyForced == Heeding(Drained(facts, Forced))
-            IN  IfWorks(allDrains)
-                | If(DrainSparesWorking, IfWorks(onlyForced))
-                | allDrains
-                | If(DrainLeavesOne, onlyForced | Heeding({}))]
+        Heeding(drained, doubted) ==
+            Steps(definition, client, working \ doubted, unknown \cup doubted, drained, previous[client])
+        Sparing(doubted) ==
+            LET allDrains     == Heeding(TLCEval(Drained(facts, Gentle)), doubted)
+                onlyForced    == Heeding(Drained(facts, Forced), doubted)
+                Works(choice) == (choice.addresses \cap working) \ doubted # {}
+            IN  IF Works(allDrains) THEN allDrains
+                ELSE IF DrainSparesWorking /\ Works(onlyForced) THEN onlyForced
+                ELSE IF DrainLeavesOne THEN allDrains ++ onlyForced ++ Heeding({}, doubted)
+                ELSE allDrains
+        plain   == Sparing({})
+        doubted == ((facts.old \cap working) \ trusted) \ Heeding({}, {}).addresses
+    IN  IF facts.old # {} /\ DrainDoubtsOld /\ plain.addresses \cap doubted # {} THEN Sparing(doubted) ELSE plain
+
+(* The answer of a definition with checks.                                 *)
+Select(definition, facts, previous, trusted) ==
+    [client \in Clients |-> Choice(definition, client, facts, previous, trusted).addresses]
+
+(* The step "no-verdict" comes before all others in a refresh.  While no   *)
+(* member has a verdict, only the start or the end of a drain changes an   *)
+(* answer.  `keptOut` are the addresses that only a drain has kept out.    *)
+HasNoVerdict(definition, facts, previous, keptOut) ==
+    /\ IsTaken("no-verdict")
+    /\ \A a \in Members(definition) : facts.health[a] \notin {"up", "down"}
+    /\ AllIn(previous) \cap Drained(facts, Gentle) = {}
+    /\ keptOut \subseteq Drained(facts, Gentle)
+
+KeptOut(definition, facts, trusted, answer) ==
+    (Drained(facts, Gentle) \cap Working(definition, facts, trusted)) \ AllIn(answer)
 
 (* The answer of an ALIAS whose target has the answer `target`.            *)
 Follow(target, facts) ==
@@ -102,6 +179,31 @@ Follow(target, facts) ==
             | all]
 
 -----------------------------------------------------------------------------
+(* Edits *)
+
+(* A plan waits at a name until planners report the checks that are new    *)
+(* there, and the addresses that it would bring into the answer.           *)
+AwaitsChecks(old, new, facts, previous, next) ==
+    LET added == Members(new) \ Members(old) IN
+    /\ HasChecks(new)
+    /\ \/ UncheckedWaits /\ added \cap With(facts, "unchecked") # {}
+       \/ EditDoubtsOld /\ \E a \in facts.old : a \in added \cup (AllIn(next) \ AllIn(previous))
+
+(* Whether a client would go from a working answer to a dead one, or to    *)
+(* none.                                                                   *)
+TurnsDead(facts, previous, next) ==
+    \E dead \in {With(facts, "down")} \ {{}} :
+        \E client \in Clients : previous[client] \ dead # {} /\ next[client] \subseteq dead
+
+-----------------------------------------------------------------------------
+(* The guards on removals *)
+
+(* The `count` least harmful of some addresses: healthy ones first, then   *)
+(* drained ones, then dead ones.                                           *)
+LeastHarmful(addresses, count, facts) ==
+    LET Harm(a) == (IF facts.health[a] = "down" THEN 100 ELSE 0) + 10 * facts.drain[a] + a
+    IN  {a \in addresses : Cardinality({b \in addresses : Harm(b) <= Harm(a)}) <= count}
+
 (* The guard velocity lets the answer `next` lose only `room` addresses,   *)
 (* and keeps the least harmful of the others in it.  It counts the net     *)
 (* loss of the pools that stay in use, so a move to another pool is free.  *)
@@ -115,8 +217,30 @@ Limited(previous, next, definition, facts, room) ==
         lost     == (staying \cap Members(definition) \cap Out(facts)) \ AllIn(next)
         entering == If(ReplacementIsFree, AllIn(next) \ AllIn(previous))
         loss     == Cardinality(lost) - Cardinality(entering)
-        Harm(a)  == (IF facts.health[a] = "down" THEN 100 ELSE 0) + 10 * facts.drain[a] + a
-        kept     == {a \in lost : Cardinality({b \in lost : Harm(b) <= Harm(a)}) <= loss - room}
+        kept     == LeastHarmful(lost, loss - room, facts)
     IN  [answer |-> [c \in Clients |-> next[c] \cup (previous[c] \cap kept)],
          loss   |-> loss - Cardinality(kept)]
+
+(* The guard min-addresses keeps as many addresses of the previous answer  *)
+(* as each client needs to have `least`.  It keeps none beside the usual   *)
+(* answer.                                                                 *)
+AtLeast(least, previous, next, definition, facts) ==
+    [c \in Clients |->
+        IF UsualAnswerSuffices /\ next[c] = Whole(definition)[c] /\ next[c] \cap With(facts, "down") = {}
+        THEN next[c]
+        ELSE next[c] \cup LeastHarmful(previous[c] \ next[c],
+                                       Min({least, Cardinality(previous[c])}) - Cardinality(next[c]), facts)]
+
+(* Only the first pool of "weighted" has weights.  Any two of its members  *)
+(* have half of them, so Steps can count members where the code adds       *)
+(* weights.  In an answer without weights, each address has the weight 1.  *)
+Weight(definition, a) == IF definition = "weighted" THEN <<40, 30, 30, 1>>[a] ELSE 1
+
+(* The weights of an answer.  An address that a guard keeps beside the     *)
+(* `selected` ones has its `previous` weight, but no more than the         *)
+(* lightest healthy address.                                               *)
+Weights(definition, facts, selected, answered, previous) ==
+    LET Own(a)  == IF a \in selected THEN Weight(definition, a) ELSE previous[a]
+        healthy == If(KeptWeighsLeast, answered \ With(facts, "down"))
+    IN  [a \in answered |-> IF a \in selected THEN Own(a) ELSE Min({Own(b) : b \in healthy \cup {a}})]
 =============================================================================

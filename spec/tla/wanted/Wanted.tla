@@ -5,7 +5,7 @@
 (*                                                                         *)
 (*   what is wanted   Plans, puts and undo change it.  The fence, the      *)
 (*                    guards, the budget and the stages judge them.        *)
-(*   the facts        Reports and drains change them at once.              *)
+(*   the facts        Verdicts and drains.  Verdicts.tla has the votes.    *)
 (*   the answer       Only Selection.tla computes it, from the other two.  *)
 (*                                                                         *)
 (* A name wants a definition of its addresses (the type A), and a value of *)
@@ -18,7 +18,7 @@
 (* limited number of times.  The four main properties are FailOver,        *)
 (* Containment, Truth and Progress.                                        *)
 (***************************************************************************)
-EXTENDS Selection, TLC
+EXTENDS Selection
 
 CONSTANTS
     Names,
@@ -37,7 +37,7 @@ ASSUME Disturbances \subseteq
     {"health", "drain", "forced drain", "expiry", "put A", "put TXT", "give back",
      "roll back", "abort", "freeze", "clean-up", "time"}
 
-\* The model lacks the rule by which an undo trusts addresses without a report.
+\* The model lacks the rule by which an undo trusts addresses with old verdicts.
 ASSUME "expiry" \in Disturbances => Edits = {}
 
 VARIABLES
@@ -62,7 +62,6 @@ Types   == {"A", "TXT"}
 Nothing == [A |-> "none", TXT |-> "none"]
 Drawn   == lastGeneration + 1
 
-Max(numbers)              == CHOOSE x \in numbers : \A y \in numbers : y <= x
 Only(f, keys)             == [key \in keys |-> f[key]]
 Differing(one, other)     == {t \in Types : one[t] # other[t]}
 Taking(own, types, other) == [t \in Types |-> IF t \in types THEN other[t] ELSE own[t]]
@@ -88,22 +87,14 @@ Answering(name, definition, known) ==
          IN  [name EXCEPT
                  !.answer  = next.answer,
                  !.removed = Counted(@ + next.loss),
-                 !.drained = (Drained(known, Gentle) \cap Working(definition, known, Trusted(name)))
-                             \ AllIn(next.answer)]
-
-(* When all reports have expired, only the start or the end of a drain     *)
-(* changes an answer.                                                      *)
-HasNews(name, known) ==
-    \/ \E a \in Members(name.wanted.A) : known.health[a] # "unchecked"
-    \/ AllIn(name.answer) \cap Drained(known, Gentle) # {}
-    \/ name.drained \ Drained(known, Gentle) # {}
+                 !.drained = KeptOut(definition, known, Trusted(name), next.answer)]
 
 (* What a refresh makes of the name n, if the store has the names `all`.   *)
 Refreshed(all, n, known) ==
     IF n \in frozen /\ FrozenInWrite THEN all[n]
     ELSE IF n = "alias" THEN [all[n] EXCEPT !.answer = Follow(all["a"].answer, known)]
-    ELSE IF HasNews(all[n], known) THEN Answering(all[n], all[n].wanted.A, known)
-    ELSE all[n]
+    ELSE IF HasNoVerdict(all[n].wanted.A, known, all[n].answer, all[n].drained) THEN all[n]
+    ELSE Answering(all[n], all[n].wanted.A, known)
 
 (* Stores changed names and the last generation.  The alias follows its    *)
 (* target in the same step.                                                *)
@@ -249,11 +240,15 @@ Write(edits, g, p, counted) ==
 Fits(count)   == Share = 0 \/ spent + count <= Share
 IsTooBroad(p) == Share > 0 /\ Cardinality(plans[p].settled \cup Counting(p)) > Share
 
-(* A plan waits at a name until the checks that are new there have         *)
-(* results.                                                                *)
 IsUnchecked(n, wanted) ==
-    /\ UncheckedWaits /\ HasChecks(wanted.A)
-    /\ \E a \in Members(wanted.A) \ Members(live[n].wanted.A) : facts.health[a] = "unchecked"
+    AwaitsChecks(live[n].wanted.A, wanted.A, facts, live[n].answer, Reselected(live[n], wanted).answer)
+
+(* Whether an edit would turn a working answer into a dead one.  A         *)
+(* wildcard answers for a name that does not exist.                        *)
+IsDead(n, wanted) ==
+    /\ DeadEditWaits /\ wanted.A # live[n].wanted.A /\ HasChecks(wanted.A)
+    /\ TurnsDead(facts, IF live[n].wanted = Nothing THEN Whole("static") ELSE live[n].answer,
+                 Select(wanted.A, facts, live[n].answer, Addresses))
 
 -----------------------------------------------------------------------------
 (* Roll-outs.  A copy is what a name wanted before the roll-out. *)
@@ -332,7 +327,7 @@ HasLostItsPlan(n) == \E p \in DOMAIN plans : plans[p].generation = live[n].fence
 Accepted(p, slice) ==
     LET open == {n \in (slice \cap IF Fence THEN Ahead(p) ELSE DOMAIN plans[p].entries) \ frozen :
                     \E edit \in {EditOf(p, n)} :
-                        /\ ~IsUnchecked(n, edit.wanted)
+                        /\ ~IsUnchecked(n, edit.wanted) /\ ~IsDead(n, edit.wanted)
                         /\ edit.isUndo \/ ~IsTooFast(live[n], edit.wanted)
                         /\ NoPredecessor \/ ~HasLostItsPlan(n)}
         counting == Counting(p)
@@ -370,12 +365,12 @@ IsToBeChecked(a) ==
     \E n \in Own : \/ a \in Members(live[n].wanted.A)
                    \/ WaitingPlansChecked /\ \E p \in Waiting(n) : a \in Members(plans[p].entries[n].A)
 
-AwaitsCheck(a) == facts.health[a] = "unchecked" /\ a \notin Members("static") /\ IsToBeChecked(a)
+AwaitsCheck(a) == a \in Unchecked(facts) /\ a \notin Members("static") /\ IsToBeChecked(a)
 
-(* The planner finds an unchecked backend up.                              *)
+(* A planner finds an unchecked backend up, or confirms an old verdict.    *)
 Check(a) ==
     /\ AwaitsCheck(a)
-    /\ facts' = [facts EXCEPT !.health[a] = "up"]
+    /\ facts' = [facts EXCEPT !.health[a] = IF @ = "down" THEN @ ELSE "up", !.old = @ \ {a}]
     /\ witness' = Stale
     /\ UNCHANGED <<files, now, frozen, disturbed, storeVars>>
 
@@ -437,14 +432,15 @@ EditFiles(names, value) ==
 (* The planner reports that a backend has failed or recovered.             *)
 ChangeHealth(a) ==
     /\ Disturb /\ IsToBeChecked(a)
-    /\ facts' = [facts EXCEPT !.health[a] = IF @ = "down" THEN "up" ELSE "down"]
+    /\ facts' = [facts EXCEPT !.health[a] = IF @ = "down" THEN "up" ELSE "down", !.old = @ \ {a}]
     /\ witness' = Stale
     /\ UNCHANGED <<files, now, frozen, storeVars>>
 
-(* All reports expire, because the planner has stopped for a while.        *)
-ReportsExpire ==
-    /\ "expiry" \in Disturbances /\ Disturb
-    /\ facts' = [facts EXCEPT !.health = [a \in Addresses |-> "unchecked"]]
+(* The last report on a backend expires, so its verdict becomes old.       *)
+ReportExpires(a) ==
+    /\ Disturb /\ a \notin Unchecked(facts)
+    /\ facts' = IF VerdictsStay THEN [facts EXCEPT !.old = @ \cup {a}]
+                ELSE [facts EXCEPT !.health[a] = "unchecked"]
     /\ witness' = Stale
     /\ UNCHANGED <<files, now, frozen, storeVars>>
 
@@ -494,7 +490,7 @@ RollBack(p) ==
 (* their copies again, and get the answers that the present facts allow.   *)
 AbortRollOut ==
     /\ "abort" \in Disturbances /\ Disturb /\ rollOut.phase = "running"
-    /\ Write([n \in DOMAIN rollOut.copies \ frozen |->
+    /\ Write([n \in {n \in DOMAIN rollOut.copies \ frozen : UndoNeverWaits \/ ~IsDead(n, rollOut.copies[n])} |->
                  [wanted |-> rollOut.copies[n], mark |-> live[n].mark, isUndo |-> TRUE]], Drawn, 0, {})
     /\ rollOut' = [NoRollOut EXCEPT !.phase = "aborted",
                                     !.copies = Only(rollOut.copies, DOMAIN rollOut.copies \cap frozen)]
@@ -521,6 +517,7 @@ AtFirst(n) == IF n = "new" THEN Nothing ELSE [A |-> IF n = "alias" THEN n ELSE S
 Init ==
     /\ files = [n \in Own |-> AtFirst(n)]
     /\ facts = [health |-> [a \in Addresses |-> IF a \in Members(Start) THEN "up" ELSE "unchecked"],
+                old    |-> {},
                 drain  |-> [a \in Addresses |-> NoDrain]]
     /\ live = [n \in Names |->
           [wanted     |-> AtFirst(n),
@@ -560,7 +557,8 @@ Next ==
     \/ \E n \in Under("freeze", Touched) : SwitchFreeze(n)
     \/ \E p \in Under("roll back", PlanNumbers) : RollBack(p)
     \/ \E p \in Under("clean-up", PlanNumbers) : DeletePlan(p)
-    \/ AbortRollOut \/ ReportsExpire
+    \/ \E a \in Under("expiry", Backends) : ReportExpires(a)
+    \/ AbortRollOut
 
 Spec == Init /\ [][Next]_vars
 
@@ -588,7 +586,8 @@ TypeOK == Len(plans) <= disturbed /\ spent >= 0
 -----------------------------------------------------------------------------
 (* Fail-over *)
 
-Good(n) == (Members(live[n].wanted.A) \cap With(facts, "up")) \ Out(facts)
+(* No drain moves a client to an address with an old verdict.              *)
+Good(n) == (Members(live[n].wanted.A) \cap With(facts, "up")) \ (Out(facts) \cup facts.old)
 
 (* The policy fail-open applies, because most of each pool with a good     *)
 (* address is not up.                                                      *)
@@ -634,6 +633,15 @@ NoStaleAnswer ==
        /\ "alias" \in Names \ frozen /\ live'["a"].answer # live["a"].answer
               => \A client \in Clients : IsLikeTarget(client)']_vars
 
+(* An answer may change only by an edit, a drain, a new verdict, or the    *)
+(* end of a freeze or of a guard's wait.  Verdicts.tla shows that a new    *)
+(* verdict needs a new result or a lost vote.                              *)
+AnswerHasCause ==
+    [][\/ UNCHANGED <<live, facts>>
+       \/ facts'.drain # facts.drain \/ now' # now
+       \/ \E a \in Addresses \ Unchecked(facts') : a \in facts.old \/ facts'.health[a] # facts.health[a]
+       \/ \A n \in Own \ Redefined : IsDue(n) \/ (UNCHANGED live[n].answer /\ ~IsDue(n)')]_vars
+
 -----------------------------------------------------------------------------
 (* Containment *)
 
@@ -672,7 +680,7 @@ Condition(n) ==
     IN  IF name.wanted.A \in {"static", "none"} THEN "normal"
         ELSE IF answered \cap checked \cap With(facts, "down") # {} THEN "answers dead"
         ELSE IF answered \cap Drained(facts, Gentle) # {} THEN "answers drained"
-        ELSE IF n \in Own /\ members \cap With(facts, "unchecked") # {} THEN "unchecked"
+        ELSE IF n \in Own /\ members \cap Unchecked(facts) # {} THEN "unchecked"
         ELSE IF n \in Own /\ \E c \in Clients : name.answer[c] \ Whole(name.wanted.A)[c] # {} THEN "on fallback"
         ELSE IF members \cap Out(facts) # {} THEN "degraded"
         ELSE "normal"
@@ -698,12 +706,13 @@ HasArrived(n) == \A t \in Types : files[n][t] \in {live[n].wanted[t], "kept"} \/
 NeedsOverride(n) ==
     /\ Waiting(n) # {}
     /\ \/ Share \in 1..(Cardinality(DOMAIN plans[Max(Waiting(n))].entries) - 1)
+       \/ IsDead(n, Merged(files[n], n))
        \/ IsTooFast([live[n] EXCEPT !.removed = 0], Merged(files[n], n))
 
 (* With passing gates, the newest files must arrive at every name, except  *)
-(* where a person has changed or frozen it, or where the edit is larger    *)
-(* than a guard ever allows.  This includes promise 4, because any plan    *)
-(* may be deleted.                                                         *)
+(* where a person has changed or frozen it, where the edit is larger than  *)
+(* a guard ever allows, or where its backends are dead.  This includes     *)
+(* promise 4, because any plan may be deleted.                             *)
 Progress == <>[](\A n \in Own \ frozen : HasArrived(n) \/ NeedsOverride(n))
 
 (* A fail-over must not overtake a plan that waits.                        *)
@@ -711,10 +720,12 @@ NoPlanIsOvertaken ==
     [][\A n \in Own : live'[n].answer # live[n].answer /\ live'[n].wanted = live[n].wanted
                           => live'[n].fence = live[n].fence]_vars
 
-(* The files must be able to take an edit back at once.  When all edits    *)
-(* are undone, the whole budget must be free again.                        *)
+(* The files must be able to take an edit back at once, unless the earlier *)
+(* backends are dead.  When all edits are undone, the whole budget must be *)
+(* free again.                                                             *)
 UndoIsFree ==
-    /\ \A p \in DOMAIN plans : \A n \in Ahead(p) \ frozen : IsReturn(p, n) => n \in Accepted(p, {n})
+    /\ \A p \in DOMAIN plans : \A n \in Ahead(p) \ frozen :
+           IsReturn(p, n) => n \in Accepted(p, {n}) \/ IsDead(n, EditOf(p, n).wanted)
     /\ (\A n \in Own : live[n].history = <<>> \/ (Len(live[n].history) = 2 /\ live[n].history[1].isUndo))
            => spent = 0
 

@@ -1,5 +1,7 @@
 package dev.holdfast.spec.conformance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdfast.testing.TestSize;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +19,7 @@ class ModuleComparisonIT {
   @CsvSource({
     "Wanted,           EnactPlan Refresh PassGate Put GiveBack RollBack",
     "Wanted_regions,   Refresh",
+    "Policies_old,     EnactPlan Refresh",
     "ZoneGuard,        Enact",
     "ZoneGuard_budget, Enact Put",
     "Head_long,        PlanAtOnce SealPlan Retire",
@@ -29,6 +32,16 @@ class ModuleComparisonIT {
 
   @ParameterizedTest
   @CsvSource({
+    "Policies_drains,     Refresh",
+    "Policies_unchecked,  Refresh",
+    "Policies_minimum,    Refresh",
+    "Policies_edits,      EnactPlan Refresh",
+    "Policies_new_name,   EnactPlan Refresh",
+    "Policies_dead_new_name, Refresh",
+    "Policies_lost_rule,  EnactPlan",
+    "Policies_overrides,  EnactPlan Refresh",
+    "AliasSlices,         Refresh",
+    "StoredPools,         Refresh",
     "ZoneGuard_pools,     Enact",
     "ZoneGuard_shrinking, Enact",
     "ZoneGuard_growing,   Enact",
@@ -51,5 +64,28 @@ class ModuleComparisonIT {
   })
   void specAndMachineAgreeInEveryState(String configuration, String acceptedAndRefused) {
     ModuleComparisonTest.compare(configuration, ModuleComparison.ALL_STATES, acceptedAndRefused);
+  }
+
+  /// The store refuses no report, so these models have only actions that are taken. The three with
+  /// the rules of release 0.3.0 are compared with the machine in that release's format.
+  @ParameterizedTest
+  @CsvSource({
+    "Verdicts,                    ChangeHealth Pause Continue",
+    "Verdicts_restarts,           Stop PassOnce",
+    "Verdicts_blind,              ChangeSight Outage Restore",
+    "Verdicts_fallback,           Stop Restore",
+    "Verdicts_roles,              RevokeRole GrantRole",
+    "Verdicts_exclusion,          Exclude",
+    "Verdicts_weights,            ChangeWeight",
+    "Verdicts_late,               LateReport",
+    "Verdicts_upgrade,            Upgrade",
+    "Verdicts_bug_last_report,    Stop",
+    "Verdicts_bug_planner_starts, Stop",
+    "Verdicts_bug_planner_wakes,  Pause"
+  })
+  void specAndMachineAgreeOnVerdicts(String configuration, String taken) {
+    assertThat(ModuleComparisonTest.compare(configuration, WIDTH).taken())
+        .contains("Report", "Tick")
+        .contains(taken.split(" "));
   }
 }

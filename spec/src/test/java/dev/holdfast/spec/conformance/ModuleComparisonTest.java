@@ -2,13 +2,18 @@ package dev.holdfast.spec.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.spec.Resources;
 import dev.holdfast.spec.conformance.machine.Counterparts;
+import dev.holdfast.wanted.SelectionStep;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The state machine takes and refuses the same steps as `Wanted.tla`, `Retirement.tla` and the
-/// modules of sources. [ModuleComparisonIT] compares more states of their large models, and the
-/// other modules.
+/// The state machine takes and refuses the same steps as `Retirement.tla` and the modules in
+/// `tla/wanted` and `tla/sources`. [ModuleComparisonIT] compares more states of their large models,
+/// and the other modules.
 class ModuleComparisonTest {
   private static final int SAMPLE_WIDTH = 12;
 
@@ -21,6 +26,8 @@ class ModuleComparisonTest {
     "Wanted_budget,       EnactPlan Put",
     "Wanted_new_names,    EnactPlan PassGate RollBack",
     "Wanted_kept,         EnactPlan",
+    "Verdicts_schedule,   EnactPlan Forget",
+    "Policies,            Refresh",
     "Head,                PlanAtOnce SealPlan OfferVersions Retire Tick",
     "Head_mail,           PlanAtOnce Retire",
     "Head_teams,          PlanAtOnce Delete",
@@ -45,16 +52,36 @@ class ModuleComparisonTest {
     compare(configuration, SAMPLE_WIDTH, acceptedAndRefused);
   }
 
-  /// @param width from how many states the search goes on at each distance from the start
+  @Test
+  void theSpecHasTheStepsOfTheSelectionInTheOrderOfTheCode() {
+    Stream<String> ofPools =
+        Pattern.compile("Step\\(\"([a-z-]+)\"")
+            .matcher(Resources.module("Selection").orElseThrow())
+            .results()
+            .map(it -> it.group(1))
+            .distinct();
+
+    assertThat(Stream.concat(Stream.of("alias", "no-verdict"), ofPools))
+        .containsExactlyElementsOf(
+            Stream.of(SelectionStep.values()).map(SelectionStep::text).toList());
+  }
+
   /// @param acceptedAndRefused the actions that must be a step in one state and refused in another
   static void compare(String configuration, int width, String acceptedAndRefused) {
+    ModuleComparison.Result result = compare(configuration, width);
+
+    assertThat(result.taken()).contains(acceptedAndRefused.split(" "));
+    assertThat(result.refused()).contains(acceptedAndRefused.split(" "));
+  }
+
+  /// @param width from how many states the search goes on at each distance from the start
+  static ModuleComparison.Result compare(String configuration, int width) {
     String module = ModuleComparison.module(configuration);
     ModuleComparison.Result result =
         ModuleComparison.of(configuration, constants -> Counterparts.of(module, constants), width);
 
     assertThat(result.difference()).isEmpty();
     assertThat(result.states()).isGreaterThan(50);
-    assertThat(result.taken()).contains(acceptedAndRefused.split(" "));
-    assertThat(result.refused()).contains(acceptedAndRefused.split(" "));
+    return result;
   }
 }

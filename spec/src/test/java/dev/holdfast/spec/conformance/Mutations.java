@@ -8,9 +8,15 @@ final class Mutations {
 
   private Mutations() {}
 
-  /// These bugs and those of [ModuleMutations], [WantedMutations] and [SourceMutations].
+  /// These bugs and those of the modules that have a store of their own.
   static List<Mutation> ofAllModules() {
-    return Stream.of(all(), ModuleMutations.all(), WantedMutations.all(), SourceMutations.all())
+    return Stream.of(
+            all(),
+            ModuleMutations.all(),
+            WantedMutations.all(),
+            VerdictMutations.all(),
+            PolicyMutations.all(),
+            SourceMutations.all())
         .flatMap(List::stream)
         .toList();
   }

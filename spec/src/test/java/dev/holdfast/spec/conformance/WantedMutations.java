@@ -40,10 +40,7 @@ final class WantedMutations {
             "Wanted_undo",
             "a plan that does not wait for its checks",
             "EnactPlan",
-            edit(
-                "protocol/write/Proposals.java",
-                "return !checks.isEmpty()",
-                "return checks.size() > 1")),
+            edit("protocol/write/Proposals.java", "return checks > 0", "return checks > 1")),
         Mutation.in(
             "Wanted_undo",
             "a TXT put that drops the whole copy",
@@ -91,7 +88,7 @@ final class WantedMutations {
             "a move to the fallback counted as a removal",
             "Refresh",
             edit(
-                "protocol/write/RemovalLimit.java",
+                "protocol/selection/RemovalLimit.java",
                 "!leavesPoolOf(",
                 "number >= 0 || leavesPoolOf(")),
         Mutation.in(
@@ -99,7 +96,7 @@ final class WantedMutations {
             "a second pool counted as one in use",
             "(EnactPlan|Refresh)",
             edit(
-                "protocol/write/RemovalLimit.java",
+                "protocol/selection/RemovalLimit.java",
                 "pool -> Collections.disjoint(pool, next.rdata())",
                 "pool -> false")),
         Mutation.in(
@@ -107,17 +104,17 @@ final class WantedMutations {
             "a drain that takes the last working address",
             "(SetDrain|ChangeHealth|Refresh)",
             edit(
-                "wanted/Selection.java",
-                "if (drained.filter(this::works).isPresent()) {",
-                "if (drained.isPresent()) {")),
+                "protocol/selection/Selection.java",
+                "if (has(drained, backends::works)) {",
+                "if (drained.values().isPresent()) {")),
         Mutation.in(
             "Wanted_regions",
             "a dead region that borrows dead addresses",
             "(SetDrain|ChangeHealth|Refresh)",
             edit(
-                "wanted/Selection.java",
-                "mayBorrow && hasEnough(pool)",
-                "areAllOut && hasEnough(pool)")),
+                "protocol/selection/Steps.java",
+                "return mayBorrow ?",
+                "return arePoolsOutOfUse() ?")),
         Mutation.in(
             "Wanted_new_names",
             "a name below a wildcard not counted",

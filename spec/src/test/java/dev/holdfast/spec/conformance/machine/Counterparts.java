@@ -10,6 +10,10 @@ public final class Counterparts {
   public static Counterpart<?> of(String module, Map<String, Object> constants) {
     return switch (module) {
       case "Wanted" -> new WantedMachine(constants);
+      case "Verdicts" -> new VerdictsMachine(constants);
+      case "Policies" -> new PoliciesMachine(constants);
+      case "AliasSlices" -> new AliasSlicesMachine();
+      case "StoredPools" -> new StoredPoolsMachine();
       case "ZoneGuard" -> new ZoneGuardMachine(constants);
       case "FailBack" -> new FailBackMachine(constants);
       case "Drains" -> new DrainsMachine(constants);

@@ -5,6 +5,7 @@ import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.Restoration;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
@@ -49,11 +50,20 @@ record Sender(State state, Instant now) {
 
   /// Sends a command that must be accepted.
   Sender with(Command command) {
-    Step step = Protocol.apply(state, Request.of(ROOT, command), now);
+    return with(ROOT, command);
+  }
+
+  Sender with(String caller, Command command) {
+    Step step = Protocol.apply(state, Request.of(caller, command), now);
     if (step.reply().outcome() instanceof Outcome.Refused refused) {
       throw new IllegalStateException("%s was refused: %s".formatted(command, refused));
     }
     return new Sender(step.state(), now);
+  }
+
+  /// The first state of a cluster that is restored from a backup of this one.
+  Sender restored() {
+    return new Sender(Restoration.of(state, Restoration.USUAL_LEAP, ROOT, "a backup"), now);
   }
 
   Sender withZone(DomainName apex) {
@@ -87,11 +97,14 @@ record Sender(State state, Instant now) {
 
   /// Seals a plan, and makes it live where the store allows that.
   Sender withPlan(PlanOrigin.Source source, List<Command.Desired> endpoints) {
-    Sender sealed = withSealedPlan(source, endpoints);
-    return sealed.trying(
+    return withSealedPlan(source, endpoints).enactingNewestPlan();
+  }
+
+  Sender enactingNewestPlan() {
+    return trying(
         ROOT,
         new Command.EnactPlan(
-            sealed.state.lastGeneration(),
+            state.plans().sealedNewestFirst().getFirst().generation(),
             new Command.Scope.All(),
             Command.Mode.INDEPENDENT,
             List.of()));
@@ -120,6 +133,10 @@ record Sender(State state, Instant now) {
         .sorted()
         .map(last -> Rdata.of(new byte[] {(byte) 192, 0, 2, last.byteValue()}))
         .toList();
+  }
+
+  static Rdata value(int address) {
+    return values(List.of(address)).getFirst();
   }
 
   static Set<Integer> numbers(Collection<Rdata> values) {

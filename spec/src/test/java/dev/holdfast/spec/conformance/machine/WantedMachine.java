@@ -2,30 +2,22 @@ package dev.holdfast.spec.conformance.machine;
 
 import static dev.holdfast.spec.conformance.machine.WantedValues.owner;
 
-import dev.holdfast.access.Scope;
-import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.VelocityLimit;
-import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.refresh.AnswerIndex;
-import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
-import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.spec.conformance.Counterpart;
 import dev.holdfast.spec.conformance.machine.WantedValues.Entry;
-import dev.holdfast.wanted.Fact;
 import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +35,7 @@ import org.pcollections.TreePVector;
 final class WantedMachine implements Counterpart<WantedMachine.World> {
 
   /// @param previous the store before the last step
-  /// @param isUp what the planner reports of each address that it has checked
+  /// @param isUp what the planners still report of each address
   /// @param plans their generations; the module numbers them from 1
   record World(
       Sender sender,
@@ -60,18 +52,17 @@ final class WantedMachine implements Counterpart<WantedMachine.World> {
     }
 
     World reporting(PMap<Integer, Boolean> results) {
-      List<Backend> backends = new ArrayList<>();
-      results.forEach((address, works) -> {
-        String check = WantedValues.CHECK.at(value(address)).key();
-        backends.add(new Backend(check, works ? "" : "timeout", List.of()));
-      });
-      Command report = new Command.ReportBackends(PLANNER, backends, false, false, List.of());
-      return new World(sender.with(report), previous, files, results, plans);
+      return new World(WantedValues.reporting(sender, results), previous, files, results, plans);
     }
 
-    /// The planner renews its report meanwhile.
+    /// The planners renew their reports meanwhile.
     World later(Duration time) {
       return with(sender.later(time)).reporting(isUp);
+    }
+
+    boolean isDown(Object address) {
+      return sender.state().verdicts().ballots(WantedValues.check((Integer) address)).stream()
+          .anyMatch(it -> it.verdict().isDown());
     }
 
     long plan(Object number) {
@@ -83,7 +74,6 @@ final class WantedMachine implements Counterpart<WantedMachine.World> {
     }
   }
 
-  private static final String PLANNER = "planner";
   private static final Duration WINDOW = Sender.window(1);
 
   /// Longer than a TTL and than the life of a report, and much shorter than the window.
@@ -170,12 +160,14 @@ final class WantedMachine implements Counterpart<WantedMachine.World> {
       case "Plan" -> plan(world, Sender.members(first, String.class));
       case "EnactPlan" -> enact(world, first, Sender.members(last, String.class));
       case "Refresh" -> world.sending(new Command.Refresh(List.of(owner((String) first))));
-      case "Check" -> world.reporting(world.isUp().plus((Integer) first, true));
+      case "Check" -> world.reporting(world.isUp().plus((Integer) first, !world.isDown(first)));
       case "ChangeHealth" ->
-          world.reporting(
-              world.isUp().plus((Integer) first, !world.isUp().getOrDefault(first, true)));
+          world.reporting(world.isUp().plus((Integer) first, world.isDown(first)));
+      case "ReportExpires" ->
+          world.with(world.sender().later(PAUSE)).reporting(world.isUp().minus(first));
       case "SetDrain" ->
-          world.sending(drain(world, (Integer) first, Fact.Drained.values()[(Integer) last]));
+          world.sending(
+              WantedValues.drain(world.sender().state(), (Integer) first, (Integer) last));
       case "Put" -> {
         Command.Put put =
             new Command.Put(owner((String) first), WantedValues.staticSet((String) last));
@@ -199,13 +191,6 @@ final class WantedMachine implements Counterpart<WantedMachine.World> {
     Optional<RollOut> rollOut = world.zone().rollOut();
     return switch (action) {
       case "TimePasses" -> world.later(Sender.TICK);
-      case "ReportsExpire" ->
-          new World(
-              world.sender().later(PAUSE),
-              world.previous(),
-              world.files(),
-              TreePMap.empty(),
-              world.plans());
       case "PassGate" ->
           world
               .later(PAUSE)
@@ -229,12 +214,11 @@ final class WantedMachine implements Counterpart<WantedMachine.World> {
   }
 
   private static World plan(World world, List<String> planned) {
-    FilesVersion version = new FilesVersion(world.files().toString().hashCode(), 1);
     Sender sealed =
         world
             .sender()
             .withSealedPlan(
-                new PlanOrigin(PlanOrigin.Source.FILES, PLANNER, version, false, true),
+                WantedValues.origin(world.files()),
                 planned.stream().map(name -> world.files().get(name).at(name)).toList());
     return new World(
         sealed,
@@ -252,17 +236,6 @@ final class WantedMachine implements Counterpart<WantedMachine.World> {
         new Command.EnactPlan(world.plan(plan), scope, Command.Mode.INDEPENDENT, List.of()));
   }
 
-  private static Command drain(World world, int address, Fact.Drained strength) {
-    return strength == Fact.Drained.NO
-        ? new Command.Undrain(
-            world.sender().state().drains().holding(value(address)).getFirst().id())
-        : new Command.Drain(
-            List.of(Network.of("192.0.2.%d/32".formatted(address))),
-            List.of(Scope.STORE),
-            Optional.empty(),
-            strength == Fact.Drained.FORCED);
-  }
-
   private static Command switchFreeze(World world, DomainName owner) {
     Command.Held held = new Command.Held.Endpoints(List.of(owner));
     return world.sender().state().freezes().ofEndpoint(owner).isPresent()
@@ -270,16 +243,10 @@ final class WantedMachine implements Counterpart<WantedMachine.World> {
         : new Command.Freeze(held);
   }
 
-  private static Rdata value(int address) {
-    return Sender.values(List.of(address)).getFirst();
-  }
-
   @Override
   public Object compared(World world) {
     Sender sender = world.sender();
-    AnswerIndex index = new AnswerIndex();
-    index.moveTo(world.previous().state(), world.previous().now());
-    index.moveTo(sender.state(), sender.now());
+    AnswerIndex index = WantedValues.index(List.of(world.previous(), sender));
     // The index learns of a new freeze when a refresh that it has proposed changes nothing.
     if (!sender.state().freezes().equals(world.previous().state().freezes())
         && index.nextRefresh().isPresent()) {
