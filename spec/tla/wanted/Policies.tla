@@ -58,8 +58,7 @@ Lasting == {"fail-closed"} \cup If(PermissionCoversZone, {"fail-closed at apex"}
 
 MayClose == ClosingNeedsPermission => overrides \cap (Lasting \cup If(OldPermissionServes, {"never-empty"})) # {}
 
-Selected == IF ~HasChecks(wanted) \/ HasNoVerdict(wanted, facts, answer, keptOut) THEN answer
-            ELSE Select(wanted, facts, answer, Trusted)
+Selected == TLCEval(Select(wanted, facts, answer, Trusted))
 
 (* The answer and its weights once the guards have judged the `selected`   *)
 (* addresses.                                                              *)
@@ -68,7 +67,9 @@ Guarded(selected) ==
     IN  IF AllIn(next) = {} /\ ~MayClose THEN <<answer, weights>>
         ELSE <<next, Weights(wanted, facts, AllIn(selected), AllIn(next), weights)>>
 
-NeedsRefresh == \E selected \in {TLCEval(Selected)} : Guarded(selected) # <<answer, weights>>
+NeedsRefresh ==
+    /\ HasChecks(wanted) /\ ~HasNoVerdict(wanted, facts, answer, keptOut)
+    /\ \E selected \in {Selected} : Guarded(selected) # <<answer, weights>>
 
 (* The versions with all edits, and only the newest fail-over.             *)
 Trimmed ==
@@ -79,7 +80,7 @@ Trimmed ==
 (* The leader lets the answer follow the facts.                            *)
 Refresh ==
     /\ isDue
-    /\ \E next \in {Guarded(TLCEval(Selected))} : answer' = next[1] /\ weights' = next[2]
+    /\ \E next \in {Guarded(Selected)} : answer' = next[1] /\ weights' = next[2]
     /\ keptOut' = KeptOut(wanted, facts, Trusted, answer')
     /\ versions' = <<"fail-over">> \o IF OneFailOverStays THEN Trimmed ELSE versions
     /\ overrides' = overrides \ If(~PermissionLasts /\ AllIn(answer') = {}, Permissions)

@@ -1,5 +1,6 @@
 package dev.holdfast.spec.trace;
 
+import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.protocol.state.Rule;
@@ -180,6 +181,8 @@ final class OperationRows {
   TraceContext.Override override(List<String> rules, Collection<String> owners, Instant expiresAt) {
     List<String> others = new ArrayList<>(rules);
     others.removeAll(List.of(NeverEmpty.RULE, MinAddresses.RULE, Rule.ZONE_NOT_EMPTY));
+    // Only refreshes use this permission, so it must not end the exact check of plans.
+    others.remove(Guards.FAIL_CLOSED);
     boolean lifts = rules.contains(NeverEmpty.RULE) || rules.contains(MinAddresses.RULE);
     boolean counted =
         known.zones.values().stream()

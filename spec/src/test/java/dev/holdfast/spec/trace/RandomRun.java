@@ -1,5 +1,7 @@
 package dev.holdfast.spec.trace;
 
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.access.Scope;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
@@ -300,6 +302,35 @@ final class RandomRun {
     record(
         recorder,
         new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+  }
+
+  /// Records a name that fails closed twice under a lasting permission. A second section, which begins with that permission, has a plan of static records.
+  void recordFailingClosed(Recorder recorder) {
+    recorder.begin(index, state);
+    DomainName zone = ZONES.getFirst();
+    Rdata backend = BACKENDS.getFirst();
+    PooledSet pooled = new PooledSet(address(), List.of(new Pool("main", List.of(new Pool.Member(backend, 1, Pool.Status.OBEY)))),
+        new FailurePolicy(50, FailurePolicy.Action.FAIL_CLOSED), List.of(), CHECK);
+    record(recorder, new Command.CreateZone(zone, SOA, Serial.FIRST, RecordSets.of(NAME_SERVER)));
+    record(recorder, new Command.GrantOverride(List.of(Guards.FAIL_CLOSED), List.of(zone), Limits.WITHOUT_END, 1));
+    recordEnacted(recorder, new Command.Desired(NAMES.get(1), RecordSets.of(pooled.whole()), Intent.of(new Definition(List.of(pooled), List.of()))));
+    for (String problem : List.of("timeout", "", "timeout", "")) {
+      Backend result = new Backend(CHECK.at(backend).key(), problem, List.of());
+      record(recorder, new Command.ReportBackends("planner", List.of(result)));
+      record(recorder, new Command.Refresh(NAMES));
+    }
+    record(recorder, new Command.Refresh(List.of(), List.of("an unused check")));
+
+    recorder.begin(index, state);
+    recordEnacted(recorder, new Command.Desired(NAMES.get(2), RecordSets.of(address())));
+  }
+
+  private void recordEnacted(Recorder recorder, Command.Desired endpoint) {
+    record(recorder, new Command.OpenPlan());
+    long plan = state.lastGeneration();
+    record(recorder, new Command.StageRecordSets(plan, 0, List.of(endpoint)));
+    record(recorder, new Command.SealPlan(plan, state.plans().find(plan).orElseThrow().digest(), 1, 1));
+    record(recorder, new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
   }
 
   private void recordFailOver(Recorder recorder) {

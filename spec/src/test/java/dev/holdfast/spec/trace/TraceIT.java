@@ -149,6 +149,20 @@ class TraceIT {
   }
 
   @Test
+  void explainsFailingClosedAndStillChecksPlansBesideThePermission() throws Exception {
+    Path trace = folder.resolve("closed");
+    try (Recorder recorder =
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.LEAST_OCTETS << 7))) {
+      new RandomRun(SEED).recordFailingClosed(recorder);
+    }
+    TraceReport report = check(trace);
+
+    assertThat(Files.readString(trace)).containsPattern("\"Refresh\".*\"addresses\":0");
+    assertThat(report.accepted()).as(report.text()).isTrue();
+    assertThat(report.text()).doesNotContain(LiveRows.OVERRIDES);
+  }
+
+  @Test
   void explainsARetirement() throws Exception {
     Path trace = folder.resolve("retirement");
     try (Recorder recorder =
