@@ -1,12 +1,11 @@
 package dev.holdfast.spec.trace;
 
-import dev.holdfast.protocol.state.Limits;
-import dev.holdfast.guard.Guards;
 import dev.holdfast.access.Scope;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
@@ -14,6 +13,7 @@ import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.protocol.state.State;
@@ -304,16 +304,30 @@ final class RandomRun {
         new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
   }
 
-  /// Records a name that fails closed twice under a lasting permission. A second section, which begins with that permission, has a plan of static records.
+  /// Records a name that fails closed twice under a lasting permission. A second section, which
+  /// begins with that permission, has a plan of static records.
   void recordFailingClosed(Recorder recorder) {
     recorder.begin(index, state);
     DomainName zone = ZONES.getFirst();
     Rdata backend = BACKENDS.getFirst();
-    PooledSet pooled = new PooledSet(address(), List.of(new Pool("main", List.of(new Pool.Member(backend, 1, Pool.Status.OBEY)))),
-        new FailurePolicy(50, FailurePolicy.Action.FAIL_CLOSED), List.of(), CHECK);
+    PooledSet pooled =
+        new PooledSet(
+            address(),
+            List.of(new Pool("main", List.of(new Pool.Member(backend, 1, Pool.Status.OBEY)))),
+            new FailurePolicy(50, FailurePolicy.Action.FAIL_CLOSED),
+            List.of(),
+            CHECK);
     record(recorder, new Command.CreateZone(zone, SOA, Serial.FIRST, RecordSets.of(NAME_SERVER)));
-    record(recorder, new Command.GrantOverride(List.of(Guards.FAIL_CLOSED), List.of(zone), Limits.WITHOUT_END, 1));
-    recordEnacted(recorder, new Command.Desired(NAMES.get(1), RecordSets.of(pooled.whole()), Intent.of(new Definition(List.of(pooled), List.of()))));
+    record(
+        recorder,
+        new Command.GrantOverride(
+            List.of(Guards.FAIL_CLOSED), List.of(zone), Limits.WITHOUT_END, 1));
+    recordEnacted(
+        recorder,
+        new Command.Desired(
+            NAMES.get(1),
+            RecordSets.of(pooled.whole()),
+            Intent.of(new Definition(List.of(pooled), List.of()))));
     for (String problem : List.of("timeout", "", "timeout", "")) {
       Backend result = new Backend(CHECK.at(backend).key(), problem, List.of());
       record(recorder, new Command.ReportBackends("planner", List.of(result)));
@@ -329,8 +343,12 @@ final class RandomRun {
     record(recorder, new Command.OpenPlan());
     long plan = state.lastGeneration();
     record(recorder, new Command.StageRecordSets(plan, 0, List.of(endpoint)));
-    record(recorder, new Command.SealPlan(plan, state.plans().find(plan).orElseThrow().digest(), 1, 1));
-    record(recorder, new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+    record(
+        recorder,
+        new Command.SealPlan(plan, state.plans().find(plan).orElseThrow().digest(), 1, 1));
+    record(
+        recorder,
+        new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
   }
 
   private void recordFailOver(Recorder recorder) {

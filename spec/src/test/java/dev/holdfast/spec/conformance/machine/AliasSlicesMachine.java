@@ -10,11 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-/// The state machine and the leader's [AnswerIndex] in the terms of `AliasSlices.tla`.
 import java.util.stream.IntStream;
 import org.pcollections.PMap;
 import org.pcollections.TreePMap;
 
+/// The state machine and the leader's [AnswerIndex] in the terms of `AliasSlices.tla`.
 final class AliasSlicesMachine implements Counterpart<AliasSlicesMachine.World> {
 
   /// @param seen the last states of the store that the present leader has seen

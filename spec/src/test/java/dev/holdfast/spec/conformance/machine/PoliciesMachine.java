@@ -1,7 +1,6 @@
 package dev.holdfast.spec.conformance.machine;
 
 import dev.holdfast.backend.PlannerReport;
-/// The state machine in the terms of `Policies.tla`.
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Command;
@@ -24,6 +23,7 @@ import java.util.stream.Stream;
 import org.pcollections.PMap;
 import org.pcollections.TreePMap;
 
+/// The state machine in the terms of `Policies.tla`.
 final class PoliciesMachine implements Counterpart<PoliciesMachine.World> {
 
   /// @param previous the store before the last step

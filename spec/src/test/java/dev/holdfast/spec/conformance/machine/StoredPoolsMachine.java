@@ -17,10 +17,10 @@ import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.zone.NameState;
 import java.util.List;
 import java.util.Map;
-/// The state machine in the terms of `StoredPools.tla`, after an upgrade from the format of release
-/// 0.2.0.
 import java.util.Optional;
 
+/// The state machine in the terms of `StoredPools.tla`, after an upgrade from the format of release
+/// 0.2.0.
 final class StoredPoolsMachine implements Counterpart<StoredPoolsMachine.World> {
 
   /// @param previous the store before the last step

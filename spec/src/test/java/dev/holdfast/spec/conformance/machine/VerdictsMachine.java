@@ -24,9 +24,6 @@ import dev.holdfast.wanted.PooledSet;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
-/// The state machine in the terms of `Verdicts.tla`, with access control on. This class plays the
-/// backends and the planners, and dates their results with real revisions. A model without stored
-/// verdicts gets the format of release 0.3.0.
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +38,9 @@ import org.pcollections.PSet;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
+/// The state machine in the terms of `Verdicts.tla`, with access control on. This class plays the
+/// backends and the planners, and dates their results with real revisions. A model without stored
+/// verdicts gets the format of release 0.3.0.
 final class VerdictsMachine implements Counterpart<VerdictsMachine.World> {
 
   /// The part of the world that the store cannot see.
