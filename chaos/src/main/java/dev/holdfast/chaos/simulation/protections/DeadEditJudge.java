@@ -47,7 +47,10 @@ final class DeadEditJudge {
   private boolean kills(Act act, DomainName owner, RecordType type) {
     View.Name was = act.before().source(owner);
     View.Name name = act.after().at(owner);
-    // A value that becomes static is as dead as its last check has found it.
+    if (act.before().at(owner).wanted().isEmpty() && name.probes().isEmpty()) {
+// The checks of a wildcard do not apply to a new name that has none.
+return false; }
+// A value that becomes static is as dead as its last check has found it.
     Predicate<String> wasDead = value -> world.isFoundDown(act.before(), was, type, value);
     Predicate<String> isDead =
         name.wanted().get(type) instanceof Stated.Fixed

@@ -8,7 +8,10 @@
 ///
 /// | property | judges |
 /// |---|---|
-/// | fail-over | [FailOverJudge] |
+/// | fail-over | [FailOverJudge], [DeadEditJudge], [ClosingJudge] |
+/// | steadiness | [CauseJudge] |
+/// | verdicts | [VerdictJudge] |
+/// | room | [HistoryJudge], and [VerdictJudge] at rest |
 /// | containment | [EditJudge], [LimitJudge] |
 /// | retirement | [RetirementJudge] |
 /// | truth | [TruthJudge] |
