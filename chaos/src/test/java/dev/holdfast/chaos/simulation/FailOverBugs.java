@@ -39,12 +39,12 @@ final class FailOverBugs {
                 "the first success of a starting planner counts against a verdict",
                 VERDICTS,
                 edit(BALLOT, "return !isTentative", "return true"))
-            .from(2),
+            .from(5),
         Mutation.of(
                 "a result from before a pause counts against a verdict",
                 VERDICTS,
                 edit(BALLOT, ".orElse(revision)", ".orElse(0L)"))
-            .from(2),
+            .from(17),
         Mutation.of(
                 "a planner does not learn that its result has not counted",
                 FAIL_OVER,
@@ -52,7 +52,7 @@ final class FailOverBugs {
                     PROTOCOL + "backend/Verdicts.java",
                     "it.callers().contains(caller)",
                     "it.callers().isEmpty()"))
-            .from(2),
+            .from(17),
         Mutation.of(
                 "a tie takes a backend down",
                 VERDICTS,
@@ -65,7 +65,7 @@ final class FailOverBugs {
                     SELECTION + "Facts.java",
                     "caller -> !strangers.contains(caller)",
                     "caller -> true"))
-            .from(2));
+            .from(41));
   }
 
   private static List<Mutation> ofLostVotes() {
@@ -79,22 +79,22 @@ final class FailOverBugs {
                 "time in which nobody reports costs votes",
                 VERDICTS,
                 edit(VOTER, "isSilent(now) ? Duration.ZERO : ", ""))
-            .from(2),
+            .from(17),
         Mutation.of(
                 "a long gap between two reports counts in full",
                 VERDICTS,
                 edit(VOTER, "atMost(LONGEST_GAP, gap)", "gap"))
-            .from(2),
+            .from(17),
         Mutation.of(
                 "a planner of another zone costs a silent one its votes",
                 VERDICTS,
                 edit(VOTING, " && ballot.voteOf(witness).isPresent()", ""))
-            .from(2),
+            .from(68),
         Mutation.of(
                 "a planner keeps its vote on a check that it has removed",
                 VERDICTS,
                 edit(VOTING, "? report.removed()", "? List.<String>of()"))
-            .from(2),
+            .from(5),
         Mutation.of(
                 "a restarted planner loses the votes that its first report lacks",
                 VERDICTS,
@@ -107,12 +107,12 @@ final class FailOverBugs {
                     VOTING,
                     ".equals(Optional.of(Voter.PATIENCE))",
                     ".equals(Optional.of(Duration.ofDays(1)))"))
-            .from(2),
+            .from(68),
         Mutation.of(
                 "ballots do not follow a change of roles",
                 VERDICTS,
                 edit(VOTING, "if (moved.isEmpty()) {", "if (moved != null) {"))
-            .from(2));
+            .from(5));
   }
 
   private static List<Mutation> ofMemory() {
@@ -121,7 +121,7 @@ final class FailOverBugs {
                 "a verdict ends with its last vote",
                 VERDICTS,
                 edit(BALLOT, "standing.isEmpty() ? verdict : ", ""))
-            .from(2),
+            .from(11),
         Mutation.of(
                 "a restore forgets the verdicts",
                 VERDICTS,
@@ -134,7 +134,7 @@ final class FailOverBugs {
                 "a check with an edited schedule begins without votes",
                 VERDICTS,
                 edit(VOTING, "inherit(backend.check());", ""))
-            .from(2),
+            .from(8),
         Mutation.of(
                 "the leader forgets a verdict that a name uses",
                 VERDICTS,
@@ -147,12 +147,12 @@ final class FailOverBugs {
                 "no verdict is ever forgotten",
                 ROOM,
                 edit(PROTOCOL + "protocol/refresh/UnusedChecks.java", "unused.add(check);", ""))
-            .from(2),
+            .from(8),
         Mutation.of(
                 "each fail-over stays in the history",
                 ROOM,
                 edit(PROTOCOL + "endpoint/Endpoint.java", "++failOvers <= most", "most >= 0"))
-            .from(2),
+            .from(5),
         Mutation.of(
                 "a fail-over takes the edits from the history",
                 ROOM,
@@ -160,7 +160,7 @@ final class FailOverBugs {
                     PROTOCOL + "endpoint/Endpoint.java",
                     "!past.change().isRefresh() || ++failOvers",
                     "++failOvers"))
-            .from(2));
+            .from(5));
   }
 
   private static List<Mutation> ofEditsAndClosing() {
@@ -172,12 +172,12 @@ final class FailOverBugs {
                     SELECTION + "Selection.java",
                     "!has(chosen, backends::workedOnce)",
                     "chosen != null"))
-            .from(2),
+            .from(65),
         Mutation.of(
                 "an edit does not wait while its answer would be dead",
                 FAIL_OVER,
                 edit(WRITE + "DeadAnswers.java", "!dead.isEmpty()", "dead == null"))
-            .from(2),
+            .from(17),
         Mutation.of(
                 "no override lets a dead answer pass",
                 List.of("progress"),
@@ -185,7 +185,7 @@ final class FailOverBugs {
                     WRITE + "LiveWriter.java",
                     "needed.lift(Guards.DEAD_ANSWER,",
                     "needed.lift(Guards.KEEP_VARIANTS,"))
-            .from(2),
+            .from(17),
         Mutation.of(
                 "a name fails closed without a permission",
                 FAIL_OVER,
@@ -193,7 +193,7 @@ final class FailOverBugs {
                     WRITE + "GuardCheck.java",
                     "failsClosed && overrides.mayFailClosed(name)",
                     "failsClosed"))
-            .from(2),
+            .from(8),
         Mutation.of(
                 "the permission to fail closed lets a plan empty a name",
                 List.of("never empty"),
@@ -201,7 +201,7 @@ final class FailOverBugs {
                     WRITE + "GuardCheck.java",
                     "failsClosed && overrides.mayFailClosed(name)",
                     "overrides.mayFailClosed(name)"))
-            .from(2),
+            .from(17),
         Mutation.of(
                 "the permission to fail closed covers no name below it",
                 FAIL_OVER,
@@ -209,7 +209,7 @@ final class FailOverBugs {
                     WRITE + "OverrideUse.java",
                     ".mapToObj(name.owner()::ancestor)",
                     ".mapToObj(_ -> name.owner())"))
-            .from(2),
+            .from(86),
         Mutation.of(
                 "a restore ends the permission to fail closed",
                 FAIL_OVER,
@@ -217,7 +217,7 @@ final class FailOverBugs {
                     PROTOCOL + "protocol/Restoration.java",
                     ".withOverrides(permissionsToFailClosed())",
                     ".withOverrides(TreePMap.empty())"))
-            .from(2),
+            .from(86),
         Mutation.of(
                 "a name that has failed closed has no record",
                 FAIL_OVER,
@@ -225,7 +225,7 @@ final class FailOverBugs {
                     PROTOCOL + "wanted/Placeholder.java",
                     "contents.isEmpty() && definition.failsClosed()",
                     "false"))
-            .from(2));
+            .from(17));
   }
 
   /// The bug that each script of `RareFailOversTest` must find.
@@ -286,7 +286,7 @@ final class FailOverBugs {
             edit(SELECTION + "Facts.java", "verdicts.siblings(check)", "List.<String>of()")),
         ScriptedBugs.of(
             "clientsDoNotMoveToAPoolBecauseOfItsFirstSuccess",
-            "AssertionError",
+            "AssertionFailedError",
             edit(SELECTION + "Steps.java", "hasVerdicts && worksWithout(pool)", "false")));
   }
 }

@@ -1,7 +1,5 @@
 package dev.holdfast.chaos.simulation.protections;
 
-import java.util.Set;
-
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.record.DomainName;
@@ -10,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.IntStream;
 
@@ -117,7 +116,9 @@ final class CauseJudge {
             boolean hasWorked =
                 was.answer(type, client).stream()
                     .anyMatch(value -> !world.isFoundDown(owner, record.probe(value)));
-            if (hasWorked && !wouldLeaveAnyway(owner, record, was.answer(type, client)) && name.answer(type, client).stream()
+            if (hasWorked
+                && !wouldLeaveAnyway(owner, record, was.answer(type, client))
+                && name.answer(type, client).stream()
                     .allMatch(value ->
                         !was.answer(type).contains(value)
                             && !value.equals(record.own())
@@ -129,12 +130,20 @@ final class CauseJudge {
         });
   }
 
-  /// Whether less than half of the answer's pool works, so that the clients would leave it if there were no drain at all.
-private boolean wouldLeaveAnyway(DomainName owner, Stated.Pooled record, Set<String> answer) {
- return record.pools().stream().filter(pool -> pool.containsAll(answer)).anyMatch(pool -> pool.stream().mapToInt(it -> (world.isFoundDown(owner, record.probe(it)) ? -1 : 1) * record.weight(it)).sum() < 0);
-}
+  /// Whether less than half of the answer's pool works, so that the clients would leave it if there
+  /// were no drain at all.
+  private boolean wouldLeaveAnyway(DomainName owner, Stated.Pooled record, Set<String> answer) {
+    return record.pools().stream()
+        .filter(pool -> pool.containsAll(answer))
+        .anyMatch(pool ->
+            pool.stream()
+                    .mapToInt(it ->
+                        (world.isFoundDown(owner, record.probe(it)) ? -1 : 1) * record.weight(it))
+                    .sum()
+                < 0);
+  }
 
-/// A guard only keeps values, so the end of its wait adds none. Only `min-addresses` keeps
+  /// A guard only keeps values, so the end of its wait adds none. Only `min-addresses` keeps
   /// working ones.
   private boolean endsWait(View view, View.Name was, View.Name name) {
     DomainName owner = name.owner();

@@ -48,9 +48,10 @@ final class DeadEditJudge {
     View.Name was = act.before().source(owner);
     View.Name name = act.after().at(owner);
     if (act.before().at(owner).wanted().isEmpty() && name.probes().isEmpty()) {
-// The checks of a wildcard do not apply to a new name that has none.
-return false; }
-// A value that becomes static is as dead as its last check has found it.
+      // The checks of a wildcard do not apply to a new name that has none.
+      return false;
+    }
+    // A value that becomes static is as dead as its last check has found it.
     Predicate<String> wasDead = value -> world.isFoundDown(act.before(), was, type, value);
     Predicate<String> isDead =
         name.wanted().get(type) instanceof Stated.Fixed
