@@ -498,6 +498,16 @@ class ConsoleIT {
       assertThat(region(page, "pool.eu.example. A main")).containsText("status 503");
       assertThat(Chromium.violations(page)).isEmpty();
 
+      try (Page name = open("endpoint/pool.eu.example.")) {
+        assertThat(region(name, "Why this answer")).containsText("Step for A: first-pool");
+        new ExampleData(client).put("pool.eu.example.", "192.0.2.77");
+        assertThat(region(name, "History")).containsText("192.0.2.77");
+        press(name, "Roll back");
+        assertThat(name.locator("dialog")).containsText("stay out of the answers: 192.0.2.3");
+      }
+      new ExampleData(client).reportBackends();
+      new ExampleData(client).definePool();
+
       page.keyboard().press("1");
       assertThat(region(page, "Nodes")).isVisible();
       assertThat(concerns(page)).containsText("1 name answers with fewer backends");

@@ -3,6 +3,7 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.testing.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -165,7 +166,14 @@ class CommandLineTest {
   void anOverrideNeedsARuleAnEndpointATimeAndAReason() {
     Cli run = Cli.run("override", "grant");
     assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("--rule", "--at", "--for", "--reason");
+    assertThat(run.err()).contains("--rule", "--at", "--reason");
+    Cli timeless =
+        Cli.run(
+            "override grant --rule never-empty --at a.test. --reason meant --server 127.0.0.1:%d"
+                .formatted(FreePorts.next())
+                .split(" "));
+    assertThat(timeless.exitCode()).isEqualTo(2);
+    assertThat(timeless.err()).contains("--for is missing");
     assertThat(Cli.run("override", "grant", "--help").out())
         .contains("max-removal", "min-addresses", "never-empty", "zone-not-empty");
   }

@@ -232,12 +232,10 @@ class RecordCommandsIT {
   }
 
   @Test
-  void onlyThePermissionToFailClosedNeedsNoTime() {
-    String grant = "override grant --at shut.records.test. --reason meant --rule ";
-    assertThat(SharedNode.run((grant + "never-empty").split(" ")).err())
-        .contains("--for is missing");
-
-    Cli granted = SharedNode.done((grant + "fail-closed").split(" "));
+  void thePermissionToFailClosedNeedsNoTime() {
+    Cli granted =
+        SharedNode.done(
+            "override grant --rule fail-closed --at shut.records.test. --reason meant".split(" "));
 
     assertThat(SharedNode.done("override", "list").out())
         .containsPattern("fail-closed +shut.records.test. +revoked +any +fail-overs");

@@ -148,6 +148,24 @@ class OverviewTest {
         .containsExactly("renamed", "two");
   }
 
+  @Test
+  void aPlannerThatHasLostItsVotesIsAConcernUntilItReturns() {
+    // A planner that first reports after the silence has begun would count as a replacement.
+    names.report("planner-2", "", FIRST, SECOND);
+    one.replica().skip(Duration.ofSeconds(1));
+    names.up(FIRST, SECOND);
+    for (int report = 0; report < 6; report++) {
+      one.replica().skip(Duration.ofSeconds(15));
+      names.report("planner-2", "", FIRST, SECOND);
+    }
+    String title = "Planner planner-1 has lost its votes";
+    assertThat(overview().getConcernsList()).extracting(Concern::getTitle).contains(title);
+
+    names.up(FIRST, SECOND);
+
+    assertThat(overview().getConcernsList()).extracting(Concern::getTitle).doesNotContain(title);
+  }
+
   private void report(String planner) {
     PlannerServiceGrpc.newBlockingStub(one.node().channel())
         .reportPlanner(

@@ -104,20 +104,20 @@ record PooledNames(OneNode one) {
   }
 
   void up(String... addresses) {
-    report("", addresses);
+    report("planner-1", "", addresses);
   }
 
   void down(String... addresses) {
-    report("refused", addresses);
+    report("planner-1", "refused", addresses);
   }
 
-  private void report(String problem, String... addresses) {
+  void report(String planner, String problem, String... addresses) {
     List<Backend> backends =
         Stream.of(addresses)
             .map(it ->
                 new Backend(CHECK.at(RdataText.parse(RecordType.A, it)).key(), problem, List.of()))
             .toList();
-    submit(new Command.ReportBackends("planner-1", backends, false, true, List.of()));
+    submit(new Command.ReportBackends(planner, backends, false, true, List.of()));
   }
 
   private void submit(Command command) {

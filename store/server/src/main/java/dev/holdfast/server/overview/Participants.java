@@ -164,8 +164,32 @@ record Participants(Viewer viewer, Concerns concerns) {
         planners.add(planner(Reporter.of(key).planner(), status));
       }
     });
+    addLostVoters();
     addUnprotectedZones();
     return planners;
+  }
+
+  /// The store does not keep the zones of such a planner, so only readers of the whole store see
+  /// it.
+  private void addLostVoters() {
+    viewer
+        .state()
+        .verdicts()
+        .voters()
+        .forEach((key, voter) -> {
+          if (voter.isLost() && viewer.seesAll()) {
+            concerns
+                .add(
+                    CONCERN_KIND_PLANNER,
+                    SEVERITY_WARNING,
+                    "Planner %s has lost its votes".formatted(Reporter.of(key).planner()))
+                .setSince(Times.message(voter.heardAt()))
+                .setCause(
+                    "It no longer reports on backends, so fewer planners decide which are down.")
+                .setNextStep(
+                    "Restart it. If it has stopped for good, run 'holdfast drift --forget PLANNER'.");
+          }
+        });
   }
 
   /// A silent planner counts too, because it may only be paused.
