@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// Writes what a trace has of one command, as members of open objects.
 final class CommandJson {
@@ -105,7 +106,8 @@ final class CommandJson {
         case Grant grant -> grant(grant);
         case Boolean isSet when isSet -> json.name(name).value(true);
         case Number number -> json.name(name).value(number);
-        case Duration time -> json.name(name + "_ms").value(time.toMillis());
+        // Unlike toMillis, this does not overflow for an override without an end.
+        case Duration time -> json.name(name + "_ms").value(TimeUnit.MILLISECONDS.convert(time));
         case String text -> json.name(name).value(text);
         case DomainName owner -> json.name(name).value(owner.toString());
         case List<?> all -> list(name, all);
