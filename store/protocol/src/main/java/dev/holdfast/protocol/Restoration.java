@@ -74,7 +74,7 @@ public final class Restoration {
         .with(zones())
         .with(plans())
         .with(targets())
-        .with(BackendReports.NONE)
+        .with(reports())
         .with(Planners.NONE)
         .with(
             saved
@@ -100,7 +100,13 @@ public final class Restoration {
                 .toList());
   }
 
-  private Counters counters() {
+  /// A backup of an earlier release has no verdicts. The new cluster makes them from these reports
+/// when its format rises.
+private BackendReports reports() {
+return saved.verdicts().byCheck().isEmpty() ? saved.backends() : BackendReports.NONE;
+}
+
+private Counters counters() {
     return new Counters(
         saved.revision() + leap,
         saved.clock(),
