@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.process.ChildProcess;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.LiveEndpoint;
@@ -82,9 +81,7 @@ class FailOverUpgradeEndToEnd {
     cluster.lead(cluster.second);
     failOver("a new leader");
     cluster.first.start(NEW);
-    cluster.until(
-        "the newest format is in use",
-        () -> cluster.first.status().getFormatVersion() == Formats.NEWEST);
+    cluster.awaitNewestFormat();
     failOver("the newest format");
     cluster.start("new-planner", cluster.command(NEW, "planner", "plans", "--name", "new"));
     cluster.until(

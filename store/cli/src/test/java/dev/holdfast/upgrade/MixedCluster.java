@@ -8,6 +8,7 @@ import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.server.certificate.CertificateAuthority;
 import dev.holdfast.tls.TlsFiles;
@@ -21,8 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.ThrowingRunnable;
 
 /// Two voters with TLS, each run by the launcher of some release. With two voters, no change is
 /// accepted unless both releases have stored it.
@@ -59,19 +63,44 @@ final class MixedCluster implements AutoCloseable {
 
     /// Starts the member, after it has stopped the process that ran it before.
     void start(Path launcher) throws IOException {
-      boolean isNew = process == null;
-      if (!isNew) {
+      start(launcher, file(List.of(first.ports, second.ports)));
+    }
+
+    /// Starts the member as the only one of its cluster.
+    void startAlone(Path launcher) throws IOException {
+      start(launcher, file(List.of(ports)));
+    }
+
+    /// Stops all programs, and starts this member as the only one of a new cluster.
+    void restore(Path launcher, String backup) throws IOException, InterruptedException {
+      running.forEach(ChildProcess::kill);
+      running.clear();
+      String name = "from-" + backup.replace('.', '-');
+      authority.node(name, id, List.of("127.0.0.1"), Duration.ofDays(1)).write(folder, name);
+      TestNodeFile file =
+          file(List.of(ports)).with("cluster", name).with("data", name).withTls(tlsFiles(name));
+      program(launcher, "backup", "restore", backup, "--config", file.write(folder).toString())
+          .output();
+      start(launcher, file);
+    }
+
+    private void start(Path launcher, TestNodeFile file) throws IOException {
+      if (process != null) {
         stop(process);
       }
+      file.write(folder);
+      process = MixedCluster.this.start(id, program(launcher, "node", "--config", id + ".yaml"));
+    }
+
+    private TestNodeFile file(List<TestNodeFile.Member> members) {
+
       // The resolver is the node itself, so that a signed zone causes no query to another machine.
-      TestNodeFile.of(id, List.of(first.ports, second.ports))
+      return TestNodeFile.of(id, members)
           .with("cluster", NAME)
-          .with("initialise", isNew)
+          .with("initialise", process == null)
           .with("dns.resolver", "127.0.0.1:" + ports.dns())
           .withSecret()
-          .withTls(tlsFiles(id))
-          .write(folder);
-      process = MixedCluster.this.start(id, program(launcher, "node", "--config", id + ".yaml"));
+          .withTls(tlsFiles(id));
     }
 
     StatusResponse status() {
@@ -152,6 +181,10 @@ final class MixedCluster implements AutoCloseable {
     running.remove(process);
   }
 
+  void awaitNewestFormat() {
+    until("the newest format is in use", () -> first.status().getFormatVersion() == Formats.NEWEST);
+  }
+
   /// Waits until `member` leads.
   void lead(Member member) {
     until(
@@ -212,16 +245,23 @@ final class MixedCluster implements AutoCloseable {
 
   /// Waits for a condition, but fails as soon as a process has ended.
   void until(String what, Callable<Boolean> condition) {
+    waitFor(what, waiting -> waiting.until(condition));
+  }
+
+  /// Waits until an assertion holds. After a timeout, the message shows its last failure.
+  void untilAsserted(String what, ThrowingRunnable assertion) {
+    waitFor(what, waiting -> waiting.untilAsserted(assertion));
+  }
+
+  private void waitFor(String what, Consumer<ConditionFactory> condition) {
     try {
-      await(what)
-          .pollInSameThread()
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(100))
-          .atMost(TIMEOUT)
-          .until(() -> {
-            requireRunning();
-            return condition.call();
-          });
+      condition.accept(
+          await(what)
+              .pollInSameThread()
+              .pollDelay(Duration.ZERO)
+              .pollInterval(Duration.ofMillis(100))
+              .atMost(TIMEOUT)
+              .failFast(this::requireRunning));
     } catch (ConditionTimeoutException late) {
       throw new AssertionError(late.getMessage() + logs(), late);
     }

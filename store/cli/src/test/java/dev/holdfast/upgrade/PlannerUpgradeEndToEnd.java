@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.FollowHeadsResponse;
@@ -38,7 +37,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: through a rolling upgrade from release 0.3.0, with planners of both releases, no name goes
-/// back, and none is retired that 0.3.0 would have kept for another team.
+/// back, and none is retired that 0.3.0 would have kept for another team. Dead backends stay out at
+/// every step, and also after a restore.
 ///
 /// Three teams share one zone. The web team has a git repository, and the planners `first` and
 /// `second` with a clone each. The office and the lab have one planner with a plain folder each,
@@ -51,6 +51,9 @@ class PlannerUpgradeEndToEnd {
   /// Only the web team plans here, so its source takes over the names that wait for their
   /// retirement.
   private static final String OWN_ZONE = "own." + ZONE;
+
+  /// The zone of the web team's [DeadBackends].
+  private static final String POOLED_ZONE = "pooled." + ZONE;
 
   private static final String FIRST = "first";
   private static final String SECOND = "second";
@@ -73,6 +76,7 @@ class PlannerUpgradeEndToEnd {
   private Path old;
   private MixedCluster cluster;
   private Api api;
+  private DeadBackends dead;
 
   @Test
   void noNameGoesBackAndNoneOfAnotherTeamIsRetired() throws Exception {
@@ -80,8 +84,9 @@ class PlannerUpgradeEndToEnd {
     try (MixedCluster started = new MixedCluster(folder)) {
       cluster = started;
       api = cluster.first.api();
+      dead = new DeadBackends(cluster, POOLED_ZONE);
       startOldRelease();
-      upgradeLastNode();
+      upgradeNodes();
       String outdated = leaveOneNamePendingAndOneRetired();
       upgradePlannerWithOutdatedClone(outdated);
       letOldPlannerGetMistakeAndRevertFirst();
@@ -99,18 +104,43 @@ class PlannerUpgradeEndToEnd {
       for (String kept : List.of("with-office", "printer", "with-lab", "scope", "pending")) {
         assertThat(history(kept)).as(kept).containsExactly("1");
       }
-      cluster.command(old, "backup", "save", "old.backup", "--timeout", "3m").output();
+      dead.assertStayedOut("the upgrade of all planners");
+      dead.assertNoPlanAfterPlaceholder();
+      // The old command reads its file back, and must not trip over a rule that it lacks.
+      api.call(
+          "GrantOverride",
+          "rules: 'fail-closed' endpoints: '%s' without_end: true".formatted(POOLED_ZONE));
+      saveWithOldCommand("after.backup");
       for (Path launcher : List.of(old, NEW)) {
-        cluster.command(launcher, "backup", "verify", "old.backup").output();
+        cluster.command(launcher, "backup", "verify", "after.backup").output();
       }
       cluster.assertSameState("the upgrade of all planners");
+      restore("before.backup");
+      restore("after.backup");
     }
+  }
+
+  private void saveWithOldCommand(String backup) throws Exception {
+    cluster.command(old, "backup", "save", backup, "--timeout", "3m").output();
+  }
+
+  private void restore(String backup) throws Exception {
+    cluster.first.restore(NEW, backup);
+    cluster.awaitNewestFormat();
+    dead.awaitPlaceholder();
+    dead.assertStayedOut("the restore of " + backup);
+    dead.assertKnown();
+    cluster.start(
+        "restored", cluster.command(NEW, "planner", FIRST + "/plans", "--name", "restored"));
+    dead.awaitResultsOf("restored");
+    dead.assertStayedOut("the start of a planner with " + backup);
+    dead.letOneReturn();
   }
 
   private void startOldRelease() throws Exception {
     cluster.first.start(old);
-    cluster.second.start(NEW);
-    for (String zone : List.of(ZONE, OWN_ZONE)) {
+    cluster.second.start(old);
+    for (String zone : List.of(ZONE, OWN_ZONE, POOLED_ZONE)) {
       api.call(
           "CreateZone",
           new Subjects(api, cluster.dnsAddress())
@@ -126,6 +156,7 @@ class PlannerUpgradeEndToEnd {
             .collect(Collectors.joining()));
     git(".", "init", "origin");
     write("origin", OWN_ZONE, entries(List.of("a", "b", "c", "pending")));
+    write("origin", POOLED_ZONE, dead.planFile());
     commit(1);
     git(".", "clone", "origin", FIRST);
     git(".", "clone", "origin", SECOND);
@@ -135,6 +166,8 @@ class PlannerUpgradeEndToEnd {
     start(FIRST, old);
     start(SECOND, old);
     awaitLive("www", "1");
+    dead.awaitFailOver();
+    saveWithOldCommand("before.backup");
   }
 
   /// They start last, because release 0.3.0 finds the names of other teams only at its start, and
@@ -171,11 +204,14 @@ class PlannerUpgradeEndToEnd {
 
   /// No name has left the files yet. A restart of one of two voters can take so long that planners
   /// count as lost, and release 0.3.0 would then keep such names.
-  private void upgradeLastNode() throws IOException {
+  private void upgradeNodes() throws IOException {
+    cluster.second.start(NEW);
+    cluster.lead(cluster.second);
+    dead.assertStayedOut("the election of an upgraded node");
     cluster.first.start(NEW);
-    cluster.until(
-        "the newest format is in use",
-        () -> cluster.first.status().getFormatVersion() == Formats.NEWEST);
+    cluster.awaitNewestFormat();
+    dead.awaitPlaceholder();
+    dead.assertStayedOut("the upgrade of all nodes");
   }
 
   /// The store has no head yet, so the outdated commit becomes the first one.
@@ -314,6 +350,7 @@ class PlannerUpgradeEndToEnd {
     String newest = git("origin", "rev-parse", "HEAD");
     pull(newest, FIRST, SECOND);
     awaitHead(newest);
+    dead.assertStayedOut("commit " + newest);
   }
 
   private String git(String place, String... arguments) throws Exception {

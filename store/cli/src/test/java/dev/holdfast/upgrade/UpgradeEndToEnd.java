@@ -94,9 +94,7 @@ class UpgradeEndToEnd {
         stored = endpointsByZone(client);
 
         cluster.first.start(NEW);
-        cluster.until(
-            "the newest format is in use",
-            () -> cluster.first.status().getFormatVersion() == Formats.NEWEST);
+        cluster.awaitNewestFormat();
       }
 
       awaitAddresses(client, "web." + PLANNED, "127.0.0.1");

@@ -101,12 +101,12 @@ public final class Restoration {
   }
 
   /// A backup of an earlier release has no verdicts. The new cluster makes them from these reports
-/// when its format rises.
-private BackendReports reports() {
-return saved.verdicts().byCheck().isEmpty() ? saved.backends() : BackendReports.NONE;
-}
+  /// when its format rises.
+  private BackendReports reports() {
+    return saved.verdicts().byCheck().isEmpty() ? saved.backends() : BackendReports.NONE;
+  }
 
-private Counters counters() {
+  private Counters counters() {
     return new Counters(
         saved.revision() + leap,
         saved.clock(),
