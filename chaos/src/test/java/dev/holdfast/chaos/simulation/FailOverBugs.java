@@ -127,8 +127,8 @@ final class FailOverBugs {
                 VERDICTS,
                 edit(
                     PROTOCOL + "protocol/Restoration.java",
-                    ".with(BackendReports.NONE)",
-                    ".with(BackendReports.NONE).with(dev.holdfast.backend.Verdicts.NONE)"))
+                    ".with(Planners.NONE)",
+                    ".with(Planners.NONE).with(dev.holdfast.backend.Verdicts.NONE)"))
             .from(2),
         Mutation.of(
                 "a check with an edited schedule begins without votes",
@@ -240,6 +240,33 @@ final class FailOverBugs {
             "fail-over",
             edit(
                 SELECTION + "RemovalLimit.java", "hasWorkingAnswers && next.isPresent()", "false")),
+        Mutation.of(
+            "theHealthyShareOfAPoolCountsByWeight",
+            FAIL_OVER,
+            edit(SELECTION + "Backends.java", "works ? weight(member) : 0", "works ? 1 : 0"),
+            edit(SELECTION + "Backends.java", "value()) ? weight(member) : 0", "value()) ? 1 : 0")),
+        ScriptedBugs.of(
+            "aDrainSparesTheLastWorkingAddress",
+            "fail-over",
+            edit(
+                SELECTION + "Selection.java",
+                "has(drained, backends::works)",
+                "drained.values().isPresent()")),
+        ScriptedBugs.of(
+            "aWiderRoleBringsNoDeadBackendBack",
+            "verdicts",
+            edit(VOTING, "it.checkedAfter() == 0", "true")),
+        ScriptedBugs.of(
+            "aWiderRoleBringsNoDeadBackendBack",
+            "verdicts",
+            edit(
+                PROTOCOL + "protocol/verdicts/BallotBox.java",
+                "ofSameNames(before, it, moved)",
+                "before")),
+        ScriptedBugs.of(
+            "aReportThatWasOvertakenBringsNoDeadBackendBack",
+            "AssertionError",
+            edit(BALLOT, "own.map(Vote::checkedAfter)", "own.map(_ -> 0L)")),
         ScriptedBugs.of(
             "noSpareStaysOnceAllBackendsAreHealthy",
             "fail-over",

@@ -48,7 +48,7 @@ final class ProtectionBugs {
                 "an edit does not wait for its new checks",
                 FAIL_OVER,
                 edit(WRITE + "LiveWriter.java", ".or(() -> proposals.unchecked(proposal))", ""))
-            .from(21),
+            .from(35),
         Mutation.of(
                 "a dead address with a healthy replacement counts as a removal",
                 FAIL_OVER,
@@ -57,15 +57,7 @@ final class ProtectionBugs {
                     "!leavesPoolOf(",
                     "number >= 0 || leavesPoolOf("),
                 edit(SELECTION + "RemovalLimit.java", "lost.size() - entering", "lost.size()"))
-            .from(44),
-        Mutation.of(
-                "a drain takes the last working address without force",
-                FAIL_OVER,
-                edit(
-                    SELECTION + "Selection.java",
-                    "has(drained, backends::works)",
-                    "drained.values().isPresent()"))
-            .from(100),
+            .from(46),
         Mutation.of(
                 "the clients of a dead region get no healthy one",
                 FAIL_OVER,
@@ -90,7 +82,7 @@ final class ProtectionBugs {
                     ".isBy(rule, state)",
                     ".isBy(rule, state) && !(writer instanceof Writer.Refresh && live.at(owner).definition().isEmpty())"),
                 edit(WRITE + "AnswerWriter.java", "!mayBreakGuard", "definition.isEmpty()"))
-            .from(44),
+            .from(61),
         Mutation.of(
             "a name that answers with dead addresses counts as degraded",
             TRUTH,
@@ -107,23 +99,14 @@ final class ProtectionBugs {
                     SELECTION + "RemovalLimit.java",
                     "Comparator.comparing(Fact::isDown).thenComparing(Fact::drained)",
                     "Comparator.comparing(Fact::drained).thenComparing(Fact::isDown)"))
-            .from(17),
+            .from(58),
         Mutation.of(
             "a guard that keeps an address drops the weights",
             CONTAINMENT,
             edit(
                 SELECTION + "RemovalLimit.java",
                 "isWeighted ? List.copyOf(weights.values()) : List.of()",
-                "List.of()")),
-        Mutation.of(
-                "the healthy share of a pool is counted without weights",
-                FAIL_OVER,
-                edit(SELECTION + "Backends.java", "works ? weight(member) : 0", "works ? 1 : 0"),
-                edit(
-                    SELECTION + "Backends.java",
-                    "value()) ? weight(member) : 0",
-                    "value()) ? 1 : 0"))
-            .from(230));
+                "List.of()")));
   }
 
   private static List<Mutation> ofOrphans() {
@@ -213,7 +196,7 @@ final class ProtectionBugs {
                     PROTOCOL + "guard/MaxEndpointsChanged.java",
                     "if (spent + endpoints <= allowed) {",
                     "if (endpoints <= allowed) {"))
-            .from(2));
+            .from(9));
   }
 
   private static List<Mutation> ofEdits() {
@@ -268,6 +251,6 @@ final class ProtectionBugs {
                     PROTOCOL + "protocol/controls/RollOutTransitions.java",
                     "rollOut.stage().changed() == 0",
                     "rollOut.stage().changed() < 0"))
-            .from(21));
+            .from(35));
   }
 }

@@ -16,6 +16,11 @@ public record Vote(
     return new Vote(planner, result.problem(), result.weight(), result.found(), 0);
   }
 
+  /// This vote with the earliest revision, so that it does not pass for that of an earlier release.
+  public Vote ofUnknownAge() {
+    return new Vote(planner, problem, weight, found, 1);
+  }
+
   public boolean isDown() {
     return !problem.isEmpty();
   }

@@ -140,14 +140,22 @@ final class Checks implements PoolHealth {
         || !removed.isEmpty()
         || !results.isEmpty() && !world.now().isBefore(renewAt)) {
       beforeWrite.run();
-      List<Backend> backends = new ArrayList<>();
-      changed.forEach((probe, result) -> backends.add(backend(probe, result)));
-      store.report(
-          new Command.ReportBackends(
-              planner.key(), backends, false, true, removed.stream().map(Checks::key).toList()),
-          new Reports.Part(planner, changed, removed));
+      send(store, new Reports.Part(planner, changed, removed));
       renewAt = world.now().plus(RENEWAL);
     }
+  }
+
+  static void send(Store store, Reports.Part part) {
+    List<Backend> backends = new ArrayList<>();
+    part.results().forEach((probe, result) -> backends.add(backend(probe, result)));
+    store.report(
+        new Command.ReportBackends(
+            part.planner().key(),
+            backends,
+            false,
+            true,
+            part.removed().stream().map(Checks::key).toList()),
+        part);
   }
 
   private static Backend backend(Probe probe, Result result) {

@@ -341,8 +341,13 @@ final class FailOverJudge {
               .orElse(Integer.MAX_VALUE);
       for (String value : answer) {
         int weight = name.weight(value, client);
+        boolean mayBeLowered =
+            !isGood(value) || world.guards(name.owner()).minAddresses().isPresent();
         if (!hasStatedWeight(value)
-            && !(was.answer(type, client).contains(value) && weight <= was.weight(value, client))) {
+            && !(was.answer(type, client).contains(value)
+                && (mayBeLowered
+                    ? weight <= was.weight(value, client)
+                    : weight == was.weight(value, client)))) {
           throw broken(Property.CONTAINMENT, "a write gives a value a weight that is not wanted");
         }
         if (isDead(value)

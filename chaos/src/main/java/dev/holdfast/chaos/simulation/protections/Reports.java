@@ -90,7 +90,6 @@ final class Reports {
     report.missed.clear();
   }
 
-  /// A restored store has no reports.
   void clear() {
     reports.values().forEach(report -> report.results.clear());
   }

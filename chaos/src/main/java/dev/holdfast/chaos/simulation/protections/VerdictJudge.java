@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.ToLongFunction;
 
 /// Only a new result or a lost vote changes a verdict. The judge compares the stored votes before
 /// and after each step, and demands a reason for each difference from its own record of [Reports]
@@ -85,19 +84,26 @@ final class VerdictJudge {
     }
   }
 
-  /// The count from which a ballot goes on. After a change of roles, that is the count which the
-  /// same callers, or most of them, have had at any names.
+  /// The count from which a ballot goes on, which is that of its zone. After a change of roles, the
+  /// zone shares the ballot that its new set of callers has at other names. If it had no count, it
+  /// can take any ballot of these callers.
   private Optional<Ballots.Count> origin(
       DomainName zone, Probe probe, Optional<Ballot> ballot, Occasion occasion) {
     if (!occasion.changesRoles || ballot.isEmpty()) {
       return world.ballots().count(zone, probe);
     }
     List<String> callers = ballot.get().callers();
-    ToLongFunction<Ballot> common = it -> it.callers().stream().filter(callers::contains).count();
-    return seen.ballots(Checks.key(probe)).stream()
-        .filter(it -> common.applyAsLong(it) > 0)
-        .max(Comparator.comparingLong(common).thenComparingInt(it -> -it.callers().size()))
-        .map(VerdictJudge::read);
+    List<Ballot> earlier = seen.ballots(Checks.key(probe));
+    return earlier.stream()
+        .filter(it -> it.callers().equals(callers))
+        .findFirst()
+        .map(VerdictJudge::read)
+        .or(() -> Optional.ofNullable(world.ballots().at(zone).get(probe)))
+        .or(() ->
+            earlier.stream()
+                .filter(it -> it.callers().containsAll(callers))
+                .min(Comparator.comparingInt(it -> it.callers().size()))
+                .map(VerdictJudge::read));
   }
 
   private static Ballots.Count read(Ballot ballot) {

@@ -231,9 +231,12 @@ final class World {
     }
   }
 
-  /// A restored store has no reports, and of the overrides only the permissions to fail closed.
+  /// A restore ends all overrides but the permissions to fail closed. It also drops the reports,
+  /// unless there is no verdict.
   void restored() {
-    reports.clear();
+    if (Catalogue.ZONES.stream().anyMatch(zone -> !ballots.at(zone).isEmpty())) {
+      reports.clear();
+    }
     overrides.values().removeIf(it -> !it.command.rules().contains(Guards.FAIL_CLOSED));
   }
 

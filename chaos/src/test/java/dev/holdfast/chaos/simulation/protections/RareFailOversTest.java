@@ -11,8 +11,10 @@ import static dev.holdfast.chaos.simulation.protections.Stated.Policy.KEEP_LAST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.access.Scope;
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.QuietAgents;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import java.time.Duration;
 import java.util.List;
@@ -75,6 +77,68 @@ public class RareFailOversTest {
 
     assertThat(run.addresses("n1")).hasSize(2).containsAll(site(2, 1));
     assertThat(run.store.view().at(name("n1")).weights()).isEmpty();
+  }
+
+  @Test
+  public void theHealthyShareOfAPoolCountsByWeight() {
+    Stated.Pooled record = pooled(FAIL_OPEN, OWN, List.of(site(1, 3), site(2, 1)));
+    record.weights().put("127.9.1.3", 5);
+    Script run = startWith(1, record);
+
+    kill(run, site(1, 2));
+
+    assertThat(run.addresses("n1")).containsExactly("127.9.1.3");
+  }
+
+  @Test
+  public void aDrainSparesTheLastWorkingAddress() {
+    Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 2))));
+    kill(run, site(1, 1));
+
+    run.operator.send(
+        new Command.Drain(
+            List.of(new Network(Catalogue.bytes("127.9.1.2"), 32)),
+            List.of(Scope.STORE),
+            Optional.empty(),
+            false));
+    run.agents.rest();
+
+    assertThat(run.addresses("n1")).containsExactly("127.9.1.2");
+  }
+
+  @Test
+  public void aWiderRoleBringsNoDeadBackendBack() {
+    Script run = startWith(2, pooled(FAIL_OPEN, OWN, List.of(site(1, 2))));
+    run.agents.enableAccess();
+    run.agents.planner(0).toggleRole(new Scope.OneZone(SHOP));
+    run.agents.planner(0).toggleRole(Scope.STORE);
+    Agents.PlannerProcess paused = run.agents.planner(1);
+    paused.pause();
+    paused.toggleRole(Scope.STORE);
+    paused.toggleRole(new Scope.OneZone(Catalogue.BRAND));
+    kill(run, site(1, 1));
+
+    // The planner's report has not expired, and its vote stands in the other zone.
+    paused.toggleRole(Scope.STORE);
+    run.agents.round();
+
+    assertThat(run.addresses("n1")).containsExactly("127.9.1.2");
+  }
+
+  @Test
+  public void aReportThatWasOvertakenBringsNoDeadBackendBack() {
+    Stated.Pooled record = pooled(FAIL_OPEN, OWN, List.of(site(1, 2)));
+    Script run = startWith(1, record);
+    Reporter planner = new Reporter("planner-1", "planner-1");
+    Probe probe = record.probe("127.9.1.1");
+    Checks.Result success = run.world.reports().of(planner).get(probe);
+    kill(run, site(1, 1));
+    run.agents.planner(0).pause();
+
+    Checks.send(run.store, new Reports.Part(planner, Map.of(probe, success), List.of()));
+    run.agents.round();
+
+    assertThat(run.addresses("n1")).doesNotContain("127.9.1.1");
   }
 
   @Test

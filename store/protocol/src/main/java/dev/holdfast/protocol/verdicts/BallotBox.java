@@ -18,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// The ballots of all checks, while one command changes them.
 final class BallotBox {
@@ -91,7 +92,9 @@ final class BallotBox {
   }
 
   /// Fits all ballots to the present roles of the callers that `stays` accepts.
-  void regroup(Predicate<String> stays) {
+  ///
+  /// @param moved the callers whose roles have changed
+  void regroup(Predicate<String> stays, List<String> moved) {
     all()
         .forEach((check, before) -> {
           SortedSet<String> callers = Verdicts.callersOf(before);
@@ -99,9 +102,21 @@ final class BallotBox {
           put(
               check,
               electorates.of(callers).stream()
-                  .flatMap(it -> continued(before, it).stream())
+                  .flatMap(it -> continued(ofSameNames(before, it, moved), it).stream())
                   .toList());
         });
+  }
+
+  /// The ballots that differ from `electorate` only by moved callers, or all if there is none.
+  /// Otherwise a planner that gains a role in a zone could bring along the verdict of its own zone.
+  private static List<Ballot> ofSameNames(
+      List<Ballot> before, List<String> electorate, List<String> moved) {
+    UnaryOperator<List<String>> unmoved =
+        callers -> callers.stream().filter(it -> !moved.contains(it)).toList();
+    List<String> staying = unmoved.apply(electorate);
+    List<Ballot> same =
+        before.stream().filter(it -> unmoved.apply(it.callers()).equals(staying)).toList();
+    return same.isEmpty() ? before : same;
   }
 
   /// The ballot of `electorate`. A new one goes on from the ballot that has most of its callers and

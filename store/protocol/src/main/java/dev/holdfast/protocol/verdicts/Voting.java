@@ -242,7 +242,7 @@ public final class Voting {
               .keySet()
               .forEach(check -> box.remove(check, (_, vote) -> vote.planner().equals(planner)));
           if (plannersOf(callerOf(planner)) == 0) {
-            box.regroup(caller -> !caller.equals(callerOf(planner)));
+            box.regroup(caller -> !caller.equals(callerOf(planner)), List.of(callerOf(planner)));
           }
         });
   }
@@ -277,21 +277,22 @@ public final class Voting {
       return after;
     }
     Voting voting = new Voting(after);
-    voting.box.regroup(_ -> true);
+    voting.box.regroup(_ -> true, moved.stream().map(Voting::callerOf).toList());
     moved.forEach(planner ->
         voting.castReport(
             planner,
             (check, vote) ->
                 before.verdicts().ballots(check).stream()
                     .flatMap(it -> it.voteOf(planner).stream())
-                    .anyMatch(it -> it.isDown() == vote.isDown())));
+                    .anyMatch(it -> it.isDown() == vote.isDown() && it.checkedAfter() == 0)));
     return voting.concluded();
   }
 
   /// Casts the results of a planner's report in the ballots where it has no vote.
   ///
-  /// @param hasCounted accepts the results that have counted somewhere. Any other may be outdated,
-  ///   and counts only if it agrees with the verdict
+  /// @param hasCounted accepts the results of earlier releases that have counted somewhere. Any
+  ///   other may be outdated, and counts only if it agrees with the verdict. Its planner then
+  ///   checks again
   private void castReport(String planner, BiPredicate<String, Vote> hasCounted) {
     Reporter reporter = Reporter.of(planner);
     List<String> outlasted =
@@ -307,7 +308,7 @@ public final class Voting {
           List<Ballot> before = box.of(check);
           box.cast(
               check,
-              vote,
+              hasCounted.test(check, vote) ? vote : vote.ofUnknownAge(),
               ballot ->
                   ballot.voteOf(planner).isEmpty()
                       && ballot.admits(vote, !hasCounted.test(check, vote)),
