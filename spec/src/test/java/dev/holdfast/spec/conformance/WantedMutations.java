@@ -154,7 +154,11 @@ final class WantedMutations {
             edit(
                 "protocol/write/Writer.java",
                 "Counted.AS_FAIL_OVER, Staged.NO, Guarded.AS_ANSWER",
-                "Counted.AS_FAIL_OVER, Staged.NO, Guarded.FULLY")),
+                "Counted.AS_FAIL_OVER, Staged.NO, Guarded.FULLY"),
+            edit(
+                "protocol/write/AnswerWriter.java",
+                "? bringsUnjudgedAddresses :",
+                "? definition.hasTargets() :")),
         Mutation.in(
             "Wanted_velocity",
             "an index that misses drains",

@@ -75,6 +75,8 @@ final class RandomRun {
           Rdata.of(new byte[] {(byte) 192, 0, 2, 10}), Rdata.of(new byte[] {(byte) 192, 0, 2, 11}));
   private static final HealthCheck.Options CHECK =
       new HealthCheck.Options(HealthCheck.Protocol.TCP, 443, "", "");
+  private static final PlanOrigin PLANNER =
+      new PlanOrigin(PlanOrigin.Source.FILES, "planner", FilesVersion.UNKNOWN, false, true);
 
   private final Random random;
   private State state =
@@ -272,9 +274,7 @@ final class RandomRun {
 
   /// A fail-over comes between the plan and its enactment, which then needs a fresh generation.
   private void recordPlanOfDefinitions(Recorder recorder) {
-    PlanOrigin origin =
-        new PlanOrigin(PlanOrigin.Source.FILES, "planner", FilesVersion.UNKNOWN, false, true);
-    record(recorder, new Command.OpenPlan(Optional.of(origin)));
+    record(recorder, new Command.OpenPlan(Optional.of(PLANNER)));
     long plan = state.lastGeneration();
     Pool pool =
         new Pool(
@@ -322,6 +322,7 @@ final class RandomRun {
         recorder,
         new Command.GrantOverride(
             List.of(Guards.FAIL_CLOSED), List.of(zone), Limits.WITHOUT_END, 1));
+    recordResult(recorder, backend, "");
     recordEnacted(
         recorder,
         new Command.Desired(
@@ -329,8 +330,7 @@ final class RandomRun {
             RecordSets.of(pooled.whole()),
             Intent.of(new Definition(List.of(pooled), List.of()))));
     for (String problem : List.of("timeout", "", "timeout", "")) {
-      Backend result = new Backend(CHECK.at(backend).key(), problem, List.of());
-      record(recorder, new Command.ReportBackends("planner", List.of(result)));
+      recordResult(recorder, backend, problem);
       record(recorder, new Command.Refresh(NAMES));
     }
     record(recorder, new Command.Refresh(List.of(), List.of("an unused check")));
@@ -339,8 +339,13 @@ final class RandomRun {
     recordEnacted(recorder, new Command.Desired(NAMES.get(2), RecordSets.of(address())));
   }
 
+  private void recordResult(Recorder recorder, Rdata backend, String problem) {
+    Backend result = new Backend(CHECK.at(backend).key(), problem, List.of());
+    record(recorder, new Command.ReportBackends("planner", List.of(result)));
+  }
+
   private void recordEnacted(Recorder recorder, Command.Desired endpoint) {
-    record(recorder, new Command.OpenPlan());
+    record(recorder, new Command.OpenPlan(Optional.of(PLANNER)));
     long plan = state.lastGeneration();
     record(recorder, new Command.StageRecordSets(plan, 0, List.of(endpoint)));
     record(
