@@ -299,8 +299,8 @@ public final class HealthChecks implements AutoCloseable {
   }
 
   /// Dates the checks that begin from here on.
-  void reached(long storeRevision) {
-    revision = Math.max(1, storeRevision);
+  synchronized void reached(long storeRevision) {
+    revision = Math.max(revision, storeRevision);
   }
 
   /// Passes the check to the listener again once it has a result that can replace `uncounted`. A
