@@ -185,6 +185,11 @@ class PlannerVotesTest {
     writePool(1, "");
     Site before = new Site("only");
     publish(FIRST);
+    // Its vote gets a late revision, which the results of the next run have to reach.
+    servers.getFirst().answerWith(503);
+    awaitAnswer(SPARE);
+    servers.getFirst().answerWith(200);
+    awaitAnswer(FIRST);
     before.pause();
     before.stop();
     skipRenewals(5);
