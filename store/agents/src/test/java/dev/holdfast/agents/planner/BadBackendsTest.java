@@ -71,6 +71,7 @@ class BadBackendsTest {
           .forEach(it ->
               all.put(it.owner(), List.of(new PoolHealth.Checked(it.source(), it.definition()))));
       health.check(SortedTable.copyOf(all));
+      health.exchange();
 
       await()
           .atMost(Duration.ofMinutes(1))
