@@ -101,12 +101,13 @@ final class ProtectionBugs {
                     "Comparator.comparing(Fact::drained).thenComparing(Fact::isDown)"))
             .from(58),
         Mutation.of(
-            "a guard that keeps an address drops the weights",
-            CONTAINMENT,
-            edit(
-                SELECTION + "RemovalLimit.java",
-                "isWeighted ? List.copyOf(weights.values()) : List.of()",
-                "List.of()")));
+                "a guard that keeps an address drops the weights",
+                CONTAINMENT,
+                edit(
+                    SELECTION + "RemovalLimit.java",
+                    "isWeighted ? List.copyOf(weights.values()) : List.of()",
+                    "List.of()"))
+            .from(6));
   }
 
   private static List<Mutation> ofOrphans() {

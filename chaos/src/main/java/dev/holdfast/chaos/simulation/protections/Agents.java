@@ -19,6 +19,7 @@ import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;
@@ -57,6 +58,10 @@ final class Agents {
   private PlanFiles files = new PlanFiles(new TreeMap<>());
   private FolderContents parsed = FolderContents.NONE;
   private boolean areFilesBroken;
+
+  /// Whether a planner has found in this round that it must send its whole drift again.
+  private boolean hasLostReport;
+
   private long seenEvents;
   private Instant recheckAt = Instant.MIN;
 
@@ -238,6 +243,7 @@ final class Agents {
   /// Lets every agent take one step; returns whether a plan, a head, a vote or a name has changed.
   boolean round() {
     State before = store.state();
+    hasLostReport = false;
 
     for (PlannerProcess planner : planners) {
       planner.plan(true);
@@ -246,7 +252,8 @@ final class Agents {
     retire();
     refresh();
     enact();
-    return before.zones() != store.state().zones()
+    return hasLostReport
+        || before.zones() != store.state().zones()
         || before.plans() != store.state().plans()
         || before.sources() != store.state().sources()
         || before.verdicts().byCheck() != store.state().verdicts().byCheck();
@@ -344,6 +351,8 @@ final class Agents {
     }
 
     private void wrote(Outcome outcome) {
+      hasLostReport |=
+          outcome.refusals().stream().anyMatch(Refusal.NoSuchPlanner.class::isInstance);
       if (outcome instanceof Outcome.PlanOpened(long generation)) {
         store.opened(generation, own, false, own == files);
 

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MinAddresses;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,9 @@ final class CauseJudge {
 
   /// A name is missing from the time of a cause until its answer has followed.
   private final Map<DomainName, Grounds> settled = new HashMap<>();
+
+  /// The values that were drained at the last write of each name. The store trusts these.
+  private final Map<DomainName, List<String>> keptOut = new HashMap<>();
 
   CauseJudge(World world) {
     this.world = world;
@@ -77,6 +81,17 @@ final class CauseJudge {
           judgeChange(act.after(), was, name, earlier);
         }
       }
+      if (!name.pooled().equals(was.pooled()) || act.command() instanceof Command.Refresh) {
+        keptOut.put(
+            owner,
+            name.pooled().values().stream()
+                .flatMap(record ->
+                    record.members().stream()
+                        .filter(value ->
+                            world.drained(act.after(), owner, record.probe(value))
+                                != World.Drained.NO))
+                .toList());
+      }
     }
   }
 
@@ -122,6 +137,7 @@ final class CauseJudge {
                     .allMatch(value ->
                         !was.answer(type).contains(value)
                             && !value.equals(record.own())
+                            && !keptOut.get(owner).contains(value)
                             && !world.ballots().isFresh(owner, record.probe(value)))) {
               throw Property.FAIL_OVER.broken(
                   "a drain moves clients because of an old verdict", was, name);
