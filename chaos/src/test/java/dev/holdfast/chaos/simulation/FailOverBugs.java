@@ -268,6 +268,10 @@ final class FailOverBugs {
             "AssertionError",
             edit(BALLOT, "own.map(Vote::checkedAfter)", "own.map(_ -> 0L)")),
         ScriptedBugs.of(
+            "aForcedDrainBringsNoDeadBackendBackWhileVerdictsAreOld",
+            "fail-over",
+            edit(SELECTION + "Selection.java", "has(cautious, doubting::works)", "true")),
+        ScriptedBugs.of(
             "noSpareStaysOnceAllBackendsAreHealthy",
             "fail-over",
             edit(

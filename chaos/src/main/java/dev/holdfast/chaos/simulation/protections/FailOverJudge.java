@@ -62,7 +62,7 @@ final class FailOverJudge {
       judgeCapacity(act, was, name);
       for (Choice choice : choices(act.after(), name)) {
         choice.judgeWrite(act, was.answer(choice.type, choice.client));
-        choice.judgeWeights(was);
+        choice.judgeWeights(act.before().source(owner));
         choice.judgeKept(was.answer(choice.type, choice.client));
       }
     }

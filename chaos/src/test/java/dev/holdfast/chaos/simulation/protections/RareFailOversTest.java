@@ -45,6 +45,15 @@ public class RareFailOversTest {
     run.agents.rest();
   }
 
+  private static void drain(Script run, String address, boolean isForced) {
+    run.operator.send(
+        new Command.Drain(
+            List.of(new Network(Catalogue.bytes(address), 32)),
+            List.of(Scope.STORE),
+            Optional.empty(),
+            isForced));
+  }
+
   private static void requireTwoAddresses(Script run) {
     run.operator.setGuards(SHOP, OptionalInt.of(2), OptionalInt.empty(), Optional.empty());
   }
@@ -95,12 +104,7 @@ public class RareFailOversTest {
     Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 2))));
     kill(run, site(1, 1));
 
-    run.operator.send(
-        new Command.Drain(
-            List.of(new Network(Catalogue.bytes("127.9.1.2"), 32)),
-            List.of(Scope.STORE),
-            Optional.empty(),
-            false));
+    drain(run, "127.9.1.2", false);
     run.agents.rest();
 
     assertThat(run.addresses("n1")).containsExactly("127.9.1.2");
@@ -139,6 +143,19 @@ public class RareFailOversTest {
     run.agents.round();
 
     assertThat(run.addresses("n1")).doesNotContain("127.9.1.1");
+  }
+
+  @Test
+  public void aForcedDrainBringsNoDeadBackendBackWhileVerdictsAreOld() {
+    Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 1), site(2, 2))));
+    kill(run, site(2, 1));
+    run.agents.planner(0).pause();
+    run.world.pass(Reports.MINUTE);
+
+    drain(run, "127.9.1.1", true);
+    run.agents.rest();
+
+    assertThat(run.addresses("n1")).containsExactly("127.9.2.2");
   }
 
   @Test

@@ -71,7 +71,8 @@ public final class Selection {
         choices);
   }
 
-  /// A drain moves no client to a backend that only an old verdict calls healthy.
+  /// A drain moves no client to a backend that only an old verdict calls healthy, unless nothing
+  /// else works. The record would otherwise fail open, and bring dead backends back.
   private Steps.Chosen withoutMovingOnOldVerdicts(Backends backends, int variant) {
     Steps.Chosen chosen = sparingTheLast(backends, variant);
     if (!has(chosen, backends::workedOnce)) {
@@ -80,7 +81,12 @@ public final class Selection {
     Steps.Chosen undrained = steps(backends.ignoring(Fact.Drained.FORCED), variant);
     Predicate<Rdata> isDoubted =
         value -> backends.workedOnce(value) && !has(undrained, value::equals);
-    return has(chosen, isDoubted) ? sparingTheLast(backends.doubting(isDoubted), variant) : chosen;
+    if (!has(chosen, isDoubted)) {
+      return chosen;
+    }
+    Backends doubting = backends.doubting(isDoubted);
+    Steps.Chosen cautious = sparingTheLast(doubting, variant);
+    return has(cautious, doubting::works) ? cautious : chosen;
   }
 
   /// A drain spares the last working value unless it is forced, and always spares the last value.
