@@ -55,7 +55,8 @@ final class DeadEditJudge {
     Predicate<String> wasDead = value -> world.isFoundDown(act.before(), was, type, value);
     Predicate<String> isDead =
         name.wanted().get(type) instanceof Stated.Fixed
-            ? wasDead
+            ? wasDead.and(
+                value -> was.pooled().containsKey(type) || was.answer(type).contains(value))
             : value -> world.isFoundDown(act.before(), name, type, value);
     for (Stated.Client client : Stated.Client.values()) {
       SortedSet<String> answer = name.answer(type, client);

@@ -181,6 +181,16 @@ final class EditJudge {
         && few.left() < world.guards(broken.name()).minAddresses().orElse(0);
   }
 
+  /// Whether a name would go, while its wildcard has fewer addresses than `min-addresses` demands.
+  private boolean wouldGetTooFewFromWildcard(
+      Act act, DomainName owner, Function<Slot, Optional<Stated>> undone) {
+    return Catalogue.BELOW_WILDCARD.contains(owner)
+        && Catalogue.FAMILIES.stream()
+            .allMatch(family -> undone.apply(new Slot(owner, family)).isEmpty())
+        && act.after().at(Catalogue.WILDCARD).addresses().size()
+            < world.guards(owner).minAddresses().orElse(0);
+  }
+
   /// A roll-back changes all its names or none, so one frozen name excuses it.
   private void judgeRollBack(Act act, long generation) {
     List<Slot> slots =
@@ -196,6 +206,7 @@ final class EditJudge {
         it -> slots.contains(it) ? planned.get(it).replaced : wanted(act.before(), it);
     for (Slot slot : slots) {
       if (!wouldLoseAddresses(act, slot.owner, undone)
+          && !wouldGetTooFewFromWildcard(act, slot.owner, undone)
           && !planned.get(slot).replaced.equals(wanted(act.after(), slot))) {
         throw Property.CONTAINMENT.broken(
             "a roll-back leaves a change of its plan",

@@ -307,9 +307,7 @@ final class FailOverJudge {
     private boolean isOffered(String value) {
       return isGood(value)
           && (answer.contains(value)
-              || (drained.isEmpty()
-                  ? world.ballots().verdict(name.owner(), probe(value)).isPresent()
-                  : !isUnchecked(value)));
+              || (drained.isEmpty() ? hasVerdict(value) : !isUnchecked(value)));
     }
 
     /// Whether at least half of the members that are not drained are healthy, by weight.
@@ -413,7 +411,9 @@ final class FailOverJudge {
       }
       if (type.isAddress()
           && added.stream().anyMatch(value -> !isGood(value))
-          && members.stream().anyMatch(this::isOffered)
+          && members.stream()
+              .filter(this::isOffered)
+              .anyMatch(value -> earlier.contains(value) || hasVerdict(value))
           && !isOfPolicy(added)) {
         throw broken(Property.FAIL_OVER, "a write adds a dead or drained value");
       }
@@ -423,8 +423,12 @@ final class FailOverJudge {
       return members.contains(value) && !world.ballots().isFresh(name.owner(), probe(value));
     }
 
+    private boolean hasVerdict(String value) {
+      return world.ballots().verdict(name.owner(), probe(value)).isPresent();
+    }
+
     private boolean isOld(String value) {
-      return isUnchecked(value) && world.ballots().verdict(name.owner(), probe(value)).isPresent();
+      return isUnchecked(value) && hasVerdict(value);
     }
 
     private boolean isNewCheck(Act act, String value) {
@@ -481,8 +485,7 @@ final class FailOverJudge {
     private boolean maySpare(String value) {
       return !isDead(value)
           && drainOf(value) != World.Drained.FORCED
-          && (answer.contains(value)
-              || world.ballots().verdict(name.owner(), probe(value)).isPresent());
+          && (answer.contains(value) || hasVerdict(value));
     }
 
     private void judgeFailBack() {

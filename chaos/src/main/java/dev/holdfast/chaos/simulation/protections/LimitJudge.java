@@ -126,7 +126,7 @@ final class LimitJudge {
   /// comes back as a new one, so guards can hold it up.
   ///
   /// @param waitsForPerson the names whose newest plan is a person's, with the same entry as the
-  ///   files. Enactors write only that plan there, and it always counts
+  ///   files or without addresses. Enactors write only that plan there, and it always counts
   void judgeRest(View view, PlanFiles files, Predicate<DomainName> waitsForPerson) {
     files
         .entries()

@@ -22,6 +22,7 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.server.drift.DrainSurvey;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
@@ -66,6 +67,9 @@ final class Store {
   private long events;
   private long revisionBefore;
   private View view = View.EMPTY;
+
+  /// The names from which the leader has made its last refresh.
+  private View viewOfLeader = View.EMPTY;
 
   Store(World world, EventLog story) {
     this.world = world;
@@ -202,7 +206,11 @@ final class Store {
         act.command() instanceof Command.GrantRole || act.command() instanceof Command.RevokeRole;
     verdicts.judge(
         state.verdicts(),
-        new VerdictJudge.Occasion(accepted, changesRoles, view, state.revision()));
+        new VerdictJudge.Occasion(
+            accepted,
+            changesRoles,
+            act.command() instanceof Command.Refresh ? viewOfLeader : view,
+            state.revision()));
   }
 
   /// Makes a backup, and restores it at once. The agents keep running.
@@ -287,6 +295,7 @@ final class Store {
   /// Proposes one slice of refreshes, as the leader does; returns whether there was one.
   boolean refresh(Runnable beforeWrite) {
     index.moveTo(state, world.now());
+    viewOfLeader = view;
     Optional<Command.Refresh> refresh = index.nextRefresh();
     if (refresh.isEmpty()) {
       causes.settle(view);
@@ -373,12 +382,16 @@ final class Store {
         .findFirst()
         .filter(plan ->
             plans.get(plan.generation()).isManual()
-                && files
-                    .entries()
-                    .get(owner)
-                    .equals(plans.get(plan.generation()).files().entries().get(owner))
+                && isSameOrOnlyText(
+                    plans.get(plan.generation()).files().entries().get(owner),
+                    files.entries().get(owner))
                 && plan.generation() > state.zones().at(owner).generation())
         .isPresent();
+  }
+
+  private static boolean isSameOrOnlyText(
+      Map<RecordType, Stated> ofPlan, Map<RecordType, Stated> ofFiles) {
+    return ofPlan.equals(ofFiles) || ofPlan.keySet().equals(Set.of(RecordType.TXT));
   }
 
   private Set<DomainName> drift() {
