@@ -1,5 +1,6 @@
 package dev.holdfast.replica.node;
 
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.FatalErrorHandler;
 import dev.holdfast.replica.ReplicaConfig;
@@ -131,6 +132,27 @@ record PreparedFolder(
   Applied start() {
     return new Applied(
         recovered.snapshot().map(it -> it.at().index()).orElse(-1L), recovered.state());
+  }
+
+  /// This folder for the tasks that run as long as the node. They must not keep the state of its
+  /// start in memory, which no budget counts.
+  PreparedFolder withoutState() {
+    Recovery rest =
+        new Recovery(
+            State.EMPTY, recovered.formatVersion(), recovered.snapshot(), recovered.terms());
+    return new PreparedFolder(
+        folder,
+        path,
+        halt,
+        acquaintances,
+        seen,
+        vitals,
+        mark,
+        attempts,
+        snapshots,
+        rest,
+        known,
+        copies);
   }
 
   ConsensusRecorder.Found found() throws IOException {

@@ -373,7 +373,8 @@ public final class RatisReplica implements Replica {
       MemberClocks clocks =
           new MemberClocks(config.node(), clock, System::nanoTime, () -> voters());
       storeClock = new StoreClock(clock, System::nanoTime, clocks);
-      PreparedFolder data = PreparedFolder.open(config, clocks, stop, parts);
+      PreparedFolder opened = PreparedFolder.open(config, clocks, stop, parts);
+      PreparedFolder data = opened.withoutState();
       attempts = data.attempts();
       progress =
           new MemberProgressWatch(
@@ -387,7 +388,7 @@ public final class RatisReplica implements Replica {
           new FormatGate(
               Integer.getInteger(NEWEST_FORMAT, Formats.NEWEST), data.recovered().formatVersion());
 
-      Applied start = data.start();
+      Applied start = opened.start();
       Recorder recorder = parts.add(TraceRecorder.open(config.node(), config.trace()));
       recorder.begin(start.index(), start.state());
       publication = publish(config, start, listener, completions);
