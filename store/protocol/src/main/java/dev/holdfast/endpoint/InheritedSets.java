@@ -56,7 +56,7 @@ public final class InheritedSets {
     List<Clients> conditions = answer.map(RecordSet::conditions).orElse(List.of());
     List<Pools.Pool> ofCatchAll = pools.of(type, 0);
     if (ofCatchAll.isEmpty()
-        || ofCatchAll.getLast().values().isEmpty()
+        || pools.inOrder().stream().anyMatch(pool -> pool.values().isEmpty())
         || !pools.of(type, conditions.size() + 1).isEmpty()
         || !answer.map(pools::holds).orElse(true)) {
       return Optional.empty();
