@@ -61,6 +61,9 @@ final class LimitJudge {
   /// The plan that has made the last staged change, unless it has been deleted.
   private Optional<Act.Submitted> rollingOut = Optional.empty();
 
+  /// The plan whose addition of the wildcard is the last edit there.
+  private Optional<Long> addedWildcard = Optional.empty();
+
   private int largestSize;
   private boolean isAborted;
 
@@ -79,6 +82,12 @@ final class LimitJudge {
     act.outcome().refusals().forEach(refusal -> judgeRefusal(act, refusal));
     List<DomainName> edited = act.edited().stream().filter(owner -> owner.isWithin(zone)).toList();
     List<DomainName> counted = new ArrayList<>();
+    if (edited.contains(Catalogue.WILDCARD)) {
+      addedWildcard =
+          act.plan()
+              .filter(_ -> !act.before().serves(Catalogue.WILDCARD))
+              .map(Act.Submitted::generation);
+    }
     for (DomainName owner : edited) {
       if (act.isUndo()) {
         refund(owner);
@@ -92,7 +101,9 @@ final class LimitJudge {
         refund(owner);
       } else {
         replaced.put(owner, new Replaced(world.now(), act.before().at(owner).wanted()));
-        if (act.before().serves(owner) && !act.retired().contains(owner)) {
+        if (act.before().serves(owner)
+            && !act.retired().contains(owner)
+            && !comesWithWildcard(act, owner)) {
           world.count(Situation.EDIT_COUNTED);
           counted.add(owner);
         }
@@ -107,6 +118,12 @@ final class LimitJudge {
         judgeStage(act, counted);
       }
     }
+  }
+
+  /// A new name takes no clients from a wildcard that the same plan has added.
+  private boolean comesWithWildcard(Act act, DomainName owner) {
+    return act.before().at(owner).wanted().isEmpty()
+        && addedWildcard.equals(Optional.of(act.command().enactedPlan()));
   }
 
   /// A restore deletes all plans.
