@@ -58,7 +58,7 @@ ASSUME Without \subseteq
       "role ends vote", "ballot needs caller", "grant brings no news",
       "sibling is inherited", "unused verdicts go", "used verdicts stay",
       "verdicts are restored", "upgrade makes verdicts",
-      "first verdicts wait", "drain doubts old", "edit doubts old",
+      "first verdicts wait", "drain doubts old", "old beats dead", "edit doubts old",
       "minimum is kept", "usual answer suffices", "kept weighs least",
       "dead edit waits", "wildcard counts", "closing needs permission",
       "permission lasts", "permission covers zone", "permission ends at zone",
@@ -569,6 +569,9 @@ FirstVerdictsWait == "first verdicts wait" \notin Without
 
 \* A drain moves no client to a backend with an old verdict.
 DrainDoubtsOld == "drain doubts old" \notin Without
+
+\* It does if nothing else works, because the record would otherwise fail open.
+OldBeatsDead == "old beats dead" \notin Without
 
 \* A plan waits for such a backend.
 EditDoubtsOld == "edit doubts old" \notin Without

@@ -238,6 +238,11 @@ OldVerdictMovesNobody ==
           /\ \/ a \in keptOut \/ Drained(facts, Forced) # {}
              \/ a \in AllIn(Select(wanted, [facts EXCEPT !.drain = [b \in Addresses |-> NoDrain]], answer, Trusted))]_vars
 
+(* The age of verdicts must not bring a dead backend into an answer.       *)
+AgeRevivesNobody ==
+    [][IsRefresh => \A a \in Entering \cap Dead :
+          a \in AllIn(Select(wanted, [facts EXCEPT !.old = {}], answer, Trusted))]_vars
+
 (* A fail-over must leave each client as many addresses as min-addresses   *)
 (* demands, unless the usual answer has fewer.                             *)
 KeepsMinimum ==

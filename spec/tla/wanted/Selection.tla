@@ -136,7 +136,8 @@ Working(definition, facts, trusted) ==
 
 (* The choice for one client.  A drain spares the last working address     *)
 (* unless it is forced, and always spares the last address.  It moves no   *)
-(* client to an address that only an old verdict calls healthy.            *)
+(* client to an address that only an old verdict calls healthy, unless     *)
+(* nothing else works.                                                     *)
 Choice(definition, client, facts, previous, trusted) ==
     LET working == TLCEval(Working(definition, facts, trusted))
         unknown == (Members(definition) \cap With(facts, "unchecked")) \ trusted
@@ -152,7 +153,9 @@ Choice(definition, client, facts, previous, trusted) ==
                 ELSE allDrains
         plain   == Sparing({})
         doubted == ((facts.old \cap working) \ trusted) \ Heeding({}, {}).addresses
-    IN  IF facts.old # {} /\ DrainDoubtsOld /\ plain.addresses \cap doubted # {} THEN Sparing(doubted) ELSE plain
+    IN  IF /\ facts.old # {} /\ DrainDoubtsOld /\ plain.addresses \cap doubted # {}
+           /\ OldBeatsDead => (Sparing(doubted).addresses \cap working) \ doubted # {}
+        THEN Sparing(doubted) ELSE plain
 
 (* The answer of a definition with checks.                                 *)
 Select(definition, facts, previous, trusted) ==

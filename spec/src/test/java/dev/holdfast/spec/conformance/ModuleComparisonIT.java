@@ -38,6 +38,7 @@ class ModuleComparisonIT {
     "Policies_edits,      EnactPlan Refresh",
     "Policies_new_name,   EnactPlan Refresh",
     "Policies_dead_new_name, Refresh",
+    "Policies_forced,     Refresh",
     "Policies_lost_rule,  EnactPlan",
     "Policies_overrides,  EnactPlan Refresh",
     "AliasSlices,         Refresh",

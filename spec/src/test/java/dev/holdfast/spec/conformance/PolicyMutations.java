@@ -25,6 +25,14 @@ final class PolicyMutations {
                 "!has(chosen, backends::workedOnce)",
                 "variant >= 0")),
         Mutation.in(
+            "Policies_forced",
+            "a drain that prefers a dead backend",
+            "Refresh",
+            edit(
+                "protocol/selection/Selection.java",
+                "has(cautious, doubting::works)",
+                "variant >= 0")),
+        Mutation.in(
             "Policies_old",
             "an edit that trusts old verdicts",
             "EnactPlan",
