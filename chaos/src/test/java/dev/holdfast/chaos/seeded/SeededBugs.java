@@ -198,10 +198,10 @@ final class SeededBugs {
                     edit(
                         PROTOCOL + "protocol/zones/DirectWrites.java",
                         "wanted.put(endpoint,"
-                            + " before.with(before.contents().with(put.recordSet())));",
+                            + " before.with(before.stated().with(put.recordSet())));",
                         """
                         boolean stray = put.owner().toString().startsWith("stray.");
-                        RecordSets after = before.contents().with(put.recordSet());
+                        RecordSets after = before.stated().with(put.recordSet());
                         wanted.put(endpoint, stray ? before : before.with(after));
                         """))),
             List.of(

@@ -27,7 +27,7 @@ final class PolicyMutations {
         Mutation.in(
             "Policies_forced",
             "a drain that prefers a dead backend",
-            "Refresh",
+            "SetDrain",
             edit(
                 "protocol/selection/Selection.java",
                 "has(cautious, doubting::works)",
