@@ -173,7 +173,7 @@ class CommandLineTest {
                 .formatted(FreePorts.next())
                 .split(" "));
     assertThat(timeless.exitCode()).isEqualTo(2);
-    assertThat(timeless.err()).contains("--for is missing");
+    assertThat(timeless.err()).contains("Missing required option: '--for=TIME'");
     assertThat(Cli.run("override", "grant", "--help").out())
         .contains("max-removal", "min-addresses", "never-empty", "zone-not-empty");
   }

@@ -133,7 +133,7 @@ final class GrantOverride extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) {
     if (time.isEmpty() && !failsClosed()) {
       throw CommandException.usage(
-          "--for is missing. Give the time for which the override is valid, such as --for 10m.");
+          "Missing required option: '--for=TIME'. Give the time for which the override is valid, such as --for 10m.");
     }
     GrantOverrideRequest.Builder request =
         GrantOverrideRequest.newBuilder()
