@@ -390,6 +390,7 @@ class UpgradeEndToEnd {
               .addAllRules(
                   Guards.LIFTABLE.stream()
                       .filter(rule -> !rule.equals(Guards.SIGNED_ZONE))
+                      .filter(rule -> !rule.equals(Guards.FAIL_CLOSED))
                       .toList())
               .setUses(2)
               .setExpiresIn(Duration.newBuilder().setSeconds(3600));
