@@ -4,7 +4,10 @@ import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.GetOverviewRequest;
 import dev.holdfast.v1.GetOverviewResponse;
 import dev.holdfast.v1.Member;
+import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.OverviewServiceGrpc;
+import dev.holdfast.v1.PreviewActionRequest;
+import dev.holdfast.v1.PreviewActionResponse;
 import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.StatusResponse;
 import io.grpc.StatusRuntimeException;
@@ -81,6 +84,13 @@ public final class ClusterClient {
             OverviewServiceGrpc.getGetOverviewMethod(),
             GetOverviewRequest.getDefaultInstance(),
             calls.options().deadline());
+  }
+
+  /// Tries `action` on a copy of the store. The header of the response has its effect.
+  public PreviewActionResponse preview(OperatorAction action) {
+    return calls.read(
+        OverviewServiceGrpc.getPreviewActionMethod(),
+        PreviewActionRequest.newBuilder().setAction(action).build());
   }
 
   private List<String> unasked(List<NodeReport> reports) {

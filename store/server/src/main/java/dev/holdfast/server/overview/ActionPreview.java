@@ -47,7 +47,8 @@ public final class ActionPreview {
       case RESUME -> RollOutMessages.resume(action.getResume());
       case UNDRAIN -> DrainMessages.undrain(action.getUndrain());
       case ROLL_BACK -> PlanRequests.rollBack(action.getRollBack());
-      case REQUEST_NOT_SET -> throw Field.of("action").invalid("has no request");
+      case PUT, DELETE, TRANSACT, GIVE_BACK, FREEZE, UNFREEZE, DRAIN, REQUEST_NOT_SET ->
+          throw Field.of("action").invalid("has no request");
     };
   }
 
