@@ -93,6 +93,11 @@ public final class HoldfastClient implements AutoCloseable {
     return new ConditionClient(calls);
   }
 
+  /// Why DNS gives the answers that it gives.
+  public ExplainClient explanations() {
+    return new ExplainClient(calls);
+  }
+
   public DrainClient drains() {
     return new DrainClient(calls);
   }
