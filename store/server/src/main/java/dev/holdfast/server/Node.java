@@ -264,7 +264,8 @@ public final class Node implements AutoCloseable {
                 HttpPages.of(metrics, readiness),
                 Map.of(
                     Console.PATH,
-                    console(nodeTls, replica, authentication, peers, services, interceptors)))));
+                    console(nodeTls, replica, authentication, peers, services, interceptors)),
+                Console.PATH)));
     closing.add(grpc(nodeTls, services, health, interceptors));
     closing.add(watches::close);
     closing.add(audit::endStreams);

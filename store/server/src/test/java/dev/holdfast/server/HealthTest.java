@@ -161,10 +161,11 @@ class HealthTest {
 
   @Test
   void aMissingPageListsTheExistingOnes() {
-    HttpResponse<String> page = one.node().get("/");
+    HttpResponse<String> page = one.node().get("/missing");
 
     assertThat(page.statusCode()).isEqualTo(404);
-    assertThat(page.body()).isEqualTo("There are only /livez, /metrics, /readyz, /readyz/dns\n");
+    assertThat(page.body())
+        .isEqualTo("There are only /console, /livez, /metrics, /readyz, /readyz/dns\n");
   }
 
   @Test

@@ -26,6 +26,7 @@ import dev.holdfast.v1.UnfinishedPlan;
 import dev.holdfast.v1.WatchPlansRequest;
 import io.grpc.Context;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,9 +75,53 @@ class OverviewTest {
     assertThat(overview.getConcernsList())
         .extracting(Concern::getTitle)
         .hasSize(12)
-        .startsWith("1 name answers with dead backends", "1 name is frozen")
+        .startsWith(
+            "192.0.2.1, 192.0.2.2 are down, and 1 name answers with dead backends",
+            "1 name is frozen")
         .endsWith("2 more of this kind");
     assertThat(overview.getConcerns(0).getDownAddressesList()).containsExactly(FIRST, SECOND);
+  }
+
+  @Test
+  void aDeadSiteIsOneConcernWithItsDrainAndAnotherDrainIsItsOwn() {
+    String neighbour = "192.0.2.0";
+    String elsewhere = "198.51.100.1";
+    names.up(neighbour, elsewhere);
+    names.enact(
+        pooled("only.example.", FIRST),
+        pooled("spare.example.", neighbour, SECOND),
+        pooled("held.example.", FIRST + " " + SECOND),
+        pooled("far.example.", SECOND + " " + elsewhere));
+    FreezeServiceGrpc.newBlockingStub(one.node().channel())
+        .freeze(FreezeRequest.newBuilder().setHeader(REASON).addEndpoints("held.example.").build());
+    names.down(FIRST, neighbour);
+    var drains = DrainServiceGrpc.newBlockingStub(one.node().channel());
+    long site =
+        drains
+            .drain(DrainRequest.newBuilder().setHeader(REASON).addNetworks("192.0.2.0/31").build())
+            .getDrain()
+            .getId();
+    drains.drain(DrainRequest.newBuilder().setHeader(REASON).addNetworks(elsewhere).build());
+    List.of(WEB, "spare.example.", "far.example.").forEach(name -> names.awaitAnswer(name, SECOND));
+
+    List<Concern> concerns = overview().getConcernsList();
+
+    assertThat(concerns)
+        .extracting(Concern::getTitle)
+        .containsExactly(
+            "192.0.2.1, 192.0.2.0 are down, and 2 names answer with dead backends",
+            "198.51.100.1/32 is drained",
+            "1 name is frozen");
+    assertThat(concerns.getFirst().getCause())
+        .contains(
+            "A freeze keeps",
+            "1 name answers from a fallback",
+            "1 name answers with fewer backends",
+            "192.0.2.0/31 is drained");
+    assertThat(concerns.getFirst().getActionsList())
+        .extracting(it -> it.getUndrain().getId())
+        .containsExactly(site);
+    assertThat(concerns.get(1).getNamesList()).containsExactly("far.example.");
   }
 
   @Test

@@ -2,9 +2,11 @@ package dev.holdfast.server.http;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,10 +15,12 @@ import org.slf4j.LoggerFactory;
 /// @param refusal returns the response for a caller who may not see details, and otherwise empty
 /// @param pages by path; each gets the refusal for its caller, if any
 /// @param folders by path; each answers every request at and below its path
+/// @param home the path to which `/` leads
 public record Pages(
     Function<HttpCaller, Optional<Page>> refusal,
     Map<String, Function<Optional<Page>, Page>> pages,
-    Map<String, HttpHandler> folders)
+    Map<String, HttpHandler> folders,
+    String home)
     implements HttpHandler {
 
   private static final Logger log = LoggerFactory.getLogger(Pages.class);
@@ -44,10 +48,15 @@ public record Pages(
   }
 
   private Page page(String path, HttpExchange exchange) {
+    if (path.equals("/")) {
+      exchange.header("Location", home);
+      return Page.text(302, "See " + home);
+    }
     Optional<Function<Optional<Page>, Page>> page = Optional.ofNullable(pages.get(path));
     if (page.isEmpty()) {
-      return Page.text(
-          404, "There are only " + String.join(", ", pages.keySet().stream().sorted().toList()));
+      List<String> paths =
+          Stream.concat(pages.keySet().stream(), folders.keySet().stream()).sorted().toList();
+      return Page.text(404, "There are only " + String.join(", ", paths));
     }
     if (!exchange.request().method().matches("GET|HEAD")) {
       exchange.header("Allow", "GET, HEAD");

@@ -1,6 +1,5 @@
 package dev.holdfast.server.overview;
 
-import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_DRAIN;
 import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_FREEZE;
 import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_ROLL_OUT;
 import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_SIGNING;
@@ -8,9 +7,6 @@ import static dev.holdfast.v1.Severity.SEVERITY_CRITICAL;
 import static dev.holdfast.v1.Severity.SEVERITY_NOTICE;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
-import dev.holdfast.access.Role;
-import dev.holdfast.access.Scope;
-import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.state.State;
@@ -18,7 +14,6 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
-import dev.holdfast.server.drift.DrainScopes;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.ApproveStageRequest;
@@ -26,16 +21,14 @@ import dev.holdfast.v1.Concern;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.ResumeRollOutRequest;
 import dev.holdfast.v1.Severity;
-import dev.holdfast.v1.UndrainRequest;
 import dev.holdfast.zone.Zone;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The concerns about roll-outs, drains, freezes and signing.
+/// The concerns about roll-outs, freezes and signing.
 record ControlConcerns(Viewer viewer, Concerns concerns) {
 
   /// Enactors ask a gate far more often than this.
@@ -59,10 +52,7 @@ record ControlConcerns(Viewer viewer, Concerns concerns) {
                       .setCause(it.problem())
                       .setNextStep("'holdfast zone signing ZONE' shows the next step."));
         });
-    List<Scope> readable = DrainScopes.scopesOf(state, viewer.caller(), Role.READER);
-    state.drains().inForce(viewer.now()).stream()
-        .filter(drain -> !DrainScopes.visible(drain, readable, state).isEmpty())
-        .forEach(this::drained);
+
     frozen(state.freezes());
   }
 
@@ -170,28 +160,6 @@ record ControlConcerns(Viewer viewer, Concerns concerns) {
                 .map(DomainName::toString)
                 .toList())
         .addAllActions(viewer.permitted(abort(zone, rollOut)));
-  }
-
-  private void drained(Drain drain) {
-    concerns
-        .add(
-            CONCERN_KIND_DRAIN,
-            SEVERITY_NOTICE,
-            Concerns.few(drain.networks())
-                + (drain.networks().size() == 1 ? " is drained" : " are drained"))
-        .setSince(Times.message(drain.by().at()))
-        .setCause(Concerns.by(drain.by()))
-        .setNextStep(
-            "'holdfast undrain %d' ends the drain.".formatted(drain.id())
-                + drain
-                    .until()
-                    .map(end ->
-                        " It ends by itself at %s.".formatted(end.truncatedTo(ChronoUnit.SECONDS)))
-                    .orElse(""))
-        .addAllActions(
-            viewer.permitted(
-                OperatorAction.newBuilder()
-                    .setUndrain(UndrainRequest.newBuilder().setId(drain.id()))));
   }
 
   private void frozen(Freezes freezes) {

@@ -1,35 +1,56 @@
 package dev.holdfast.server.overview;
 
 import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_NAMES;
-import static dev.holdfast.v1.Severity.SEVERITY_CRITICAL;
-import static dev.holdfast.v1.Severity.SEVERITY_NOTICE;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
-import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.access.Role;
+import dev.holdfast.access.Scope;
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
-import dev.holdfast.record.RecordType;
+import dev.holdfast.server.drift.DrainScopes;
 import dev.holdfast.server.refresh.NameConditions;
-import dev.holdfast.server.translation.ConditionMessages;
-import dev.holdfast.v1.Severity;
 import dev.holdfast.wanted.NameCondition;
-import java.util.ArrayList;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.EnumSet;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// One concern for each condition that names have, apart from the normal one.
+/// Groups the names that are not normal by their cause, so that one failed site is one concern.
+///
+/// The store has no list of sites. So all backends that are down form one outage, together with the
+/// drains that cover them. Every other drain is a concern with the names that it affects. The
+/// remaining names are grouped by their condition.
 final class NameConcerns {
 
-  private NameConcerns() {}
+  private final Viewer viewer;
+  private final List<Drain> drains;
+  private final NameGroup outage = new NameGroup();
+  private final Map<Long, NameGroup> byDrain = new TreeMap<>();
+  private final Map<NameCondition.Kind, NameGroup> byKind =
+      new TreeMap<>(Comparator.reverseOrder());
+
+  /// Many names share an address, and a drain can have hundreds of networks.
+  private final Map<Rdata, List<Drain>> drainsOfAddress = new HashMap<>();
+
+  private NameConcerns(Viewer viewer) {
+    this.viewer = viewer;
+    State state = viewer.state();
+    List<Scope> readable = DrainScopes.scopesOf(state, viewer.caller(), Role.READER);
+    this.drains =
+        state.drains().inForce(viewer.now()).stream()
+            .filter(drain -> !DrainScopes.visible(drain, readable, state).isEmpty())
+            .toList();
+  }
 
   static void add(Viewer viewer, NameConditions conditions, Concerns concerns) {
     if (conditions.isOutdated()) {
@@ -38,128 +59,87 @@ final class NameConcerns {
           .setCause("The node has not computed the newest ones.")
           .setNextStep("If this lasts, read the node's log.");
     }
-    Map<NameCondition.Kind, Group> groups = new TreeMap<>(Comparator.reverseOrder());
     boolean seesAll = viewer.seesAll();
-    conditions
-        .abnormal()
-        .forEach((owner, condition) -> {
-          if (condition.kind() != NameCondition.Kind.NORMAL
-              && (seesAll || viewer.seesName(owner))) {
-            groups.computeIfAbsent(condition.kind(), Group::new).add(owner, condition);
-          }
-        });
-    groups.values().forEach(group -> group.addTo(concerns));
+    List<Map.Entry<DomainName, NameCondition>> names =
+        conditions.abnormal().entrySet().stream()
+            .filter(it -> isListed(it.getValue()) && (seesAll || viewer.seesName(it.getKey())))
+            .toList();
+    new NameConcerns(viewer).groups(names).forEach(group -> group.addTo(concerns, viewer));
   }
 
-  private record Backend(RecordType type, Rdata value) {
-    @Override
-    public String toString() {
-      return RdataText.print(type, value);
-    }
+  private static boolean isListed(NameCondition condition) {
+    return condition.kind() != NameCondition.Kind.NORMAL;
   }
 
-  private static final class Group {
-    private final NameCondition.Kind kind;
-    private final List<DomainName> names = new ArrayList<>();
-    private final Set<Backend> down = new LinkedHashSet<>();
-    private final Set<Backend> undrained = new LinkedHashSet<>();
-    private final Set<Backend> drained = new LinkedHashSet<>();
-    private final Set<NameCondition.Obstacle> obstacles =
-        EnumSet.noneOf(NameCondition.Obstacle.class);
-    private final Set<String> guards = new TreeSet<>();
-    private final Set<String> nextSteps = new LinkedHashSet<>();
-
-    Group(NameCondition.Kind kind) {
-      this.kind = kind;
-    }
-
-    void add(DomainName owner, NameCondition condition) {
-      names.add(owner);
-      nextSteps.add(ConditionMessages.nextStep(condition));
-      obstacles.add(condition.obstacle());
-      if (!condition.guard().isEmpty()) {
-        guards.add(condition.guard());
-      }
-      for (NameCondition.Value value : condition.values()) {
-        Backend backend = new Backend(value.type(), value.value());
-        if (value.fact().isDown()) {
-          down.add(backend);
-        }
-        if (value.fact().isDrained()) {
-          drained.add(backend);
-        } else if (value.fact().isDown()) {
-          undrained.add(backend);
-        }
+  /// An answer that a freeze or a guard holds is also drift. This leaves out the holds that a
+  /// concern about names already reports.
+  static NameConditions withoutListedHolds(NameConditions conditions) {
+    SortedTable<DomainName, Instant> others = SortedTable.empty();
+    for (var held : conditions.heldSince().entrySet()) {
+      if (!isListed(conditions.abnormal().get(held.getKey()))) {
+        others = others.plus(held.getKey(), held.getValue());
       }
     }
+    return new NameConditions(conditions.abnormal(), others, conditions.isOutdated());
+  }
 
-    void addTo(Concerns concerns) {
-      concerns
-          .add(CONCERN_KIND_NAMES, severity(), title())
-          .setCause(cause())
-          .setNextStep(nextStep())
-          .addAllNames(names.stream().limit(Concerns.EXAMPLES).map(DomainName::toString).toList())
-          .addAllDownAddresses(
-              undrained.stream()
-                  .filter(it -> it.type().isAddress())
-                  .limit(Drain.MAX_NETWORKS)
-                  .map(Backend::toString)
-                  .toList());
+  private List<NameGroup> groups(List<Map.Entry<DomainName, NameCondition>> names) {
+    // Each drain adds a button to its concern, so the outage takes only a few.
+    Set<Long> ofOutage =
+        names.stream()
+            .filter(name -> followsBackends(name.getValue()))
+            .flatMap(name ->
+                name.getValue().values().stream()
+                    .filter(it -> it.fact().isDown())
+                    .flatMap(it -> drainsOf(name.getKey(), it)))
+            .map(Drain::id)
+            .distinct()
+            .limit(Concerns.EXAMPLES)
+            .collect(Collectors.toSet());
+    for (Drain drain : drains) {
+      NameGroup group = ofOutage.contains(drain.id()) ? outage : new NameGroup();
+      group.add(drain);
+      byDrain.put(drain.id(), group);
     }
+    names.forEach(
+        name -> groupOf(name.getKey(), name.getValue()).add(name.getKey(), name.getValue()));
+    return Stream.of(List.of(outage), byDrain.values(), byKind.values())
+        .flatMap(Collection::stream)
+        .distinct()
+        .filter(group -> !group.isEmpty())
+        .toList();
+  }
 
-    private Severity severity() {
-      return switch (kind) {
-        case ANSWERS_DEAD, WITHDRAWN -> SEVERITY_CRITICAL;
-        case ANSWERS_DRAINED, UNCHECKED -> SEVERITY_WARNING;
-        case NORMAL, DEGRADED, ON_FALLBACK ->
-            undrained.isEmpty() ? SEVERITY_NOTICE : SEVERITY_WARNING;
-      };
-    }
+  /// Whether failed or drained backends are what gives the name its condition.
+  private static boolean followsBackends(NameCondition condition) {
+    return switch (condition.kind()) {
+      case NORMAL, UNCHECKED -> false;
+      case DEGRADED, ON_FALLBACK, ANSWERS_DRAINED, ANSWERS_DEAD, WITHDRAWN -> true;
+    };
+  }
 
-    private String title() {
-      String answer = Concerns.counted(names.size(), "name answers", "names answer");
-      String have = Concerns.counted(names.size(), "name has", "names have");
-      return switch (kind) {
-        case WITHDRAWN -> have + " withdrawn a record";
-        case ANSWERS_DEAD -> answer + " with dead backends";
-        case ANSWERS_DRAINED -> answer + " with drained backends";
-        case UNCHECKED -> have + " unchecked backends";
-        case ON_FALLBACK -> answer + " from a fallback";
-        case NORMAL, DEGRADED -> answer + " with fewer backends";
-      };
+  private NameGroup groupOf(DomainName owner, NameCondition condition) {
+    if (followsBackends(condition)) {
+      if (condition.values().stream().anyMatch(it -> it.fact().isDown())) {
+        return outage;
+      }
+      Optional<Drain> drain =
+          condition.values().stream().flatMap(it -> drainsOf(owner, it)).findFirst();
+      if (drain.isPresent()) {
+        return byDrain.get(drain.get().id());
+      }
     }
+    return byKind.computeIfAbsent(condition.kind(), _ -> new NameGroup());
+  }
 
-    private String cause() {
-      Stream<String> facts =
-          Stream.of(
-              kind == NameCondition.Kind.UNCHECKED
-                      && obstacles.contains(NameCondition.Obstacle.NONE)
-                  ? "No planner reports a check, or an ALIAS has no addresses."
-                  : "",
-              down.isEmpty() ? "" : "Down: " + Concerns.few(down) + ".",
-              drained.isEmpty() ? "" : "Drained: " + Concerns.few(drained) + ".");
-      return Stream.concat(facts, obstacles.stream().map(this::sentence))
-          .filter(text -> !text.isEmpty())
-          .collect(Collectors.joining(" "));
+  private Stream<Drain> drainsOf(DomainName owner, NameCondition.Value value) {
+    if (!value.fact().isDrained() || !value.type().isAddress()) {
+      return Stream.empty();
     }
-
-    private String sentence(NameCondition.Obstacle obstacle) {
-      return switch (obstacle) {
-        case NONE -> "";
-        case REFRESH_DUE -> "Answers are about to change.";
-        case FROZEN -> "A freeze keeps answers as they are.";
-        case GUARD -> "A guard limits the removals (%s).".formatted(String.join(", ", guards));
-        case POLICY -> "Too few backends are healthy, so the record's policy decides.";
-        case NO_DEFINITION -> "The store does not know the checks of pools from release 0.2.0.";
-        case LAST_VALUE -> "There is no healthy replacement.";
-      };
-    }
-
-    private String nextStep() {
-      return Stream.concat(
-              nextSteps.stream().filter(it -> !it.isEmpty()),
-              Stream.of("'holdfast conditions' lists the names."))
-          .collect(Collectors.joining(" "));
-    }
+    return drainsOfAddress
+        .computeIfAbsent(
+            value.value(), address -> drains.stream().filter(it -> it.holds(address)).toList())
+        .stream()
+        .filter(drain -> drain.covers(owner, viewer.state().zones()));
   }
 }

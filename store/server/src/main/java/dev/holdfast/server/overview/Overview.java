@@ -60,7 +60,12 @@ public final class Overview {
     DriftConcerns drift =
         new DriftConcerns(
             viewer,
-            new DriftSurvey(waiting, conditions, viewer.state(), viewer.now(), Optional.empty()),
+            new DriftSurvey(
+                waiting,
+                NameConcerns.withoutListedHolds(conditions),
+                viewer.state(),
+                viewer.now(),
+                Optional.empty()),
             concerns);
     drift.add();
     Participants participants = new Participants(viewer, concerns);

@@ -6,7 +6,9 @@ const UNKNOWN = 2;
 const NOT_FOUND = 5;
 const PERMISSION_DENIED = 7;
 const PAGE_SIZE = 1000;
-const POLL_EVERY = 2000;
+
+// The node ends every call and stream after 20 seconds, so a longer one is lost.
+const TIME_LIMIT = 25000;
 
 // With these codes a change may have been made. A broken response has none.
 const UNKNOWN_OUTCOME = [undefined, UNKNOWN, 4];
@@ -18,27 +20,30 @@ export class ApiError extends Error {
   constructor(status) {
     super(status.message || 'The node did not answer');
     this.code = status.code;
+    this.unanswered = Boolean(status.unanswered);
     this.refusals = (status.details || []).flatMap(detail => detail.refusals || []);
   }
 }
 
-async function send(path, method, body, signal) {
-  let response;
+// `receive` reads the body of a successful response. The time limit covers the body too, because a node can hang in the middle of it.
+async function send(path, method, body, receive = response => response.json(), stopped = undefined) {
+  const signal = AbortSignal.any([AbortSignal.timeout(TIME_LIMIT), stopped].filter(Boolean));
   try {
-    response = await fetch('/console/' + path, { method, headers: HEADERS, body, signal });
-  } catch (unreachable) {
-    throw new ApiError({ code: UNKNOWN, message: 'The node does not answer. Is it running?' });
+    const response = await fetch('/console/' + path, { method, headers: HEADERS, body, signal });
+    if (!response.ok) {
+      throw new ApiError(await response.json());
+    }
+    return await receive(response);
+  } catch (error) {
+    throw error instanceof ApiError ? error
+      : new ApiError({ code: UNKNOWN, unanswered: true, message: `The node does not answer (${error.message}). Is it running?` });
   }
-  if (!response.ok) {
-    throw new ApiError(await response.json());
-  }
-  return response;
 }
 
 // `method` as in `ZoneService/ListZones`; `node` is another node to read at.
 export async function call(method, request, node) {
   const where = node ? '?node=' + encodeURIComponent(node) : '';
-  return (await send('api/holdfast.v1.' + method + where, 'POST', JSON.stringify(request || {}))).json();
+  return send('api/holdfast.v1.' + method + where, 'POST', JSON.stringify(request || {}));
 }
 
 // The request ids of changes whose outcome is unknown, by their content.
@@ -55,6 +60,7 @@ export async function change(method, request, reason) {
   } catch (error) {
     if (UNKNOWN_OUTCOME.includes(error.code)) {
       unknown.set(content, requestId);
+      error.message += ' The change may have been made. Sending it again from this dialog makes it at most once.';
     }
     throw error;
   }
@@ -98,7 +104,7 @@ export function stream(method, request, receive, failed) {
   (async () => {
     while (!stopping.signal.aborted) {
       try {
-        await read(method, request(), receive, stopping.signal);
+        await send('api/holdfast.v1.' + method, 'POST', JSON.stringify(request()), response => readLines(response, receive), stopping.signal);
       } catch (error) {
         if (!stopping.signal.aborted) {
           failed(error);
@@ -110,8 +116,7 @@ export function stream(method, request, receive, failed) {
   return () => stopping.abort();
 }
 
-async function read(method, request, receive, signal) {
-  const response = await send('api/holdfast.v1.' + method, 'POST', JSON.stringify(request), signal);
+async function readLines(response, receive) {
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
@@ -128,29 +133,7 @@ async function read(method, request, receive, signal) {
 }
 
 export const session = {
-  read: async () => (await send('session', 'GET')).json(),
+  read: () => send('session', 'GET'),
   begin: token => send('session', 'POST', token),
   end: () => send('session', 'DELETE'),
 };
-
-// Calls `read` again and again until the returned function is called. `done` gets each result, or the error as second argument.
-export function poll(read, done) {
-  let busy = false;
-  let stopped = false;
-  const once = async () => {
-    if (!busy && !document.hidden) {
-      busy = true;
-      const [result, error] = await read().then(found => [found], failure => [undefined, failure]);
-      busy = false;
-      if (!stopped) {
-        done(result, error);
-      }
-    }
-  };
-  once();
-  const timer = setInterval(once, POLL_EVERY);
-  return () => {
-    stopped = true;
-    clearInterval(timer);
-  };
-}

@@ -1,7 +1,7 @@
 // The drains that are in force.
 import { LOCAL, all } from './api.js';
-import { cut, duration, grid, loaded, part, tags, when } from './parts.js';
-const { div, time } = tags;
+import { cut, grid, loaded, part, tags, when } from './parts.js';
+const { div } = tags;
 
 const SHOWN = 100;
 
@@ -11,13 +11,9 @@ const scope = ({ zone, suffix }) => (zone ? `zone ${zone}` : suffix ? `suffix ${
 
 const lines = texts => div({}, texts.map(text => div({}, text)));
 
-const ends = until => (until
-  ? time({ datetime: until, title: until }, 'in ' + duration(Math.max(0, (new Date(until) - Date.now()) / 1000)))
-  : 'at undrain');
-
 const row = ({ id, networks, scopes, hiddenScopeCount, drainedBy, reason, drainedAt, until, forced }) => [
   forced ? `${id} (forced)` : id, lines(networks), lines([...scopes.map(scope), ...(hiddenScopeCount ? [`and ${hiddenScopeCount} more`] : [])]),
-  drainedBy, reason, when(drainedAt), ends(until),
+  drainedBy, reason, when(drainedAt), when(until) || 'at undrain',
 ];
 
 export const drained = (drains, error) => part('Drained', loaded(drains, error, ({ entries, more }) => [

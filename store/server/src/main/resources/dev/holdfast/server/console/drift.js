@@ -1,5 +1,6 @@
 // The names that are not as their planners want, and the planners. `#/drift/eu.example.` shows one zone.
-import { LOCAL, call, poll } from './api.js';
+import { LOCAL, call } from './api.js';
+import { poll } from './polling.js';
 import { conditionCounts } from './conditions.js';
 import { badge, counted, cut, endpointLink, grid, loaded, part, planLink, tags, version, when } from './parts.js';
 const { a, div, h1, li, p, strong, ul } = tags;
@@ -35,7 +36,7 @@ const CAUSES = {
 const why = cause => CAUSES[cause] || 'unknown';
 
 export const start = (zone, set) =>
-  poll(() => call('PlannerService/ListDrift', { zone, page: { pageSize: SHOWN }, read: LOCAL }), (drift, error) => set({ zone, drift, error }));
+  poll(() => call('PlannerService/ListDrift', { zone, page: { pageSize: SHOWN }, read: LOCAL }), (drift, error) => set({ zone, drift, error })).stop;
 
 // What needs attention beside the names.
 function warnings({ plannerCount, silentPlannerCount, troubledPlannerCount, unlistedCount }) {

@@ -1,7 +1,8 @@
 // The page: finds the view that the address names, and draws it again whenever its data changes.
 import { h, render } from './preact.js';
 import { call, session } from './api.js';
-import { problem, tags } from './parts.js';
+import { clock, problem, tags } from './parts.js';
+import { OLD_AFTER, isOld, poll, readAt } from './polling.js';
 import * as overview from './overview.js';
 import * as endpoint from './endpoint.js';
 import * as plan from './plan.js';
@@ -9,19 +10,21 @@ import * as pools from './pools.js';
 import * as audit from './audit.js';
 import * as drift from './drift.js';
 import * as zones from './zones.js';
-const { a, button, div, form, h1, header, img, input, label, main, nav, p, span } = tags;
+const { a, button, div, form, h1, header, img, input, label, main, nav, p, pre, span, strong } = tags;
 
 // By the first part of the address after `#/`.
 const VIEWS = { '': overview, endpoint, plan, pools, audit, drift, zones };
 const LINKS = [['', 'Overview'], ['endpoint', 'Endpoints'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit'], ['drift', 'Drift'], ['zones', 'Zones']];
 
-const LOOK_EVERY = 3000;
+const STATUS_EVERY = 3000;
+const SECOND = 1000;
 
 let data = {};
 let user = {};
 let stop = () => {};
 let current = '';
 let status;
+let drawnAsOld = false;
 
 function address() {
   const [name = '', ...rest] = location.hash.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
@@ -60,7 +63,10 @@ const SignIn = () => form({
   },
 },
 h1({}, 'Sign in'),
-p({}, 'Sign in with a token, or open this page with a client certificate.'),
+p({}, 'Sign in with a token, or open this page with a client certificate. An administrator of the cluster creates a token with this command:'),
+pre({}, 'holdfast access token create web --for NAME --expires-in 1d'),
+p({ class: 'quiet' }, "NAME is the caller whose roles you get, and 'web' is a name for the token that no other token has. ",
+  "For a cluster on your own machine, 'holdfast up' prints the whole command."),
 label({}, 'Token ', input({ name: 'token', type: 'password', autocomplete: 'off', required: true })),
 button({}, 'Sign in'),
 problem(user.error));
@@ -74,17 +80,39 @@ const Top = () => header({},
   span({ class: 'product' }, img({ src: '/console/icon.svg', alt: '' }), 'Holdfast'),
   nav({ 'aria-label': 'Views' }, LINKS.map(([link, text]) =>
     a({ href: '#/' + link, 'aria-current': link === current ? 'page' : undefined }, text))),
-  span({ class: 'user' }, user.caller ? `${user.caller} at ${user.node}` : '',
+  span({ class: 'user' }, user.caller ? `${user.caller} at ${user.node}, read at ${clock(readAt())}` : '',
     user.token && button({ class: 'plain', onClick: signOut }, 'Sign out')));
 
-// Without a quorum the views go on with what the node holds.
-const Age = () => status && !status.leaderId && p({ class: 'problem', role: 'status' },
-  `There is no leader, so nothing can change. This is the state of ${status.nodeId}`,
-  status.leaderContactAge ? ` of ${Math.round(parseFloat(status.leaderContactAge))} s ago.` : '.');
+// Why the page may not show the present state of the cluster. A node that answers can still have an old copy of the store.
+function ageWarning() {
+  if (isOld()) {
+    const others = (status?.members || []).filter(member => member.nodeId !== user.node && member.httpAddress);
+    return [strong({}, 'This page is out of date.'), ` Node ${user.node} has not answered its reads since ${clock(readAt())}. `,
+      others.length > 0 ? ['Try the console of another node:', others.map(consoleLink)] : "Check the node with 'holdfast status'."];
+  }
+  if (!status) {
+    return null;
+  }
+  const silence = parseFloat(status.leaderContactAge) * SECOND;
+  const copy = `This is the state of ${status.nodeId}${silence ? ` of ${Math.round(silence / SECOND)} s ago` : ''}.`;
+  if (status.failedEntry) {
+    return `This page is out of date, because ${status.nodeId} cannot apply a log entry.`;
+  }
+  if (!status.leaderId) {
+    return `There is no leader, so nothing can change. ${copy}`;
+  }
+  return silence > OLD_AFTER && `The node has no contact with the leader. ${copy}`;
+}
+
+const consoleLink = ({ nodeId, httpAddress }) => [' ', a({ href: `//${httpAddress}/console${location.hash}` }, nodeId)];
 
 function draw() {
+  drawnAsOld = isOld();
+  const warning = ageWarning();
   const view = user.caller ? VIEWS[current].view(data, user) : h(SignIn);
-  render(div({ id: 'page' }, h(Top), main({}, h(Age), view)), document.body);
+  render(div({ id: 'page' }, h(Top), main({},
+    warning && p({ class: 'problem outdated', role: 'status' }, warning),
+    div({ class: drawnAsOld ? 'old' : undefined }, view))), document.body);
 }
 
 // Digits open the views, and `/` goes to the search field.
@@ -102,15 +130,6 @@ function key(event) {
   }
 }
 
-async function look() {
-  try {
-    status = await call('ClusterService/Status');
-    draw();
-  } catch (error) {
-    // The view shows the error of its own calls.
-  }
-}
-
 async function begin() {
   try {
     user = await session.read();
@@ -124,8 +143,12 @@ async function begin() {
   addEventListener('hashchange', open);
   addEventListener('keydown', key);
   open();
-  look();
-  setInterval(look, LOOK_EVERY);
+  // The last status stays after an error, because it has the addresses of the other nodes.
+  poll(() => call('ClusterService/Status'), found => {
+    status = found || status;
+    draw();
+  }, STATUS_EVERY);
+  setInterval(() => isOld() !== drawnAsOld && draw(), SECOND);
 }
 
 begin();

@@ -1,5 +1,6 @@
 // The first screen: whether DNS is well, what needs attention, who is at work, and what has changed. The node decides all of it.
-import { call, poll } from './api.js';
+import { call } from './api.js';
+import { isOld, poll } from './polling.js';
 import { actionButtons, drainButton } from './actions.js';
 import { confirmation, outcome } from './dialog.js';
 import { counted, cut, endpointLink, grid, loaded, part, planLink, planReason, plot, subjects, tags, when } from './parts.js';
@@ -24,7 +25,7 @@ const PAGES = {
 export function start(_, set) {
   set({ set });
   const stops = [
-    poll(() => call('OverviewService/GetOverview'), (overview, error) => set({ overview, error })),
+    poll(() => call('OverviewService/GetOverview'), (overview, error) => set({ overview, error })).stop,
     followRates({}, rates => set({ rates })),
   ];
   return () => stops.forEach(stop => stop());
@@ -36,7 +37,7 @@ const concern = ({ kind, severity, title, cause, nextStep, since, names = [], ge
     span({ class: 'severity' }, SEVERITIES[severity]),
     div({},
       h2({}, PAGES[kind] ? a({ href: '#/' + PAGES[kind] }, title) : title), ' ', span({ class: 'quiet' }, when(since)),
-      div({}, cause, ' ', span({ class: 'links' }, generation && planLink(generation), names.map(name => [' ', endpointLink(name)]))),
+      div({ class: 'cause' }, cause, ' ', span({ class: 'links' }, generation && planLink(generation), names.map(name => [' ', endpointLink(name)]))),
       div({ class: 'quiet' }, nextStep)),
     div({ class: 'actions' }, downAddresses && user.mayChange && drainButton(downAddresses, set), actionButtons(actions, set)));
 
@@ -76,11 +77,17 @@ const recent = ({ changes = [], refused = [] }, set) => part('Recent changes',
     grid('Refused', ['when', 'command', 'subject', 'caller', 'first cause'], refused.map(refusal))),
   p({}, a({ href: '#/audit' }, 'The audit log has the rest.')));
 
+function headline(overview, error) {
+  const [severity, text] = error || isOld() ? ['warning', 'The state of DNS is unknown.']
+    : overview ? [SEVERITIES[overview.severity] || 'note', overview.summary] : [undefined, 'Overview'];
+  return h1({ class: severity, 'aria-live': 'polite' }, text);
+}
+
 export function view(data, user) {
   const { overview, error, rates, set } = data;
   return div({},
     div({ class: 'headline' },
-      h1({ class: overview && (SEVERITIES[overview.severity] || 'note'), 'aria-live': 'polite' }, overview ? overview.summary : 'Overview'),
+      headline(overview, error),
       user.mayChange && drainButton([], set, 'Drain a site …')),
     outcome(data),
     div({}, loaded(overview, error, () => [

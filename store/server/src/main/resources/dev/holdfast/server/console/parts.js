@@ -15,13 +15,22 @@ export function duration(seconds) {
   return `${Math.round(seconds / size)} ${unit}`;
 }
 
+// `03:12:45 UTC`, with the date unless it is today. Commands and logs use UTC too.
+export function clock(moment) {
+  const [day, rest] = new Date(moment).toISOString().split('T');
+  return `${new Date().toISOString().startsWith(day) ? '' : day + ' '}${rest.slice(0, 8)} UTC`;
+}
+
+// The time of the clock, and how far it is from now.
 export function when(timestamp) {
   if (!timestamp) {
     return '';
   }
-  const at = new Date(timestamp);
-  const age = (Date.now() - at) / SECOND;
-  return time({ datetime: timestamp, title: at.toISOString() }, age < 1 ? 'now' : duration(age) + ' ago');
+  const age = (Date.now() - new Date(timestamp)) / SECOND;
+  return [
+    time({ datetime: timestamp, title: new Date(timestamp).toString() }, clock(timestamp)), ' ',
+    span({ class: 'quiet word age' }, `(${Math.abs(age) < 1 ? 'now' : age > 0 ? duration(age) + ' ago' : 'in ' + duration(-age)})`),
+  ];
 }
 
 const isShortWord = cell => typeof cell === 'string' && /^\S{1,32}$/.test(cell);

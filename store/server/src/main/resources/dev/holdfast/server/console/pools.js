@@ -1,5 +1,6 @@
 // The conditions of names, and the backends that planners check, by pool.
 import { LOCAL, all } from './api.js';
+import { poll } from './polling.js';
 import { conditionList, readConditions } from './conditions.js';
 import { drained, readDrains } from './drains.js';
 import { badge, cut, grid, loaded, part, tags, when } from './parts.js';
@@ -11,26 +12,13 @@ const MINUTES = 60;
 const SHOWN = 10000;
 
 export function start(_, set) {
-  let busy = false;
-  const load = async () => {
-    if (busy) {
-      return;
-    }
-    busy = true;
-    try {
-      set(await readConditions().then(conditions => ({ conditions, conditionsError: null }), conditionsError => ({ conditionsError })));
-      set(await readDrains().then(drains => ({ drains, drainsError: null }), drainsError => ({ drainsError })));
-      const { entries: backends, more } = await all('BackendService/ListBackends', { read: LOCAL }, 'backends', SHOWN);
-      set({ backends, more, error: null });
-    } catch (error) {
-      set({ error });
-    } finally {
-      busy = false;
-    }
-  };
-  load();
-  const timer = setInterval(load, EVERY);
-  return () => clearInterval(timer);
+  const polls = [
+    poll(readConditions, (conditions, conditionsError) => set({ conditions, conditionsError }), EVERY),
+    poll(readDrains, (drains, drainsError) => set({ drains, drainsError }), EVERY),
+    poll(() => all('BackendService/ListBackends', { read: LOCAL }, 'backends', SHOWN),
+      (found, error) => set({ backends: found?.entries, more: found?.more, error }), EVERY),
+  ];
+  return () => polls.forEach(one => one.stop());
 }
 
 // One mark for each minute of the last hour. The node knows only what it has seen since its start.

@@ -1,5 +1,6 @@
 // DNS queries per second, from the counters of all nodes.
-import { call, poll } from './api.js';
+import { call } from './api.js';
+import { poll } from './polling.js';
 
 const SAMPLES = 60;
 
@@ -29,7 +30,7 @@ export function followRates(request, done) {
     nodes = Object.fromEntries(await Promise.all(members.map(async ({ nodeId: id }) =>
       [id, await call('ClusterService/Status', request, id === own ? '' : id).then(status => next(nodes[id], status), error => ({ error }))])));
     return nodes;
-  }, done);
+  }, done).stop;
 }
 
 // The rates of one zone at all nodes together; undefined if no node counts it.

@@ -1,5 +1,6 @@
 // The zones with their protections and their load. The address holds the search text.
-import { LOCAL, all, poll } from './api.js';
+import { LOCAL, all } from './api.js';
+import { poll } from './polling.js';
 import { badge, cut, duration, grid, loaded, planLink, tags, version, when } from './parts.js';
 import { followRates, rateText, zoneRates } from './rates.js';
 const { a, details, div, form, h1, input, label, summary } = tags;
@@ -21,7 +22,7 @@ export function start(text, set) {
     stopZones();
     history.replaceState(null, '', '#/zones' + (namePart && '/' + encodeURIComponent(namePart)));
     set({ text: namePart, search });
-    stopZones = poll(() => all('OverviewService/ListZoneSummaries', { namePart, read: LOCAL }, 'zones', SHOWN), (zones, error) => set({ zones, error }));
+    stopZones = poll(() => all('OverviewService/ListZoneSummaries', { namePart, read: LOCAL }, 'zones', SHOWN), (zones, error) => set({ zones, error })).stop;
   };
   search(text);
   const stopRates = followRates({ withZoneReplies: true }, rates => set({ rates }));
