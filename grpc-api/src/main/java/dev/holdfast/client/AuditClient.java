@@ -1,5 +1,8 @@
 package dev.holdfast.client;
 
+import dev.holdfast.v1.AuditServiceGrpc;
+import dev.holdfast.v1.ReadJournalRequest;
+import dev.holdfast.v1.ReadJournalResponse;
 import dev.holdfast.v1.StreamAuditRequest;
 import dev.holdfast.v1.StreamAuditResponse;
 
@@ -24,5 +27,10 @@ public final class AuditClient {
         new WatchSource.OfAudit(),
         request.toBuilder().setFollow(true).build(),
         ResumingWatch.SILENCE);
+  }
+
+  /// Reads one page of the journal.
+  public ReadJournalResponse journal(ReadJournalRequest request) {
+    return calls.read(AuditServiceGrpc.getReadJournalMethod(), request);
   }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.replica;
 
 import dev.holdfast.protocol.state.Event;
+import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.checkup.Checkup;
@@ -89,7 +90,20 @@ public interface Replica extends AutoCloseable {
   /// requests, and then there are as many steps. An installed snapshot is one step without events
   /// whose `before` and `after` are both the new state: its `before` is not the `after` of the step
   /// before it.
-  record Step(State before, State after, List<Event> events) {}
+  record Step(State before, State after, List<Event> events, Optional<Answered> answered) {
+    /// A step without a request.
+    public Step(State before, State after, List<Event> events) {
+      this(before, after, events, Optional.empty());
+    }
+
+    public static Step of(State before, Request request, dev.holdfast.protocol.state.Step step) {
+      return new Step(
+          before, step.state(), step.events(), Optional.of(new Answered(request, step.reply())));
+    }
+  }
+
+  /// The request of a step, and the reply to it.
+  record Answered(Request request, Reply reply) {}
 
   @Override
   void close();

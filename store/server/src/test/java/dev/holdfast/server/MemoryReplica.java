@@ -108,7 +108,7 @@ final class MemoryReplica implements Replica {
     var step = Protocol.apply(before, request, now());
     applied = new Applied(applied.index() + 1, step.state());
     clock.reached(step.state().clock());
-    listeners.forEach(listener -> listener.accept(new Step(before, step.state(), step.events())));
+    listeners.forEach(listener -> listener.accept(Step.of(before, request, step)));
     return new Committed(applied.index(), 0, step.reply(), Duration.ZERO);
   }
 

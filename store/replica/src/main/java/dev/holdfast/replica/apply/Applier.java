@@ -121,7 +121,7 @@ public final class Applier {
         heap.before(request.command(), state);
         Step step = Protocol.apply(state, request, entry.stamp());
         recorder.record(at.index(), request, state, step);
-        steps.add(new Replica.Step(state, step.state(), step.events()));
+        steps.add(Replica.Step.of(state, request, step));
         replies.add(step.reply());
         state = step.state();
       }

@@ -44,6 +44,7 @@ import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.PreviewPlanRequest;
+import dev.holdfast.v1.ReadJournalRequest;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.RetirementServiceGrpc;
 import dev.holdfast.v1.RollBackRequest;
@@ -247,6 +248,12 @@ final class MethodAccess {
         BackendServiceGrpc.getGetAgreedHealthMethod(),
         new RequiredAccess.Reading(Role.PLANNER, (_, _) -> Stream.of(new Area.Nowhere())));
     put(AuditServiceGrpc.getStreamAuditMethod(), EVERYTHING);
+    reads(
+        AuditServiceGrpc.getReadJournalMethod(),
+        (ReadJournalRequest request) ->
+            request.getNamesCount() == 0 || request.getWordsCount() > 0
+                ? Stream.of(Area.store())
+                : names(request.getNamesList()));
     put(AccessServiceGrpc.getListRolesMethod(), EVERYTHING);
     put(AccessServiceGrpc.getListTokensMethod(), EVERYTHING);
     put(OutcomeServiceGrpc.getGetOutcomeMethod(), ANYTHING);
