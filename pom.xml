@@ -33,8 +33,9 @@
     <!-- What tests print goes to target/*-reports/*-output.txt; with =false on the command line it is seen at once. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
-    <!-- What a JVM that runs Holdfast is told: Netty's native transport and the shaded Netty of gRPC need both. -->
-    <holdfast.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</holdfast.jvm>
+    <!-- What a JVM that runs Holdfast is told: Netty's native transport and the shaded Netty of gRPC need both. Without the
+         last option, the JVM keeps counters in a mapped file, and a stalled disk stops all its threads at the next collection. -->
+    <holdfast.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+PerfDisableSharedMem</holdfast.jvm>
     <!-- By itself, -DskipTests would skip only the unit tests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>

@@ -15,13 +15,14 @@ final class NodeCommand {
 
   private static final String CLASS_CACHE = "-XX:AOTCache=";
 
-  /// Options of this JVM that concern its classes.
+  /// Options of this JVM that the nodes need too.
   private static final List<String> INHERITED =
       List.of(
           "--enable-native-access",
           "--sun-misc-unsafe-memory-access",
           CLASS_CACHE,
           "-XX:+UseCompactObjectHeaders",
+          "-XX:+PerfDisableSharedMem",
           "-Xlog:aot",
           "-Xlog:cds",
           "-Dholdfast.",

@@ -51,13 +51,14 @@ final class Jvm {
 
   private static final String CACHE = "-XX:AOTCache=";
 
-  /// JVM options that concern classes, and so apply to the started processes too.
+  /// JVM options that apply to the started processes too.
   private static final List<String> INHERITED =
       List.of(
           "--enable-native-access",
           "--sun-misc-unsafe-memory-access",
           CACHE,
           "-XX:+UseCompactObjectHeaders",
+          "-XX:+PerfDisableSharedMem",
           "-Xlog:aot",
           "-Xlog:cds",
           "-Dstdout.encoding",
