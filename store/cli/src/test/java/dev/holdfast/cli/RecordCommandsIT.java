@@ -97,7 +97,7 @@ class RecordCommandsIT {
         .contains(" 192.0.2.2=90 ");
     assertThat(
             SharedNode.done(
-                    "records", "watch", "--name", "w.records.test.", "--current", "--for", "1s")
+                    "records", "watch", "--name", "w.records.test.", "--current", "--for", "0s")
                 .out())
         .contains("60 A 192.0.2.1=0, 192.0.2.2=90");
     GetRecordSetsResponse.Builder response = GetRecordSetsResponse.newBuilder();

@@ -141,6 +141,9 @@ public abstract class ClusterCommand implements Callable<Integer> {
     return cluster.connect(cluster.servers(), List.of(), changing);
   }
 
+  /// How long to keep trying one call.
+ protected final Duration timeout() { return cluster.timeout(); }
+
   /// The caller's name in the audit log.
   protected final String caller() {
     return cluster.caller();

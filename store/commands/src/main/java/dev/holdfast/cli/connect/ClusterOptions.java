@@ -98,7 +98,9 @@ public final class ClusterOptions {
     return credentials.credentials(found.home(), System.getenv()).tls().isPresent();
   }
 
-  String caller() {
+  Duration timeout() { return timeout; }
+
+ String caller() {
     return caller;
   }
 

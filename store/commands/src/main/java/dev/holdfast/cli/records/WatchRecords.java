@@ -1,5 +1,6 @@
 package dev.holdfast.cli.records;
 
+import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
@@ -69,14 +70,26 @@ final class WatchRecords extends ClusterCommand {
             .setSelection(selection.message())
             .setCurrentFirst(start.current);
     start.after.ifPresent(request::setAfterRevision);
-    long began = System.nanoTime();
     long longest = time.orElse(Duration.ofDays(36_500)).toNanos();
     try (Watch<WatchRecordSetsResponse> watch = client.recordSets().watch(request.build())) {
-      while (System.nanoTime() - began < longest && !console.out().checkError()) {
+      printStart(watch, console);
+ long began = System.nanoTime();
+ while (System.nanoTime() - began < longest && !console.out().checkError()) {
         watch.next(GLANCE).ifPresent(event -> print(event, console));
       }
     }
     return ExitCode.DONE;
+  }
+
+  /// Prints the first message, and all live records that `--current` asks for. This does not count
+  /// against `--for`, because a part of the records would look like all of them.
+  private void printStart(Watch<WatchRecordSetsResponse> watch, Console console) throws InterruptedException {
+    WatchRecordSetsResponse event;
+    do {
+      event = watch.next(timeout()).orElseThrow(() -> CommandException.unreachable(
+        "The live records are incomplete, because no node has sent the rest in time. Check 'holdfast status', and try again."));
+      print(event, console);
+    } while (event.getCurrent() && !console.out().checkError());
   }
 
   private static void print(WatchRecordSetsResponse event, Console console) {
