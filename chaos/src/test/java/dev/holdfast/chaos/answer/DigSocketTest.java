@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.answer;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -84,7 +85,7 @@ class DigSocketTest {
       return List.of(new byte[] {1, 2, 3}, response(query, id ^ 1, 7), response(query, id, 8));
     });
 
-    assertThat(ask(Duration.ofSeconds(20))).isEqualTo(new Answer.Addresses(8));
+    assertThat(ask(TestTimeouts.WAIT)).isEqualTo(new Answer.Addresses(8));
   }
 
   @Test

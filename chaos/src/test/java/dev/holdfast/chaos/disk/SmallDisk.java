@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.disk;
 
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
 import java.io.IOException;
@@ -58,7 +59,7 @@ final class SmallDisk implements AutoCloseable {
 
   private static void run(String... command) throws IOException {
     try (ChildProcess process = Program.of(command).discardOutput().showErrors().start()) {
-      if (!process.endsWithin(Duration.ofSeconds(30)) || process.exitCode() != 0) {
+      if (!process.endsWithin(TestTimeouts.WAIT) || process.exitCode() != 0) {
         throw new IOException("failed: " + String.join(" ", command));
       }
     } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.disk;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -96,7 +97,7 @@ class SmallDiskIT {
     ledger.client().plans().rollBack(RollBackRequest.newBuilder().addEndpoints(KEPT).build());
     assertThat(ledger.client().recordSets().find(KEPT).orElseThrow().getRecordSetsCount())
         .isEqualTo(2);
-    try (DigSocket dns = new DigSocket(small.dnsAddress(), Duration.ofSeconds(5))) {
+    try (DigSocket dns = new DigSocket(small.dnsAddress(), TestTimeouts.WAIT)) {
       assertThat(dns.addresses(new Question(KEPT, Question.Family.A)))
           .containsExactly(InetAddress.ofLiteral("192.0.2.2"));
     }

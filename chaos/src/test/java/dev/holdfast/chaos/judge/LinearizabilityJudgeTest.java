@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.judge;
 
+import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.chaos.judge.Entries.NAME;
 import static dev.holdfast.chaos.judge.Entries.change;
 import static dev.holdfast.chaos.judge.Entries.done;
@@ -36,7 +37,7 @@ class LinearizabilityJudgeTest {
       new StagedChunk("planner", 3, 0, List.of(endpoint(3, 0, TWO)));
 
   private static Verdict judge(Entry... entries) {
-    return LinearizabilityJudge.judge(History.of(List.of(entries)), Duration.ofSeconds(10));
+    return LinearizabilityJudge.judge(History.of(List.of(entries)), TestTimeouts.WAIT);
   }
 
   private static void assertExplained(Entry... entries) {

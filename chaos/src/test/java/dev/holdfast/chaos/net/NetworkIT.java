@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.net;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.process.ChildProcess;
@@ -52,7 +53,7 @@ class NetworkIT {
     process.kill();
 
     for (ProcessHandle each : below) {
-      each.onExit().get(20, TimeUnit.SECONDS);
+      each.onExit().get(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS);
     }
     assertThat(below).noneMatch(ProcessHandle::isAlive);
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.region;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.answer.PlanAddresses;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// older than an earlier one.
 class DnsClientsTest {
 
-  private static final Duration LONG = Duration.ofSeconds(30);
+  private static final Duration LONG = TestTimeouts.WAIT;
   private static final String NODE = "a";
   private static final String FIXED = RegionNames.fixed(1);
   private static final String POOL = RegionNames.pool(1);

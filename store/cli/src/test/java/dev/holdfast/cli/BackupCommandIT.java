@@ -1,5 +1,6 @@
 package dev.holdfast.cli;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -48,9 +49,7 @@ class BackupCommandIT {
     CompletableFuture<Void> load =
         CompletableFuture.runAsync(() -> {
           for (int i = 0; !enough.get(); i++) {
-            SharedNode.done("records", "put", "w" + i + ".saved.test.", "60", "A", "192.0.2.9");
-          }
-        });
+            SharedNode.done("records", "put", "w" + i + ".saved.test.", "60", "A", "192.0.2.9"); } }, Thread::startVirtualThread);
     backup = folder.resolve("under-load.backup");
     Cli save = SharedNode.done("backup", "save", backup.toString());
     enough.set(true);
@@ -181,6 +180,7 @@ class BackupCommandIT {
   /// resolvers ask another node.
   private static String firstAnswer(int port, String name) throws IOException {
     SimpleResolver resolver = new SimpleResolver("127.0.0.1");
+resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setPort(port);
     Message query = Message.newQuery(Record.newRecord(Name.fromString(name), Type.A, DClass.IN));
     return await()

@@ -1,5 +1,6 @@
 package dev.holdfast.cli;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -151,7 +152,7 @@ class Ipv6IT {
 
   private static SimpleResolver resolver(InetSocketAddress server) {
     SimpleResolver resolver = new SimpleResolver(server);
-    resolver.setTimeout(Duration.ofSeconds(10));
+    resolver.setTimeout(TestTimeouts.WAIT);
     return resolver;
   }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.cli;
 
+import java.util.Optional;
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.cluster.Cluster;
@@ -90,15 +92,15 @@ class OutageIT {
                   .startsWith("NO LEADER: 1 voter of 3 answers, and 2 have to agree on a leader."));
       assertThat(Cli.at(cluster, "status", "--check").exitCode()).isEqualTo(3);
 
-      Cli put = Cli.at(cluster, "zone", "delete", "lost.test.", "--timeout", "5s");
-      assertThat(put.exitCode()).isEqualTo(3);
+      Cli put = Cli.timedOut(() -> Cli.at(cluster, "zone", "delete", "lost.test.", "--timeout", "5s"), "knows no leader", "There is no leader");
       assertThat(put.err())
           .contains("At %s: ".formatted(left), "knows no leader", "Connection refused")
           .contains("Changes and linearizable reads wait", "'holdfast status'")
           .doesNotContain("This command works");
 
       String backup = folder.resolve("lost.backup").toString();
-      assertThat(Cli.at(cluster, "backup", "save", backup, "--timeout", "5s").err())
+      Cli save = Cli.timedOut(() -> Cli.at(cluster, "backup", "save", backup, "--timeout", "5s"), "There is no leader");
+assertThat(save.err())
           .contains("This command works without a leader if you add --local.");
       done("backup", "save", backup, "--local");
     } finally {
@@ -119,21 +121,10 @@ class OutageIT {
   @Test
   void anUnconfirmedChangeCanBeRepeatedByRequestId() throws Exception {
     done("zone", "create", "unknown.test.", "--name-server", "ns1.test.");
-    List<NodeProcess> followers = new ArrayList<>(cluster.nodes());
-    NodeProcess leader = leader();
-    followers.remove(leader);
     String[] put = {"records", "put", "www.unknown.test.", "60", "A", "192.0.2.1"};
-    followers.forEach(NodeProcess::hold);
-    Cli unknown;
-    try {
-      unknown =
-          Cli.run(
-              Cli.with(
-                  put, "--server", leader.grpcAddress(), "--timeout", "1500ms", "--caller", "ada"));
-    } finally {
-      followers.forEach(NodeProcess::release);
-    }
-    assertThat(unknown.exitCode()).isEqualTo(3);
+
+Cli unknown = Cli.timedOut(() -> withoutFollowers(put), "outcome is unknown");
+
     assertThat(unknown.err()).contains("outcome is unknown", "--request-id");
     String id = unknown.err().replaceAll("(?s).*--request-id (\\S+) .*", "$1");
     cluster.awaitReady();
@@ -141,14 +132,26 @@ class OutageIT {
     assertThat(done("records", "get", "www.unknown.test.").out()).contains("192.0.2.1");
   }
 
-  private static NodeProcess leader() {
+  /// Sends a command to the leader while its followers are paused.
+  private static Cli withoutFollowers(String... command) {
+    NodeProcess leader = Awaitility.await().atMost(TestTimeouts.WAIT).until(OutageIT::leader, Optional::isPresent).orElseThrow();
+    List<NodeProcess> followers = new ArrayList<>(cluster.nodes());
+    followers.remove(leader);
+    followers.forEach(NodeProcess::hold);
+    try {
+      return Cli.at(List.of(leader.grpcAddress()), Cli.with(command, "--timeout", "1500ms"));
+    } finally {
+      followers.forEach(NodeProcess::release);
+    }
+  }
+
+  private static Optional<NodeProcess> leader() {
     return cluster.nodes().stream()
         .filter(node ->
             Cli.run("status", "--server", node.grpcAddress(), "--output", "json").lines().stream()
                 .anyMatch(line ->
                     line.contains("\"nodeId\":\"%s\"".formatted(node.id()))
                         && line.contains("\"role\":\"ROLE_LEADER\"")))
-        .findFirst()
-        .orElseThrow();
+        .findFirst();
   }
 }

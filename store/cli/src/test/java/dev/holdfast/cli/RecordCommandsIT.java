@@ -330,8 +330,7 @@ class RecordCommandsIT {
   @Test
   void aReadFailsIfNoNodeReachesItsMinimumRevision() {
     assertThat(SharedNode.done("records", "list", "--min-revision", "1").out()).contains("test.");
-    Cli early = SharedNode.run("zone", "list", "--min-revision", "1000000000", "--timeout", "5s");
-    assertThat(early.exitCode()).isEqualTo(3);
+    Cli early = Cli.timedOut(() -> SharedNode.run("zone", "list", "--min-revision", "1000000000", "--timeout", "5s"), "has only reached");
     assertThat(early.err()).contains("has only reached revision ", "the read asks for 1000000000");
   }
 
@@ -364,23 +363,15 @@ class RecordCommandsIT {
   }
 
   @Test
-  void watchPrintsChangesAsTheyHappen() throws Exception {
+  void watchPrintsChangesAsTheyHappen() {
     SharedNode.done("records", "put", "watched.records.test.", "60", "A", "192.0.2.1");
-    CompletableFuture<Cli> watch =
-        CompletableFuture.supplyAsync(() ->
-            SharedNode.run(
-                "records",
-                "watch",
-                "--name",
-                "watched.records.test.",
-                "--current",
-                "--for",
-                "4s",
-                "--output",
-                "json"));
-    SharedNode.done("records", "put", "watched.records.test.", "60", "A", "192.0.2.2");
-    List<WatchRecordSetsResponse> events =
-        watch.get().lines().stream().map(RecordCommandsIT::event).toList();
+    List<WatchRecordSetsResponse> events;
+    try (RunningCli watch = SharedNode.start("records", "watch", "--name", "watched.records.test.", "--current", "--output", "json")) {
+      watch.awaitOutput("192.0.2.1");
+      SharedNode.done("records", "put", "watched.records.test.", "60", "A", "192.0.2.2");
+      watch.awaitOutput("192.0.2.2");
+      events = watch.stop().lines().stream().map(RecordCommandsIT::event).toList();
+    }
     assertThat(events)
         .flatExtracting(WatchRecordSetsResponse::getEndpointsList)
         .last()

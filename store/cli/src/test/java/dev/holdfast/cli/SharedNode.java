@@ -8,11 +8,11 @@ import java.util.List;
 /// One real node that all tests of a JVM share, and command lines sent to it.
 final class SharedNode {
 
-  private static final TestCluster CLUSTER = start();
+  private static final TestCluster CLUSTER = startNode();
 
   private SharedNode() {}
 
-  private static TestCluster start() {
+  private static TestCluster startNode() {
     TestNodeFile.Member member =
         TestNodeFile.Member.onFreePorts(
             "a", Boolean.getBoolean("holdfast.ipv6") ? "[::1]" : "127.0.0.1");
@@ -32,6 +32,11 @@ final class SharedNode {
   /// Runs a command as `ada`.
   static Cli run(String... arguments) {
     return Cli.at(CLUSTER.grpcAddresses(), arguments);
+  }
+
+  /// Starts a command that runs until the test stops it.
+  static RunningCli start(String... arguments) {
+    return new RunningCli(Cli.addressed(CLUSTER.grpcAddresses(), arguments));
   }
 
   /// Runs a command that has to succeed.

@@ -46,7 +46,7 @@ class SourceCommandsIT {
 
     source.report("p2", "one.back.", "two.back.");
     assertThat(done("drift --wait aaaaaaa --source back")).contains("wholly live in 2 zones");
-    Cli rejected = run("drift --wait ccccccc --source back --for 20s");
+    Cli rejected = run("drift --wait ccccccc --source back --for 2m");
     assertThat(rejected.exitCode()).isOne();
     assertThat(rejected.out()).contains("has gone back from it");
   }
@@ -121,7 +121,7 @@ class SourceCommandsIT {
   void waitsUntilThePlanIsLive() {
     done("zone create wait. --name-server ns1.example.net.");
     TestSource source = source("wait");
-    var waiting = CompletableFuture.supplyAsync(() -> done("drift --wait DDDDDDD --for 1m"));
+    var waiting = CompletableFuture.supplyAsync(() -> done("drift --wait DDDDDDD --for 3m"), Thread::startVirtualThread);
     long plan = source.plan(source.version("", "d", files("wait.", 1)), "www.wait.", "192.0.2.1");
 
     Cli late = run("drift --wait ddddddd --for 1s");

@@ -1,5 +1,6 @@
 package dev.holdfast.cli;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -162,6 +163,7 @@ class ZoneTransferIT {
       update.delete(owner);
     }
     SimpleResolver resolver = new SimpleResolver(bind.address());
+resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
     resolver.setTSIGKey(TsigKey.read(key).tsig());
     assertThat(resolver.send(update).getRcode()).isZero();
@@ -173,6 +175,7 @@ class ZoneTransferIT {
             Record.newRecord(Name.fromConstantString("second.test."), Type.SOA, DClass.IN));
     notify.getHeader().setOpcode(Opcode.NOTIFY);
     SimpleResolver resolver = new SimpleResolver(HostPort.parse(address).toSocketAddress());
+resolver.setTimeout(TestTimeouts.WAIT);
     assertThat(resolver.send(notify).getHeader().getOpcode()).isEqualTo(Opcode.NOTIFY);
   }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.distribution;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.testing.FreePorts;
@@ -68,7 +69,7 @@ record Terminal(Path launcher, Path folder, int basePort) {
   void answers(int node, String name, String... addresses) throws IOException {
     SimpleResolver resolver =
         new SimpleResolver(new InetSocketAddress("127.0.0.1", basePort + 10 + node));
-    resolver.setTimeout(Duration.ofSeconds(5));
+    resolver.setTimeout(TestTimeouts.WAIT);
     Message answer =
         resolver.send(Message.newQuery(Record.newRecord(Name.fromString(name), Type.A, DClass.IN)));
     assertThat(answer.getSection(Section.ANSWER))

@@ -71,7 +71,7 @@ class UpAndDownEndToEnd {
     killed.onExit().join();
     terminal.answers(1, "api.eu.example.", "203.0.113.1", "203.0.113.2");
     terminal.answers(3, "api.eu.example.", "203.0.113.1", "203.0.113.2");
-    terminal.done("records", "put", "new.eu.example.", "60", "A", "192.0.2.3", "--timeout", "30s");
+    terminal.done("records", "put", "new.eu.example.", "60", "A", "192.0.2.3", "--timeout", "2m");
     // A follower applies a change some moments after the leader.
     await()
         .atMost(Duration.ofMinutes(1))

@@ -1,5 +1,6 @@
 package dev.holdfast.upgrade;
 
+import dev.holdfast.testing.TestTimeouts;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
@@ -135,7 +136,7 @@ final class Api implements AutoCloseable {
     return ClientCalls.blockingUnaryCall(
         channel,
         METHODS.get(method),
-        CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS),
+        CallOptions.DEFAULT.withDeadlineAfter(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS),
         request);
   }
 

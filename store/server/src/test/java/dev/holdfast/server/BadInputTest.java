@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.BadInput.bad;
 import static dev.holdfast.server.Planner.address;
 import static dev.holdfast.server.Planner.set;
@@ -325,7 +326,7 @@ class BadInputTest {
 
       Status end =
           RawCall.make(
-              one.node().channel(), RawCall.raw(method), octets, java.time.Duration.ofSeconds(10));
+              one.node().channel(), RawCall.raw(method), octets, TestTimeouts.WAIT);
 
       assertThat(end.getCode())
           .as(method.getFullMethodName())

@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.Planner.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -156,7 +157,7 @@ class CallFuzzTest {
   /// A read may wait for a revision that never comes. A change must have ended before the next
   /// input.
   private static Duration timeout(MethodDescriptor<?, ?> method) {
-    return mayChange(method) ? Duration.ofSeconds(30) : Duration.ofMillis(400);
+    return mayChange(method) ? TestTimeouts.WAIT : Duration.ofMillis(400);
   }
 
   private static boolean mayChange(MethodDescriptor<?, ?> method) {

@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -70,8 +71,10 @@ class DnsUpdateAccessTest {
   }
 
   private SimpleResolver resolver() {
-    return new SimpleResolver(
+    SimpleResolver node = new SimpleResolver(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), one.config().self().dns().port()));
+node.setTimeout(TestTimeouts.WAIT);
+return node;
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -109,7 +110,7 @@ class DnsUpdateTest {
         new SimpleResolver(
             new InetSocketAddress(
                 InetAddress.getLoopbackAddress(), node.config().self().dns().port()));
-    resolver.setTimeout(Duration.ofSeconds(30));
+    resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
     resolver.setTSIGKey(key);
     return resolver.send(message);

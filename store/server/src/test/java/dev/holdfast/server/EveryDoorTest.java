@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.Planner.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -205,6 +206,7 @@ class EveryDoorTest {
 
   private boolean updates(TSIG key) throws IOException {
     SimpleResolver resolver = new SimpleResolver(dns());
+resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTSIGKey(key);
     Update update = new Update(Name.fromConstantString("example."));
     update.add(Name.fromConstantString("new.example."), Type.A, 60, "192.0.2.1");

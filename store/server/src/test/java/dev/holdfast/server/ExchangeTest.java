@@ -1,5 +1,7 @@
 package dev.holdfast.server;
 
+import dev.holdfast.client.ClientOptions;
+import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.Planner.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -258,8 +260,7 @@ class ExchangeTest {
   void aClientSendsConcurrentCallsOverOneStream() {
     AtomicInteger arrived = holdChanges();
     try (HoldfastClient client =
-            HoldfastClient.connect(List.of(one.config().self().grpc().toString()));
-        ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+            HoldfastClient.connect(List.of(one.config().self().grpc().toString()), ClientOptions.DEFAULT.withDeadline(TestTimeouts.WAIT).withTryTimeout(TestTimeouts.WAIT)); ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
       PutRecordSetsRequest request = put("a.example.", "192.0.2.1");
       for (int i = 0; i < CALLS_PER_STREAM; i++) {
         callers.submit(() -> client.recordSets().put(request));

@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
@@ -42,7 +43,7 @@ class GreedyClientsTest {
   private static void assertAnswersOthers() throws IOException {
     assertThat(ONE.node().get("/livez").statusCode()).isEqualTo(200);
     try (Socket dns = new Socket()) {
-      dns.setSoTimeout(10_000);
+      dns.setSoTimeout((int) TestTimeouts.WAIT.toMillis());
       dns.connect(port("dns"));
       // A query for the root's NS, behind its length.
       dns.getOutputStream()

@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.Planner.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,7 +102,7 @@ class RequestIdTest {
     List<String> addresses = new ArrayList<>();
     cluster.all().forEach(node -> addresses.add(node.channel().authority()));
     try (HoldfastClient client =
-        HoldfastClient.connect(addresses, ClientOptions.DEFAULT.withCaller("ada"))) {
+        HoldfastClient.connect(addresses, ClientOptions.DEFAULT.withDeadline(TestTimeouts.WAIT).withTryTimeout(TestTimeouts.WAIT).withCaller("ada"))) {
       client.recordSets().put(put("b.followed.", "").toBuilder().build());
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.Planner.address;
 import static dev.holdfast.server.TestSource.files;
 import static dev.holdfast.v1.DriftCause.DRIFT_CAUSE_FILES_BEHIND;
@@ -201,7 +202,7 @@ class SourcesTest {
     // The second proposal starts the delay, during which the log must stay quiet.
     await()
         .during(Duration.ofSeconds(1))
-        .atMost(Duration.ofSeconds(30))
+        .atMost(TestTimeouts.WAIT)
         .until(() -> proposals.get() == 2);
   }
 

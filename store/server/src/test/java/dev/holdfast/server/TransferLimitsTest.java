@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -65,7 +66,7 @@ class TransferLimitsTest {
     static Transfer of(String zone) throws IOException {
       Socket socket = new Socket();
       socket.setReceiveBufferSize(4 << 10);
-      socket.setSoTimeout(20_000);
+      socket.setSoTimeout((int) TestTimeouts.WAIT.toMillis());
       socket.connect(new InetSocketAddress("127.0.0.1", ONE.config().self().dns().port()));
       byte[] query =
           Message.newQuery(Record.newRecord(Name.fromConstantString(zone), Type.AXFR, DClass.IN))

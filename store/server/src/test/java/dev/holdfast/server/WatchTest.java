@@ -179,7 +179,7 @@ class WatchTest {
     receiver.take(1_000);
 
     assertThat(
-            Failure.of(receiver.ended.handle((done, failure) -> failure).get(20, TimeUnit.SECONDS)))
+            Failure.of(receiver.ended.handle((done, failure) -> failure).get(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)))
         .isInstanceOfSatisfying(
             Failure.HistoryGone.class,
             gone -> {

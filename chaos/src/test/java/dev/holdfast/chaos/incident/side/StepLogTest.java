@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.incident.side;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,7 @@ class StepLogTest {
     log.add(Actor.C, "not a number");
     log.add(Actor.C, 2L);
 
-    assertThat(found.get(20, TimeUnit.SECONDS)).isEqualTo(2L);
+    assertThat(found.get(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(2L);
     waiting.join();
   }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.outside;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.message.DnsjavaRecords;
@@ -78,6 +79,7 @@ class DisturbedTargetTest {
       update.add(new TXTRecord(marker, DClass.IN, 60, text));
     }
     SimpleResolver resolver = new SimpleResolver(all.server().address());
+resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
     resolver.setTSIGKey(TsigKey.read(folder.resolve("key")).tsig());
     assertThat(resolver.send(update).getRcode()).isEqualTo(Rcode.NOERROR);

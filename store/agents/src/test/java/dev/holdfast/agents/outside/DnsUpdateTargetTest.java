@@ -1,5 +1,6 @@
 package dev.holdfast.agents.outside;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -207,6 +208,7 @@ class DnsUpdateTargetTest {
 
   private void send(Update update) throws IOException {
     SimpleResolver resolver = new SimpleResolver(server.address());
+resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
     resolver.setTSIGKey(TsigKey.read(folder.resolve("key")).tsig());
     assertThat(resolver.send(update).getRcode()).isEqualTo(Rcode.NOERROR);

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.outside;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.testing.TestSize;
@@ -132,7 +133,7 @@ class LostMessagesTest {
               return true;
             });
         all.enactor(i).start();
-        assertThat(reached.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(reached.await(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       }
       all.publish();
       all.enactor(2).start();
@@ -141,7 +142,7 @@ class LostMessagesTest {
       resume.countDown();
 
       for (CountDownLatch continued : answered) {
-        assertThat(continued.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(continued.await(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       }
       assertThat(all.isNewestInPlace()).isTrue();
       all.assertNeverBackwardOrEmpty();

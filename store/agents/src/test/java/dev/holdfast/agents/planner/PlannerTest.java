@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -1223,7 +1224,7 @@ class PlannerTest {
   private void awaitAnswer(String label, String... addresses) {
     await()
         .pollDelay(Duration.ZERO)
-        .atMost(Duration.ofSeconds(30))
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() -> assertThat(zone.addresses(label)).containsExactly(addresses));
   }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -68,7 +69,7 @@ class RulesTest {
   private void awaitAnswers(String expected, int... down) throws InterruptedException {
     planner.down(IntStream.of(down).mapToObj(it -> "192.0.2." + it).toArray(String[]::new));
     await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() -> assertThat(answers()).isEqualTo(expected));
     assertThat(planner.run()).isEmpty();
   }

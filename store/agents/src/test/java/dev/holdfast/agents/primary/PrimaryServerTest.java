@@ -1,5 +1,6 @@
 package dev.holdfast.agents.primary;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,6 +63,7 @@ class PrimaryServerTest {
     Update update = new Update(Name.fromConstantString("example."));
     update.replace(Name.fromConstantString(name), Type.A, 60, address);
     SimpleResolver resolver = new SimpleResolver(bind.address());
+resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
     resolver.setTSIGKey(TsigKey.read(folder.resolve("key")).tsig());
     assertThat(resolver.send(update).getRcode()).isZero();

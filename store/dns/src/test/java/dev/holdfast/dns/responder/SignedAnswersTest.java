@@ -1,5 +1,6 @@
 package dev.holdfast.dns.responder;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.server.DnsServer;
@@ -175,6 +176,7 @@ class SignedAnswersTest {
 
   private static ValidatingResolver validating(InetSocketAddress server) throws IOException {
     SimpleResolver transport = new SimpleResolver(server);
+transport.setTimeout(TestTimeouts.WAIT);
     ValidatingResolver resolver = new ValidatingResolver(transport);
     Message keys = transport.send(Messages.query("signed.example. DNSKEY"));
     StringBuilder anchors = new StringBuilder();

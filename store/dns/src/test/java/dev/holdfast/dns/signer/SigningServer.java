@@ -1,5 +1,6 @@
 package dev.holdfast.dns.signer;
 
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.server.DnsServerListener;
@@ -137,6 +138,7 @@ final class SigningServer implements AutoCloseable {
 
   Message ask(String question, int ednsFlags, boolean tcp) throws IOException {
     SimpleResolver client = new SimpleResolver(address());
+client.setTimeout(TestTimeouts.WAIT);
     client.setEDNS(0, 1232, ednsFlags, List.of());
     client.setTCP(tcp);
     return client.send(query(question));

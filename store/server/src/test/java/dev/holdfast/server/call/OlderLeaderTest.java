@@ -1,5 +1,6 @@
 package dev.holdfast.server.call;
 
+import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -83,7 +84,7 @@ class OlderLeaderTest {
   @Test
   void clientNamesTheNodeThatHasToBeUpgraded() {
     try (HoldfastClient client =
-        HoldfastClient.connect(List.of(address(leader)), ClientOptions.DEFAULT)) {
+        HoldfastClient.connect(List.of(address(leader)), ClientOptions.DEFAULT.withDeadline(TestTimeouts.WAIT).withTryTimeout(TestTimeouts.WAIT))) {
       assertThat(catchThrowable(() -> client.access().grant(GrantRoleRequest.getDefaultInstance())))
           .isInstanceOf(BrokenException.class)
           .hasMessageContaining("format-not-yet")
