@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.answer;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

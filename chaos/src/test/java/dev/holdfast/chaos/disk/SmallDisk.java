@@ -1,12 +1,11 @@
 package dev.holdfast.chaos.disk;
 
-import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /// Mounts a file system of a given size over a folder.
 final class SmallDisk implements AutoCloseable {

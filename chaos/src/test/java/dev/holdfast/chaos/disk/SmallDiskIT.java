@@ -1,6 +1,5 @@
 package dev.holdfast.chaos.disk;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +10,7 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.OverLimitException;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.RecordSetKey;
 import dev.holdfast.v1.RollBackRequest;

@@ -1,6 +1,5 @@
 package dev.holdfast.chaos.judge;
 
-import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.chaos.judge.Entries.NAME;
 import static dev.holdfast.chaos.judge.Entries.change;
 import static dev.holdfast.chaos.judge.Entries.done;
@@ -21,6 +20,7 @@ import dev.holdfast.chaos.history.Position;
 import dev.holdfast.chaos.history.RequestedChange;
 import dev.holdfast.chaos.history.StagedChunk;
 import dev.holdfast.chaos.judge.order.LinearizabilityJudge;
+import dev.holdfast.testing.TestTimeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;

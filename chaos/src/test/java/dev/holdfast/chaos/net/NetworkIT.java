@@ -1,11 +1,11 @@
 package dev.holdfast.chaos.net;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.JavaCommand;
 import dev.holdfast.process.Program;
+import dev.holdfast.testing.TestTimeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,5 @@
 package dev.holdfast.chaos.region;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.answer.PlanAddresses;
@@ -15,6 +14,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.holdfast.cli;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.server.RunningNode;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.server.TestNodeFile;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +47,13 @@ class BackupCommandIT {
     plan = Long.parseLong(submitted.out().replaceAll("(?s)\\D*(\\d+).*", "$1"));
     AtomicBoolean enough = new AtomicBoolean();
     CompletableFuture<Void> load =
-        CompletableFuture.runAsync(() -> {
-          for (int i = 0; !enough.get(); i++) {
-            SharedNode.done("records", "put", "w" + i + ".saved.test.", "60", "A", "192.0.2.9"); } }, Thread::startVirtualThread);
+        CompletableFuture.runAsync(
+            () -> {
+              for (int i = 0; !enough.get(); i++) {
+                SharedNode.done("records", "put", "w" + i + ".saved.test.", "60", "A", "192.0.2.9");
+              }
+            },
+            Thread::startVirtualThread);
     backup = folder.resolve("under-load.backup");
     Cli save = SharedNode.done("backup", "save", backup.toString());
     enough.set(true);
@@ -180,7 +184,7 @@ class BackupCommandIT {
   /// resolvers ask another node.
   private static String firstAnswer(int port, String name) throws IOException {
     SimpleResolver resolver = new SimpleResolver("127.0.0.1");
-resolver.setTimeout(TestTimeouts.WAIT);
+    resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setPort(port);
     Message query = Message.newQuery(Record.newRecord(Name.fromString(name), Type.A, DClass.IN));
     return await()

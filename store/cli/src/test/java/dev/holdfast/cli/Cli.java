@@ -1,17 +1,18 @@
 package dev.holdfast.cli;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.function.Supplier;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.ArgSpec;
-import dev.holdfast.testing.TestTimeouts;
+import static org.awaitility.Awaitility.await;
+
 import dev.holdfast.chaos.cluster.Cluster;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /// Runs a command line in this JVM and keeps what it printed.
 record Cli(int exitCode, String out, String err) {
@@ -35,7 +36,8 @@ record Cli(int exitCode, String out, String err) {
   /// A busy machine can stall for longer than the usual `--timeout`.
   private static String defaultValue(ArgSpec argument) {
     return argument instanceof OptionSpec option && option.longestName().equals("--timeout")
-        ? TestTimeouts.WAIT.toSeconds() + "s" : argument.defaultValue();
+        ? TestTimeouts.WAIT.toSeconds() + "s"
+        : argument.defaultValue();
   }
 
   /// Runs a command against all nodes of `cluster`, as `ada`.
@@ -56,10 +58,15 @@ record Cli(int exitCode, String out, String err) {
   /// The timeout has to be short, so a pause of the machine can use it up before any node has
   /// answered. The command must fail in that case too, but cannot print the reason.
   static Cli timedOut(Supplier<Cli> command, String... reason) {
-    return await().pollInSameThread().atMost(TestTimeouts.WAIT.multipliedBy(2)).until(command::get, run -> {
-      assertThat(run.exitCode()).as(run.toString()).isEqualTo(3);
-      return Stream.of(reason).allMatch(run.err()::contains);
-    });
+    return await()
+        .pollInSameThread()
+        .atMost(TestTimeouts.WAIT.multipliedBy(2))
+        .until(
+            command::get,
+            run -> {
+              assertThat(run.exitCode()).as(run.toString()).isEqualTo(3);
+              return Stream.of(reason).allMatch(run.err()::contains);
+            });
   }
 
   static String[] with(String[] arguments, String... more) {

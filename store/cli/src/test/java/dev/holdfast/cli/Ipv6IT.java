@@ -1,6 +1,5 @@
 package dev.holdfast.cli;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeHosts;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.NameServer;
 import dev.holdfast.testing.dns.SecondaryServer;
 import java.net.InetSocketAddress;

@@ -1,17 +1,17 @@
 package dev.holdfast.cli;
 
-import java.util.Optional;
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeHosts;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -92,16 +92,22 @@ class OutageIT {
                   .startsWith("NO LEADER: 1 voter of 3 answers, and 2 have to agree on a leader."));
       assertThat(Cli.at(cluster, "status", "--check").exitCode()).isEqualTo(3);
 
-      Cli put = Cli.timedOut(() -> Cli.at(cluster, "zone", "delete", "lost.test.", "--timeout", "5s"), "knows no leader", "There is no leader");
+      Cli put =
+          Cli.timedOut(
+              () -> Cli.at(cluster, "zone", "delete", "lost.test.", "--timeout", "5s"),
+              "knows no leader",
+              "There is no leader");
       assertThat(put.err())
           .contains("At %s: ".formatted(left), "knows no leader", "Connection refused")
           .contains("Changes and linearizable reads wait", "'holdfast status'")
           .doesNotContain("This command works");
 
       String backup = folder.resolve("lost.backup").toString();
-      Cli save = Cli.timedOut(() -> Cli.at(cluster, "backup", "save", backup, "--timeout", "5s"), "There is no leader");
-assertThat(save.err())
-          .contains("This command works without a leader if you add --local.");
+      Cli save =
+          Cli.timedOut(
+              () -> Cli.at(cluster, "backup", "save", backup, "--timeout", "5s"),
+              "There is no leader");
+      assertThat(save.err()).contains("This command works without a leader if you add --local.");
       done("backup", "save", backup, "--local");
     } finally {
       lost.forEach(NodeProcess::start);
@@ -123,7 +129,7 @@ assertThat(save.err())
     done("zone", "create", "unknown.test.", "--name-server", "ns1.test.");
     String[] put = {"records", "put", "www.unknown.test.", "60", "A", "192.0.2.1"};
 
-Cli unknown = Cli.timedOut(() -> withoutFollowers(put), "outcome is unknown");
+    Cli unknown = Cli.timedOut(() -> withoutFollowers(put), "outcome is unknown");
 
     assertThat(unknown.err()).contains("outcome is unknown", "--request-id");
     String id = unknown.err().replaceAll("(?s).*--request-id (\\S+) .*", "$1");
@@ -134,7 +140,11 @@ Cli unknown = Cli.timedOut(() -> withoutFollowers(put), "outcome is unknown");
 
   /// Sends a command to the leader while its followers are paused.
   private static Cli withoutFollowers(String... command) {
-    NodeProcess leader = Awaitility.await().atMost(TestTimeouts.WAIT).until(OutageIT::leader, Optional::isPresent).orElseThrow();
+    NodeProcess leader =
+        Awaitility.await()
+            .atMost(TestTimeouts.WAIT)
+            .until(OutageIT::leader, Optional::isPresent)
+            .orElseThrow();
     List<NodeProcess> followers = new ArrayList<>(cluster.nodes());
     followers.remove(leader);
     followers.forEach(NodeProcess::hold);

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -330,7 +329,10 @@ class RecordCommandsIT {
   @Test
   void aReadFailsIfNoNodeReachesItsMinimumRevision() {
     assertThat(SharedNode.done("records", "list", "--min-revision", "1").out()).contains("test.");
-    Cli early = Cli.timedOut(() -> SharedNode.run("zone", "list", "--min-revision", "1000000000", "--timeout", "5s"), "has only reached");
+    Cli early =
+        Cli.timedOut(
+            () -> SharedNode.run("zone", "list", "--min-revision", "1000000000", "--timeout", "5s"),
+            "has only reached");
     assertThat(early.err()).contains("has only reached revision ", "the read asks for 1000000000");
   }
 
@@ -366,7 +368,15 @@ class RecordCommandsIT {
   void watchPrintsChangesAsTheyHappen() {
     SharedNode.done("records", "put", "watched.records.test.", "60", "A", "192.0.2.1");
     List<WatchRecordSetsResponse> events;
-    try (RunningCli watch = SharedNode.start("records", "watch", "--name", "watched.records.test.", "--current", "--output", "json")) {
+    try (RunningCli watch =
+        SharedNode.start(
+            "records",
+            "watch",
+            "--name",
+            "watched.records.test.",
+            "--current",
+            "--output",
+            "json")) {
       watch.awaitOutput("192.0.2.1");
       SharedNode.done("records", "put", "watched.records.test.", "60", "A", "192.0.2.2");
       watch.awaitOutput("192.0.2.2");

@@ -121,7 +121,9 @@ class SourceCommandsIT {
   void waitsUntilThePlanIsLive() {
     done("zone create wait. --name-server ns1.example.net.");
     TestSource source = source("wait");
-    var waiting = CompletableFuture.supplyAsync(() -> done("drift --wait DDDDDDD --for 3m"), Thread::startVirtualThread);
+    var waiting =
+        CompletableFuture.supplyAsync(
+            () -> done("drift --wait DDDDDDD --for 3m"), Thread::startVirtualThread);
     long plan = source.plan(source.version("", "d", files("wait.", 1)), "www.wait.", "192.0.2.1");
 
     Cli late = run("drift --wait ddddddd --for 1s");

@@ -1,6 +1,5 @@
 package dev.holdfast.cli;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import dev.holdfast.agents.outside.TsigKey;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.NameServer;
 import dev.holdfast.v1.FreezeRequest;
 import java.io.IOException;
@@ -163,7 +163,7 @@ class ZoneTransferIT {
       update.delete(owner);
     }
     SimpleResolver resolver = new SimpleResolver(bind.address());
-resolver.setTimeout(TestTimeouts.WAIT);
+    resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
     resolver.setTSIGKey(TsigKey.read(key).tsig());
     assertThat(resolver.send(update).getRcode()).isZero();
@@ -175,7 +175,7 @@ resolver.setTimeout(TestTimeouts.WAIT);
             Record.newRecord(Name.fromConstantString("second.test."), Type.SOA, DClass.IN));
     notify.getHeader().setOpcode(Opcode.NOTIFY);
     SimpleResolver resolver = new SimpleResolver(HostPort.parse(address).toSocketAddress());
-resolver.setTimeout(TestTimeouts.WAIT);
+    resolver.setTimeout(TestTimeouts.WAIT);
     assertThat(resolver.send(notify).getHeader().getOpcode()).isEqualTo(Opcode.NOTIFY);
   }
 

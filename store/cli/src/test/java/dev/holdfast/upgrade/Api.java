@@ -1,11 +1,11 @@
 package dev.holdfast.upgrade;
 
-import dev.holdfast.testing.TestTimeouts;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.HeaderField;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.tls.TlsFiles;
 import dev.holdfast.v1.RequestHeader;
 import io.grpc.CallOptions;

@@ -229,7 +229,8 @@ final class MixedCluster implements AutoCloseable {
         "both members are at the same log index after " + after,
         () -> {
           // Both at once, because the leader's work for signed zones keeps adding entries.
-          CompletableFuture<StatusResponse> pending = CompletableFuture.supplyAsync(first::hashed, Thread::startVirtualThread);
+          CompletableFuture<StatusResponse> pending =
+              CompletableFuture.supplyAsync(first::hashed, Thread::startVirtualThread);
           StatusResponse other = second.hashed();
           StatusResponse one = pending.join();
           if (one.getStateHashIndex() != other.getStateHashIndex()) {

@@ -1,6 +1,5 @@
 package dev.holdfast.server;
 
-import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.BadInput.bad;
 import static dev.holdfast.server.Planner.address;
 import static dev.holdfast.server.Planner.set;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Duration;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.CleanUpRequest;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
@@ -325,8 +325,7 @@ class BadInputTest {
       var before = one.replica().applied();
 
       Status end =
-          RawCall.make(
-              one.node().channel(), RawCall.raw(method), octets, TestTimeouts.WAIT);
+          RawCall.make(one.node().channel(), RawCall.raw(method), octets, TestTimeouts.WAIT);
 
       assertThat(end.getCode())
           .as(method.getFullMethodName())

@@ -1,6 +1,5 @@
 package dev.holdfast.server;
 
-import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.Planner.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.codec.StateReader;
 import dev.holdfast.replica.codec.StateWriter;
 import dev.holdfast.server.service.Services;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.CarriedCall;
 import dev.holdfast.v1.ExchangeRequest;
 import dev.holdfast.v1.GetRecordSetsRequest;

@@ -1,11 +1,11 @@
 package dev.holdfast.server;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.holdfast.server.update.DnsUpdates;
 import dev.holdfast.testing.LogLines;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.AccessServiceGrpc;
@@ -71,10 +71,12 @@ class DnsUpdateAccessTest {
   }
 
   private SimpleResolver resolver() {
-    SimpleResolver node = new SimpleResolver(
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), one.config().self().dns().port()));
-node.setTimeout(TestTimeouts.WAIT);
-return node;
+    SimpleResolver node =
+        new SimpleResolver(
+            new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), one.config().self().dns().port()));
+    node.setTimeout(TestTimeouts.WAIT);
+    return node;
   }
 
   @Test

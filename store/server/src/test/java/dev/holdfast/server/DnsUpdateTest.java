@@ -1,11 +1,11 @@
 package dev.holdfast.server;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.holdfast.process.Program;
 import dev.holdfast.server.translation.Times;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.AddTokenRequest;
 import dev.holdfast.v1.FreezeRequest;

@@ -1,9 +1,9 @@
 package dev.holdfast.server;
 
-import dev.holdfast.testing.TestTimeouts;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.holdfast.access.Role;
+import dev.holdfast.testing.TestTimeouts;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
@@ -399,7 +399,8 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
 
   static <Q, R> Status.Code make(Channel channel, MethodDescriptor<Q, R> method, String text) {
     Q request = request(method, text);
-    CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS);
+    CallOptions options =
+        CallOptions.DEFAULT.withDeadlineAfter(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS);
     try {
       switch (method.getType()) {
         case UNARY -> ClientCalls.blockingUnaryCall(channel, method, options, request);

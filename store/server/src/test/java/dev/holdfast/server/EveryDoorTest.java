@@ -1,6 +1,5 @@
 package dev.holdfast.server;
 
-import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.Planner.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.testing.TestTimeouts;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -206,7 +206,7 @@ class EveryDoorTest {
 
   private boolean updates(TSIG key) throws IOException {
     SimpleResolver resolver = new SimpleResolver(dns());
-resolver.setTimeout(TestTimeouts.WAIT);
+    resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTSIGKey(key);
     Update update = new Update(Name.fromConstantString("example."));
     update.add(Name.fromConstantString("new.example."), Type.A, 60, "192.0.2.1");

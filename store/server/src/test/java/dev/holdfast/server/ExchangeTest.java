@@ -1,16 +1,16 @@
 package dev.holdfast.server;
 
-import dev.holdfast.client.ClientOptions;
-import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.Planner.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.NotLeaderException;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.CarriedResult;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GetRecordSetsResponse;
@@ -260,7 +260,12 @@ class ExchangeTest {
   void aClientSendsConcurrentCallsOverOneStream() {
     AtomicInteger arrived = holdChanges();
     try (HoldfastClient client =
-            HoldfastClient.connect(List.of(one.config().self().grpc().toString()), ClientOptions.DEFAULT.withDeadline(TestTimeouts.WAIT).withTryTimeout(TestTimeouts.WAIT)); ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+            HoldfastClient.connect(
+                List.of(one.config().self().grpc().toString()),
+                ClientOptions.DEFAULT
+                    .withDeadline(TestTimeouts.WAIT)
+                    .withTryTimeout(TestTimeouts.WAIT));
+        ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
       PutRecordSetsRequest request = put("a.example.", "192.0.2.1");
       for (int i = 0; i < CALLS_PER_STREAM; i++) {
         callers.submit(() -> client.recordSets().put(request));

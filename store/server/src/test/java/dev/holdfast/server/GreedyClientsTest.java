@@ -1,8 +1,8 @@
 package dev.holdfast.server;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestTimeouts;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthGrpc;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.holdfast.server;
 
-import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.Planner.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.PutRecordSetsResponse;
 import dev.holdfast.v1.RequestHeader;
@@ -102,7 +102,12 @@ class RequestIdTest {
     List<String> addresses = new ArrayList<>();
     cluster.all().forEach(node -> addresses.add(node.channel().authority()));
     try (HoldfastClient client =
-        HoldfastClient.connect(addresses, ClientOptions.DEFAULT.withDeadline(TestTimeouts.WAIT).withTryTimeout(TestTimeouts.WAIT).withCaller("ada"))) {
+        HoldfastClient.connect(
+            addresses,
+            ClientOptions.DEFAULT
+                .withDeadline(TestTimeouts.WAIT)
+                .withTryTimeout(TestTimeouts.WAIT)
+                .withCaller("ada"))) {
       client.recordSets().put(put("b.followed.", "").toBuilder().build());
     }
 

@@ -1,6 +1,5 @@
 package dev.holdfast.server;
 
-import dev.holdfast.testing.TestTimeouts;
 import static dev.holdfast.server.Planner.address;
 import static dev.holdfast.server.TestSource.files;
 import static dev.holdfast.v1.DriftCause.DRIFT_CAUSE_FILES_BEHIND;
@@ -31,6 +30,7 @@ import dev.holdfast.server.drift.CommitProgress;
 import dev.holdfast.server.drift.HeadSurvey;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.translation.SourceRequests;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AcceptVersionsRequest;
 import dev.holdfast.v1.AcceptedVersion;
 import dev.holdfast.v1.CheckCommitRequest;

@@ -1,11 +1,11 @@
 package dev.holdfast.server;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.testing.LogLines;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import java.io.DataInputStream;
 import java.io.IOException;

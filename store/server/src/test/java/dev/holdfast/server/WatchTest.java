@@ -179,7 +179,11 @@ class WatchTest {
     receiver.take(1_000);
 
     assertThat(
-            Failure.of(receiver.ended.handle((done, failure) -> failure).get(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)))
+            Failure.of(
+                receiver
+                    .ended
+                    .handle((done, failure) -> failure)
+                    .get(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)))
         .isInstanceOfSatisfying(
             Failure.HistoryGone.class,
             gone -> {

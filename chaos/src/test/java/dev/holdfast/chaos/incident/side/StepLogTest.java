@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.incident.side;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestTimeouts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package dev.holdfast.agents.outside;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +9,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.NameServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -164,7 +164,7 @@ class BindRulesTest {
   /// How many records of a type the top of the zone has.
   private int top(int type) throws IOException {
     SimpleResolver resolver = new SimpleResolver(server.address());
-resolver.setTimeout(TestTimeouts.WAIT);
+    resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
     Record question = Record.newRecord(Name.fromString("example."), type, DClass.IN);
     return resolver.send(Message.newQuery(question)).getSection(Section.ANSWER).size();

@@ -1,12 +1,12 @@
 package dev.holdfast.agents.outside;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.message.DnsjavaRecords;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.testing.TestSize;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.NameServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,7 +79,7 @@ class DisturbedTargetTest {
       update.add(new TXTRecord(marker, DClass.IN, 60, text));
     }
     SimpleResolver resolver = new SimpleResolver(all.server().address());
-resolver.setTimeout(TestTimeouts.WAIT);
+    resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
     resolver.setTSIGKey(TsigKey.read(folder.resolve("key")).tsig());
     assertThat(resolver.send(update).getRcode()).isEqualTo(Rcode.NOERROR);

@@ -193,7 +193,7 @@ class FailOverAtOtherServersTest {
       Update update = new Update(Name.fromString(zone.name()));
       update.add(Name.fromString(zone.endpoint("www")), Type.A, 1, "192.0.2.50");
       SimpleResolver signed = new SimpleResolver(bind.address());
-signed.setTimeout(TestTimeouts.WAIT);
+      signed.setTimeout(TestTimeouts.WAIT);
       signed.setTSIGKey(key().tsig());
       assertThat(signed.send(update).getRcode()).isEqualTo(Rcode.NOERROR);
 

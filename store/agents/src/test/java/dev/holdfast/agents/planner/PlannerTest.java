@@ -1,6 +1,5 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,6 +16,7 @@ import dev.holdfast.server.TestCluster;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.HeadProgress.Extent;
 import dev.holdfast.source.Standing;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.ClaimEnactmentRequest;

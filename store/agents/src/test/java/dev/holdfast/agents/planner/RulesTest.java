@@ -1,18 +1,17 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.TestCluster;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.SetGuardsRequest;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -1,12 +1,12 @@
 package dev.holdfast.agents.primary;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.outside.TsigKey;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.NameServer;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -63,7 +63,7 @@ class PrimaryServerTest {
     Update update = new Update(Name.fromConstantString("example."));
     update.replace(Name.fromConstantString(name), Type.A, 60, address);
     SimpleResolver resolver = new SimpleResolver(bind.address());
-resolver.setTimeout(TestTimeouts.WAIT);
+    resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
     resolver.setTSIGKey(TsigKey.read(folder.resolve("key")).tsig());
     assertThat(resolver.send(update).getRcode()).isZero();

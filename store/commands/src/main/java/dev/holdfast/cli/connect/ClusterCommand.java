@@ -142,7 +142,9 @@ public abstract class ClusterCommand implements Callable<Integer> {
   }
 
   /// How long to keep trying one call.
- protected final Duration timeout() { return cluster.timeout(); }
+  protected final Duration timeout() {
+    return cluster.timeout();
+  }
 
   /// The caller's name in the audit log.
   protected final String caller() {

@@ -98,9 +98,11 @@ public final class ClusterOptions {
     return credentials.credentials(found.home(), System.getenv()).tls().isPresent();
   }
 
-  Duration timeout() { return timeout; }
+  Duration timeout() {
+    return timeout;
+  }
 
- String caller() {
+  String caller() {
     return caller;
   }
 

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.records;
 
-import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
@@ -73,8 +73,8 @@ final class WatchRecords extends ClusterCommand {
     long longest = time.orElse(Duration.ofDays(36_500)).toNanos();
     try (Watch<WatchRecordSetsResponse> watch = client.recordSets().watch(request.build())) {
       printStart(watch, console);
- long began = System.nanoTime();
- while (System.nanoTime() - began < longest && !console.out().checkError()) {
+      long began = System.nanoTime();
+      while (System.nanoTime() - began < longest && !console.out().checkError()) {
         watch.next(GLANCE).ifPresent(event -> print(event, console));
       }
     }
@@ -83,11 +83,16 @@ final class WatchRecords extends ClusterCommand {
 
   /// Prints the first message, and all live records that `--current` asks for. This does not count
   /// against `--for`, because a part of the records would look like all of them.
-  private void printStart(Watch<WatchRecordSetsResponse> watch, Console console) throws InterruptedException {
+  private void printStart(Watch<WatchRecordSetsResponse> watch, Console console)
+      throws InterruptedException {
     WatchRecordSetsResponse event;
     do {
-      event = watch.next(timeout()).orElseThrow(() -> CommandException.unreachable(
-        "The live records are incomplete, because no node has sent the rest in time. Check 'holdfast status', and try again."));
+      event =
+          watch
+              .next(timeout())
+              .orElseThrow(() ->
+                  CommandException.unreachable(
+                      "The live records are incomplete, because no node has sent the rest in time. Check 'holdfast status', and try again."));
       print(event, console);
     } while (event.getCurrent() && !console.out().checkError());
   }

@@ -1,6 +1,5 @@
 package dev.holdfast.dns.responder;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.server.DnsServer;
@@ -14,6 +13,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.io.ByteArrayInputStream;
@@ -176,7 +176,7 @@ class SignedAnswersTest {
 
   private static ValidatingResolver validating(InetSocketAddress server) throws IOException {
     SimpleResolver transport = new SimpleResolver(server);
-transport.setTimeout(TestTimeouts.WAIT);
+    transport.setTimeout(TestTimeouts.WAIT);
     ValidatingResolver resolver = new ValidatingResolver(transport);
     Message keys = transport.send(Messages.query("signed.example. DNSKEY"));
     StringBuilder anchors = new StringBuilder();

@@ -1,6 +1,5 @@
 package dev.holdfast.dns.signer;
 
-import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.server.DnsServerListener;
@@ -15,6 +14,7 @@ import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.signing.Stage;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.io.IOException;
@@ -138,7 +138,7 @@ final class SigningServer implements AutoCloseable {
 
   Message ask(String question, int ednsFlags, boolean tcp) throws IOException {
     SimpleResolver client = new SimpleResolver(address());
-client.setTimeout(TestTimeouts.WAIT);
+    client.setTimeout(TestTimeouts.WAIT);
     client.setEDNS(0, 1232, ednsFlags, List.of());
     client.setTCP(tcp);
     return client.send(query(question));

@@ -1,6 +1,5 @@
 package dev.holdfast.server.call;
 
-import dev.holdfast.testing.TestTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -10,6 +9,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.server.service.Services;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.GrantRoleRequest;
 import io.grpc.Grpc;
@@ -84,7 +84,11 @@ class OlderLeaderTest {
   @Test
   void clientNamesTheNodeThatHasToBeUpgraded() {
     try (HoldfastClient client =
-        HoldfastClient.connect(List.of(address(leader)), ClientOptions.DEFAULT.withDeadline(TestTimeouts.WAIT).withTryTimeout(TestTimeouts.WAIT))) {
+        HoldfastClient.connect(
+            List.of(address(leader)),
+            ClientOptions.DEFAULT
+                .withDeadline(TestTimeouts.WAIT)
+                .withTryTimeout(TestTimeouts.WAIT))) {
       assertThat(catchThrowable(() -> client.access().grant(GrantRoleRequest.getDefaultInstance())))
           .isInstanceOf(BrokenException.class)
           .hasMessageContaining("format-not-yet")
