@@ -17,6 +17,7 @@ import dev.holdfast.cli.drain.EndDrain;
 import dev.holdfast.cli.drain.ListDrains;
 import dev.holdfast.cli.drain.StartDrain;
 import dev.holdfast.cli.drift.ShowDrift;
+import dev.holdfast.cli.explain.Explain;
 import dev.holdfast.cli.freeze.Freeze;
 import dev.holdfast.cli.freeze.ListFreezes;
 import dev.holdfast.cli.freeze.Unfreeze;
@@ -106,6 +107,7 @@ final class Holdfast {
             "See what is going on",
             List.of(
                 Status.class,
+                Explain.class,
                 ShowConditions.class,
                 ShowDrift.class,
                 ShowHealth.class,

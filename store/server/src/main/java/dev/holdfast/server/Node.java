@@ -76,6 +76,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -214,6 +215,8 @@ public final class Node implements AutoCloseable {
     SecondaryNotifier secondaries =
         closing.add(Secondaries.notifier(config, addresses.dns(), replica, zones, keys::tsigKey));
     SecondaryMeter.bind(secondaries, metrics.registry());
+    // The readiness needs the services, and exists before any port takes calls.
+    CompletableFuture<NodeReadiness> readinessOfServices = new CompletableFuture<>();
     Services.Dependencies dependencies =
         new Services.Dependencies(
             replica,
@@ -236,6 +239,8 @@ public final class Node implements AutoCloseable {
             calls::targetAnswered,
             queries::repliesByRcode,
             queries::repliesByZone,
+            () -> readinessOfServices.join().answersDns(),
+            config.dns().transfers().catalog(),
             keys::secret,
             places);
     Services services = Services.on(dependencies);
@@ -246,6 +251,7 @@ public final class Node implements AutoCloseable {
                 replica::standing, services::upToDate, replica::durable, config, System::nanoTime)
             .heeding(keys::check)
             .heeding(() -> replica.failedEntry().map(FailedEntry::toString).stream().toList());
+    readinessOfServices.complete(readiness);
     HealthReporter health = new HealthReporter(readiness);
     Authentication authentication = authentication(nodeTls, replica);
     Optional<DnsServerTls> dnsTls = dnsTls(nodeTls, authentication);

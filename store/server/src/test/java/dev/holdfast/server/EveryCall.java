@@ -103,6 +103,7 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
             Where.ZONE,
             "selection { zone: 'example.' } current_first: true"),
         of("RecordSetService/GiveBack", Role.OPERATOR, Where.ZONE, NAMES),
+        of("ExplainService/Explain", Role.READER, Where.ZONE, "name: 'api.example.'"),
         of("ConditionService/ListConditions", Role.READER, Where.ZONE, NAMES),
         of("OverviewService/GetOverview", Role.READER, Where.ANYWHERE, ""),
         of("OverviewService/ListZoneSummaries", Role.READER, Where.ANYWHERE, ""),

@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GetRecordSetsResponse;
+import dev.holdfast.v1.WildcardAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -65,7 +66,17 @@ final class GetRecords extends ClusterCommand {
                   ? LiveTable.of(response.getEndpointsList())
                   : ClientTable.of(address, response.getClientView()));
     }
-    response.getMissingList().forEach(name -> console.note("Nothing was ever live at " + name));
+    List<String> unanswered = new ArrayList<>(response.getMissingList());
+    for (WildcardAnswer it : response.getWildcardsList()) {
+      unanswered.remove(it.getName());
+      console.note(
+          "%s has no records of its own, and %s answers for it. See 'holdfast explain %s'."
+              .formatted(
+                  it.getName(),
+                  it.getWildcard().isEmpty() ? "a wildcard" : "the wildcard " + it.getWildcard(),
+                  it.getName()));
+    }
+    unanswered.forEach(name -> console.note("Nothing was ever live at " + name));
     return response.getMissingCount() == 0 ? ExitCode.DONE : ExitCode.REFUSED;
   }
 }

@@ -5,7 +5,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 
 /// The result of a [NameSearch].
-sealed interface NameMatch {
+public sealed interface NameMatch {
 
   /// The name has data of its own or that of a wildcard (RFC 4592).
   ///

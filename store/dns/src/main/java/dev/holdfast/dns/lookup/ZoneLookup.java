@@ -54,17 +54,28 @@ final class ZoneLookup {
   }
 
   Answer answer(DomainName name) {
+    return answer(name, Optional.empty());
+  }
+
+  /// @param visits receives each name that is looked up, if the answer has to be explained
+  Answer answer(DomainName name, Optional<List<LookupPath.Visit>> visits) {
     Optional<DomainName> next = Optional.of(name);
     for (int aliases = 0; next.isPresent() && aliases <= MAX_ALIASES; aliases++) {
-      next = resolve(next.get()).filter(this::isToBeFollowed);
+      int earlierSets = answer.size();
+      NameMatch match = NameSearch.find(zone, next.get(), type);
+      Optional<DomainName> target = resolve(next.get(), match);
+      if (visits.isPresent()) {
+        List<OwnedSet> added = List.copyOf(answer.subList(earlierSets, answer.size()));
+        visits.get().add(new LookupPath.Visit(next.get(), match, added, target));
+      }
+      next = target.filter(this::isToBeFollowed);
     }
     return new Answer(
         rcode, authoritative, answer, authority, additional.glue(), additional.addresses());
   }
 
   /// Adds the data of the zone at `name`, and returns the target of an alias.
-  private Optional<DomainName> resolve(DomainName name) {
-    NameMatch match = NameSearch.find(zone, name, type);
+  private Optional<DomainName> resolve(DomainName name, NameMatch match) {
     if (leadsToInnerZone(name, match)) {
       return negative(Rcode.NOERROR, signed -> signed.noType(name));
     }

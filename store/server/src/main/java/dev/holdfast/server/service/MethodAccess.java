@@ -19,6 +19,8 @@ import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.ConditionServiceGrpc;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.DrainServiceGrpc;
+import dev.holdfast.v1.ExplainRequest;
+import dev.holdfast.v1.ExplainServiceGrpc;
 import dev.holdfast.v1.ExportKeysRequest;
 import dev.holdfast.v1.ExportZoneRequest;
 import dev.holdfast.v1.FreezeServiceGrpc;
@@ -130,6 +132,10 @@ final class MethodAccess {
   }
 
   private void recordSets() {
+    // The service checks each further name to which the query leads.
+    reads(
+        ExplainServiceGrpc.getExplainMethod(),
+        (ExplainRequest request) -> names(List.of(request.getName())));
     reads(
         ConditionServiceGrpc.getListConditionsMethod(),
         (ListConditionsRequest request) ->

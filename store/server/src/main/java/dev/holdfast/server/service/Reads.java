@@ -14,9 +14,11 @@ import dev.holdfast.server.watch.RecentChanges;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.ConfirmRequest;
 import dev.holdfast.v1.ConfirmResponse;
+import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.ReadOptions;
 import io.grpc.Channel;
 import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -72,6 +74,23 @@ final class Reads {
           throw Field.of("read.consistency")
               .invalid("is not a consistency level that this node supports");
     };
+  }
+
+  /// Like [#at], but a request that names no consistency gets a local read if no leader confirms
+  /// the state soon.
+  ReadState confirmedIfPossible(ReadOptions options) {
+    if (options.getConsistency() != Consistency.CONSISTENCY_UNSPECIFIED) {
+      return at(options);
+    }
+    WaitLimit timeout = WaitLimit.ofThisCall();
+    Duration wait = shorter(LeaderConfirmation.TIMEOUT, timeout.left().dividedBy(2));
+    try {
+      new WaitLimit(Deadline.after(wait.toNanos(), TimeUnit.NANOSECONDS), false).await(upToDate());
+    } catch (TimeoutException | ExecutionException _) {
+      return at(options.toBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL).build());
+    }
+    return ReadState.confirmed(
+        awaitRevision(options.getMinRevision(), timeout), replica.clock().now());
   }
 
   /// Confirms a linearizable read for another node, and returns the log index that it must have

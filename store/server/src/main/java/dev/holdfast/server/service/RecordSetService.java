@@ -1,16 +1,20 @@
 package dev.holdfast.server.service;
 
+import dev.holdfast.access.Area;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.dns.lookup.LookupPath;
 import dev.holdfast.dns.subnet.Places;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.translation.ClientViews;
 import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.server.translation.EndpointMessages;
@@ -39,6 +43,7 @@ import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import dev.holdfast.v1.WatchRecordSetsResponse;
+import dev.holdfast.v1.WildcardAnswer;
 import dev.holdfast.zone.Zone;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
@@ -110,10 +115,24 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
       } else {
         response.addMissing(name.toString());
       }
+      if (endpoint.map(Endpoint::isRetired).orElse(true) && !name.isOuterSide()) {
+        wildcardFor(name, moment).ifPresent(response::addWildcards);
+      }
     }
     view.ifPresent(answers -> response.setClientView(answers.message()));
     observer.onNext(receivable(response.build()));
     observer.onCompleted();
+  }
+
+  private static Optional<WildcardAnswer> wildcardFor(DomainName name, ReadState moment) {
+    Predicate<DomainName> isReadable =
+        it -> Permissions.mayRead(moment.state(), CallerInterceptor.name(), new Area.Name(it));
+    return LookupPath.wildcardFor(moment.state().zones(), name)
+        .map(it ->
+            WildcardAnswer.newBuilder()
+                .setName(name.toString())
+                .setWildcard(isReadable.test(it) ? it.toString() : "")
+                .build());
   }
 
   /// Refuses a response that is larger than clients accept. A few names can have many records.

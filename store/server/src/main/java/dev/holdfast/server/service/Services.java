@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -84,6 +85,8 @@ public final class Services {
       BiConsumer<String, Duration> targetDelays,
       Supplier<Map<String, Long>> dnsReplies,
       Supplier<Map<Optional<DomainName>, Map<String, Long>>> zoneReplies,
+      BooleanSupplier answersDns,
+      Optional<DomainName> catalog,
       Supplier<ClusterSecret> secret,
       Supplier<Places> places) {
 
@@ -122,6 +125,7 @@ public final class Services {
             new FreezeService(changes, reads, headers),
             new DrainService(changes, reads, headers, node),
             new ConditionService(reads, headers, node.refresher()),
+            new ExplainService(reads, headers, node),
             new RollOutService(changes, reads, headers),
             new RetirementService(changes, reads, headers),
             new SourceService(changes, reads, headers, node.waiting()),

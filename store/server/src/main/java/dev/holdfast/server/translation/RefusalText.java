@@ -81,6 +81,11 @@ public final class RefusalText {
     return withRule(new RefusalText(Instant.now()).sentence(refusal), refusal);
   }
 
+  /// Only what the caller can do; empty if that is not known.
+  public static String nextStep(Refusal refusal) {
+    return new RefusalText(Instant.now()).sentence(refusal).nextStep();
+  }
+
   String withNextStep(Refusal refusal) {
     Sentence sentence = sentence(refusal);
     String problem = withRule(sentence, refusal);

@@ -1,0 +1,71 @@
+package dev.holdfast.cli.explain;
+
+import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.record.ALabelForm;
+import dev.holdfast.v1.Consistency;
+import dev.holdfast.v1.ExplainRequest;
+import dev.holdfast.v1.ExplainResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Explains the answer to one DNS query.
+@Command(
+    name = "explain",
+    description = {
+      "Shows why a name has its answer, or what it answered at an earlier time.",
+      "It follows the query through wildcards, aliases, rules and pools. At each name it shows failed checks, drains, what waits or is held, and the last edit. Without a leader, it shows the called node's own copy."
+    },
+    footer = {
+      "  holdfast explain www.eu.example.",
+      "  holdfast explain www.eu.example. AAAA --client 198.51.100.7"
+    })
+public final class Explain extends ClusterCommand {
+
+  @Parameters(index = "0", paramLabel = "NAME", description = "The name in the query.")
+  private String name;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "TYPE",
+      description =
+          "The record type. Default: A, or another type of the name if it has no A records.")
+  private String type = "";
+
+  @Option(
+      names = "--client",
+      paramLabel = "ADDRESS",
+      description =
+          "Explain the answer for a client with this address or subnet. Default: a client that no rule matches.")
+  private String address = "";
+
+  @Mixin private ReadingOptions reading = new ReadingOptions();
+
+  @Override
+  protected ExitCode run(HoldfastClient client, Console console) {
+    ExplainRequest.Builder request =
+        ExplainRequest.newBuilder()
+            .setName(asciiName())
+            .setType(type)
+            .setClient(address)
+            .setRead(reading.message());
+    if (request.getRead().getConsistency() != Consistency.CONSISTENCY_LOCAL) {
+      // This lets a node without a leader read its own copy.
+      request.getReadBuilder().clearConsistency();
+    }
+    ExplainResponse response = client.explanations().explain(request.build());
+    console.show(response, () -> ExplanationText.of(response));
+    return response.getUncertain() ? ExitCode.REFUSED : ExitCode.DONE;
+  }
+
+  /// The name as a browser would query it. If it has no such form, the node reports why.
+  private String asciiName() {
+    return ALabelForm.of(name) instanceof ALabelForm.Written(String ascii) ? ascii : name;
+  }
+}

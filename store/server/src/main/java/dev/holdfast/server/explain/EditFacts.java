@@ -1,0 +1,115 @@
+package dev.holdfast.server.explain;
+
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.PlanChanges;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.server.explain.Findings.Kind;
+import dev.holdfast.server.translation.Times;
+import dev.holdfast.source.SourceFiles;
+import dev.holdfast.v1.LastEdit;
+import java.time.Instant;
+import java.util.Optional;
+
+/// The last edit of one record set, and the last fail-over after it, from the history in the state.
+record EditFacts(State state, Route.Hop hop, Findings findings) {
+
+  void add() {
+    hop.owner().endpoint().ifPresent(this::add);
+    if (hop.visit().isOfWildcard()) {
+      state
+          .zones()
+          .at(hop.visit().name())
+          .endpoint()
+          .filter(it -> !it.history().isEmpty())
+          .ifPresent(it ->
+              findings.fact(
+                  Kind.WILDCARD, "Its own records were deleted " + Words.by(it.live().change())));
+    }
+  }
+
+  private void add(Endpoint endpoint) {
+    RecordType type = hop.type();
+    Live later = endpoint.live();
+    if (later.change().isRefresh() && later.definition().has(type)) {
+      findings.fact(
+          Kind.FAIL_OVER,
+          "The name's answer last changed at %s: %s"
+              .formatted(Words.time(later.change().at()), later.change().reason()));
+    }
+    for (Live earlier : endpoint.history()) {
+      if (!later.change().isRefresh()
+          && (later.wanted().isEmpty() || !later.wanted().isSameAt(type, earlier.wanted()))) {
+        addEdit(later.change());
+        return;
+      }
+      later = earlier;
+    }
+    if (!later.wanted().has(type)) {
+      return;
+    }
+    // A full history may have lost the edit, and begin with that of another type.
+    if (!later.change().isRefresh()
+        && endpoint.history().size() < hop.owner().zone().orElseThrow().settings().historyLimit()) {
+      addEdit(later.change());
+    } else {
+      findings.fact(
+          Kind.LAST_EDIT,
+          "These records were not edited after %s. 'holdfast records history %s' shows earlier changes"
+              .formatted(Words.time(later.change().at()), hop.owner().owner()));
+    }
+  }
+
+  private void addEdit(Change change) {
+    Optional<Plan> plan = state.plans().find(change.generation());
+    Change asked = plan.map(Plan::opened).orElse(change);
+    Optional<SourceFiles> files =
+        plan.flatMap(it -> it.origin().sourceFiles()).filter(it -> it.checkout().isOrdered());
+    LastEdit.Builder edit =
+        LastEdit.newBuilder()
+            .setAt(Times.message(change.at()))
+            .setCaller(asked.author())
+            .setReason(asked.reason());
+    plan.ifPresent(
+        it -> edit.setPlan(it.generation()).setCanRollBack(canRollBack(it.generation())));
+    files
+        .flatMap(it -> it.checkout().commit())
+        .ifPresent(it -> edit.setCommit(it.id()).setAuthor(it.author()));
+    describe(
+        edit.build(),
+        change.isUndo(),
+        files.map(SourceFiles::text).orElse(asked.reason()),
+        hop,
+        findings);
+  }
+
+  private boolean canRollBack(long plan) {
+    return PlanChanges.undone(hop.owner().endpoint().orElseThrow(), plan).isPresent();
+  }
+
+  /// @param origin the commit, or else the caller's reason
+  static void describe(
+      LastEdit edit, boolean isUndo, String origin, Route.Hop hop, Findings findings) {
+    String actor =
+        edit.getPlan() > 0
+            ? "Plan %d of %s".formatted(edit.getPlan(), edit.getCaller())
+            : "Caller " + edit.getCaller();
+    String act = !hop.owner().wanted().has(hop.type()) ? "deleted" : isUndo ? "restored" : "wrote";
+    findings.message().setLastEdit(edit);
+    findings.fact(
+        Kind.LAST_EDIT,
+        Words.sentence(
+                "%s %s the records at %s%s"
+                    .formatted(
+                        actor,
+                        act,
+                        Words.time(Instant.ofEpochSecond(edit.getAt().getSeconds())),
+                        origin.isEmpty() ? "" : ": " + origin))
+            + (edit.getCanRollBack()
+                ? " 'holdfast plan rollback --plan %d' undoes that plan".formatted(edit.getPlan())
+                : ""));
+  }
+}

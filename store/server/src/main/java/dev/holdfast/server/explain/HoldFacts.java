@@ -1,0 +1,183 @@
+package dev.holdfast.server.explain;
+
+import dev.holdfast.access.Area;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.freeze.Freeze;
+import dev.holdfast.freeze.Freezes;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.plans.PlanPreview;
+import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.Fence;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.server.explain.Findings.Kind;
+import dev.holdfast.server.translation.Disclosure;
+import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.server.translation.RefusalText;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The facts about what waits or is held at one name.
+record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
+
+  void add() {
+    add(hop.owner());
+    if (hop.visit().isOfWildcard()) {
+      // A plan may be about to give the name records of its own.
+      add(state.zones().at(hop.visit().name()));
+    }
+  }
+
+  private void add(NameState name) {
+    Freezes freezes = state.freezes();
+    Stream.of(freezes.ofEndpoint(name.owner()), freezes.ofZone(hop.apex()), freezes.ofStore())
+        .flatMap(Optional::stream)
+        .forEach(this::addFreeze);
+    state.plans().sealedNewestFirst().stream()
+        .filter(it -> Fence.admits(it.generation(), name) && it.contents().covers(name.owner()))
+        .findFirst()
+        .ifPresent(plan -> addWaiting(name, plan));
+    name.zone().flatMap(Zone::rollOut).ifPresent(it -> addRollOut(name, it));
+    addHandEdit(name);
+    addFiles(name);
+  }
+
+  private void addFreeze(Freeze freeze) {
+    findings.trouble(
+        Kind.FREEZE,
+        "The freeze of %s stops all changes and fail-overs. It was set %s"
+            .formatted(freeze.area(), Words.by(freeze.by())));
+  }
+
+  /// @param plan the newest that can go live at the name, which is the one that enactors write
+  ///   there
+  private void addWaiting(NameState name, Plan.Sealed plan) {
+    PlanPreview preview = PlanPreview.ofSlice(state, plan, List.of(name.owner()), state.clock());
+    Wanted after = preview.changeAt(name.owner()).after();
+    List<RecordType> types = after.differing(name.wanted());
+    if (types.isEmpty()) {
+      return;
+    }
+    List<Refusal> refusals =
+        Stream.concat(
+                preview.at(name.owner()).refusals().stream(),
+                preview.refusalsOfWholeChange().stream())
+            .toList();
+    findings.add(
+        Kind.WAITS,
+        "Plan %d waits since %s to give %s %s"
+            .formatted(
+                plan.generation(),
+                Words.time(plan.sealed().at()),
+                name.owner(),
+                Words.list(types.stream().map(it -> Words.wanted(it, after)).toList())),
+        !refusals.isEmpty());
+    refusals.forEach(it -> addRefusal(name, plan, it));
+    if (refusals.isEmpty()) {
+      findings.next(
+          "If plan %d goes on waiting, check that an enactor runs, and read its log"
+              .formatted(plan.generation()));
+    }
+  }
+
+  private void addRefusal(NameState name, Plan.Sealed plan, Refusal refusal) {
+    if (refusal instanceof Refusal.Frozen) {
+      findings.next(
+          "Plan %d goes on when 'holdfast unfreeze' has ended the freeze"
+              .formatted(plan.generation()));
+      return;
+    }
+    Refusal shown = Disclosure.of(refusal, state, caller);
+    findings.next(RefusalText.nextStep(shown));
+    boolean isOfRollOut = refusal.rule().equals(RollOutPolicy.RULE);
+    if (!isOfRollOut || name.zone().flatMap(Zone::rollOut).filter(RollOut::isAborted).isEmpty()) {
+      findings.trouble(
+          isOfRollOut ? Kind.STAGE : Kind.GUARD,
+          "Plan %d is held: %s".formatted(plan.generation(), RefusalText.withoutNextStep(shown)));
+    }
+  }
+
+  /// Only a reader of the whole zone may see who has aborted its roll-out, and why.
+  private void addRollOut(NameState name, RollOut rollOut) {
+    if (rollOut.isAborted()) {
+      String by =
+          rollOut
+              .progress()
+              .end()
+              .filter(_ -> Permissions.mayRead(state, caller, Area.zone(hop.apex())))
+              .map(it -> " " + Words.by(it.by()))
+              .orElse("");
+      findings.trouble(
+          Kind.ABORT,
+          "Zone %s holds its plans, because roll-out %d was aborted%s"
+              .formatted(hop.apex(), rollOut.id(), by));
+    } else if (rollOut.isRunning() && rollOut.copies().containsKey(name.owner().plain())) {
+      findings.fact(
+          Kind.STAGE,
+          "Roll-out %d has changed this name, and is in stage %d. 'holdfast rollout abort %s' would undo it"
+              .formatted(rollOut.id(), rollOut.stage().index() + 1, hop.apex()));
+    }
+  }
+
+  private void addHandEdit(NameState name) {
+    if (name.provenance() instanceof Provenance.ByHand edit && edit.types().contains(hop.type())) {
+      findings.trouble(
+          Kind.BY_HAND,
+          "%s was changed by hand; its plan file wants %s"
+              .formatted(name.owner(), Words.wanted(hop.type(), edit.wanted())));
+      findings.next(
+          Words.advice(DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND), name));
+    }
+  }
+
+  /// Adds what keeps the plan files from reaching the name before there is any plan.
+  private void addFiles(NameState name) {
+    state
+        .planners()
+        .byKey()
+        .forEach((key, status) -> {
+          if (!status.isSilent(state.clock()) && PlannerScope.of(state, key).covers(name.owner())) {
+            Optional.ofNullable(status.names().get(name.owner()))
+                .map(it -> it.drift())
+                .filter(it -> it.cause() != Drift.Cause.CHANGED_BY_HAND)
+                .ifPresent(it -> addDrift(name, it));
+            Optional.ofNullable(status.zones().get(hop.apex()))
+                .filter(it -> !it.problem().isEmpty())
+                .ifPresent(it -> addDrift(name, new Drift(Drift.Cause.FILE_ERROR, it.problem())));
+          }
+        });
+    for (SourceZone files : state.sources().over(name)) {
+      SourceZone.Mark mark = files.marks().get(name.owner().plain());
+      if (mark != null && !state.sources().have(name)) {
+        findings.trouble(
+            Kind.FILES,
+            "%s has left the plan files of source %s at %s"
+                .formatted(name.owner(), files.source(), Words.time(mark.at())));
+        findings.next(DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_NOT_IN_FILES));
+      }
+    }
+  }
+
+  /// The detail may quote other names of the zone's files.
+  private void addDrift(NameState name, Drift drift) {
+    DriftCause cause = DriftMessages.cause(drift.cause());
+    boolean hasDetail =
+        !drift.detail().isEmpty() && Permissions.mayRead(state, caller, Area.zone(hop.apex()));
+    findings.trouble(
+        Kind.FILES,
+        "A planner does not follow its files (%s)%s"
+            .formatted(DriftMessages.why(cause), hasDetail ? ": " + drift.detail() : ""));
+    findings.next(Words.advice(DriftMessages.nextStep(cause), name));
+  }
+}

@@ -1,0 +1,61 @@
+package dev.holdfast.server.explain;
+
+import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.VariantSelector;
+/// The DNS query to explain.
+///
+/// @param type empty if the caller leaves it to the name's records
+/// @param client empty for a client that no rule matches
+import dev.holdfast.dns.text.ConditionText;
+import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.server.translation.Field;
+import dev.holdfast.server.translation.Names;
+import dev.holdfast.v1.ExplainRequest;
+import java.util.Optional;
+
+public record Query(
+    DomainName name, Optional<RecordType> type, Optional<Network> client, Places places) {
+
+  public static Query of(ExplainRequest request, Places places) {
+    return new Query(
+        Names.read(Field.of("name"), request.getName()),
+        given(request.getType()).map(Query::readType),
+        given(request.getClient())
+            .map(text -> Field.of("client").read(() -> ConditionText.subnet(text))),
+        places);
+  }
+
+  private static Optional<String> given(String text) {
+    return Optional.of(text).filter(it -> !it.isEmpty());
+  }
+
+  private static RecordType readType(String text) {
+    Field field = Field.of("type");
+    RecordType type = field.read(() -> TypeText.parse(text));
+    if (type.isMeta()) {
+      throw field.invalid(
+          "no record has the type %s; give a type such as A or MX, or leave it out"
+              .formatted(TypeText.print(type)));
+    }
+    return type;
+  }
+
+  /// The number of the variant of `set` that the client gets; 0 is the catch-all.
+  int variantOf(RecordSet set) {
+    return client
+        .filter(_ -> set.hasVariants())
+        .map(it -> new VariantSelector(set).choose(it, places).variant())
+        .orElse(0);
+  }
+
+  /// The client's part of `set`. DNS draws the target of a weighted CNAME, and an explanation
+  /// follows the likeliest one.
+  RecordSet choose(RecordSet set) {
+    RecordSet part = set.variant(variantOf(set));
+    return part.needsChoice() ? part.flattened() : part;
+  }
+}
