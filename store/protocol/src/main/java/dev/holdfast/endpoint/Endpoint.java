@@ -3,6 +3,7 @@ package dev.holdfast.endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// One owner name's live contents and the contents before them, newest first.
 ///
@@ -158,5 +159,12 @@ public record Endpoint(
       }
     }
     return Optional.empty();
+  }
+
+  /// The contents that `generation` has brought, even if a later plan has restated them.
+  public Optional<Live> editedIn(long generation) {
+    return Stream.concat(Stream.of(live), history.stream())
+        .filter(it -> generation > 0 && it.change().generation() == generation)
+        .findFirst();
   }
 }

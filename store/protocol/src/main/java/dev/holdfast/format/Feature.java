@@ -118,7 +118,11 @@ public enum Feature {
   /// An edit waits while its answer would be dead, and failing closed has its own permission.
   /// Guards keep addresses at the weight of healthy ones, and names with stored pools get
   /// definitions.
-  WORKING_ANSWERS(8);
+  WORKING_ANSWERS(8),
+
+  /// A roll-back rejects the values that it undoes, and its freeze stops only plans. A put of a TTL
+  /// keeps the pools.
+  ONE_UNDO(8);
 
   private final int format;
 

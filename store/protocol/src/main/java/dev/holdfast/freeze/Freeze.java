@@ -7,4 +7,10 @@ import dev.holdfast.endpoint.Change;
 ///
 /// @param area the frozen part: the whole store, a zone, or one name
 /// @param by who froze it, when, and why
-public record Freeze(Area area, Change by) {}
+public record Freeze(Area area, Change by) {
+
+  /// The freeze of a roll-back keeps plans from undoing the repair. Fail-over and operators go on.
+  public boolean isOfRollBack() {
+    return by.isUndo();
+  }
+}

@@ -38,6 +38,14 @@ public record Freezes(
     return ofEndpoint(owner).or(() -> ofZone(apex)).or(this::ofStore);
   }
 
+  /// The nearest freeze that stops even fail-over and operators at `owner`.
+  public Optional<Freeze> stoppingAll(DomainName apex, DomainName owner) {
+    return ofEndpoint(owner)
+        .filter(it -> !it.isOfRollBack())
+        .or(() -> ofZone(apex))
+        .or(this::ofStore);
+  }
+
   /// The first frozen name at or below `apex` in canonical order.
   public Optional<Freeze> firstWithin(DomainName apex) {
     DomainName first = endpoints.ceilingKey(apex);

@@ -2,6 +2,7 @@ package dev.holdfast.plan;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.endpoint.HandEdits;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import dev.holdfast.source.SourceFiles;
@@ -86,5 +87,9 @@ public record PlanOrigin(
 
   public boolean isPlanner() {
     return source != Source.OTHER;
+  }
+
+  public HandEdits handEdits() {
+    return sourceFiles.isPresent() ? HandEdits.BY_RECORD_SET : HandEdits.BY_NAME;
   }
 }

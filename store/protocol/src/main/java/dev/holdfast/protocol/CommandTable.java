@@ -10,7 +10,6 @@ import dev.holdfast.protocol.controls.RollOutTransitions;
 import dev.holdfast.protocol.plans.CleanUpTransitions;
 import dev.holdfast.protocol.plans.Enactment;
 import dev.holdfast.protocol.plans.PlanTransitions;
-import dev.holdfast.protocol.plans.RollBackTransition;
 import dev.holdfast.protocol.plans.TargetTransitions;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.reports.BackendTransitions;
@@ -24,7 +23,8 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
-import dev.holdfast.protocol.write.Provenances;
+import dev.holdfast.protocol.undo.GiveBackTransition;
+import dev.holdfast.protocol.undo.RollBackTransition;
 import dev.holdfast.protocol.zones.DirectWrites;
 import dev.holdfast.protocol.zones.SigningTransitions;
 import dev.holdfast.protocol.zones.ZoneTransitions;
@@ -72,7 +72,7 @@ final class CommandTable {
       case Command.Unfreeze unfreeze -> FreezeTransitions.unfreeze(state, unfreeze);
       case Command.Drain drain -> DrainTransitions.drain(state, drain, change);
       case Command.Refresh refresh -> Refreshes.refresh(state, refresh);
-      case Command.GiveBack give -> Provenances.giveBack(state, give);
+      case Command.GiveBack give -> GiveBackTransition.giveBack(state, give);
       case Command.Undrain undrain -> DrainTransitions.undrain(state, undrain);
       case Command.SetRollOutPolicy set -> RollOutTransitions.setPolicy(state, set, change);
       case Command.ReportGate report -> RollOutTransitions.reportGate(state, report, change);
@@ -158,7 +158,8 @@ final class CommandTable {
       case Command.Drain drain ->
           few(Stream.concat(drain.networks().stream(), drain.scopes().stream()).toArray());
       case Command.Refresh refresh -> few(refresh.names(), DomainName::toString);
-      case Command.GiveBack give -> few(give.names(), DomainName::toString);
+      case Command.GiveBack give ->
+          give.plan() > 0 ? few(plan(give.plan())) : few(give.names(), DomainName::toString);
       case Command.Undrain undrain -> few("drain " + undrain.drain());
       case Command.SetRollOutPolicy set -> few("zone " + set.zone());
       case Command.ReportGate report -> few("zone " + report.zone(), "step " + report.step());

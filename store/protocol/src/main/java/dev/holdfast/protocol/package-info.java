@@ -14,8 +14,9 @@
 /// - `selection` selects the answer of a name from its definition, the verdicts and the drains.
 /// - `write` makes contents live, behind the fence, the freezes and the guards.
 /// - `sources` orders plan files, and retires the names that leave them.
-/// - `plans` opens, enacts, previews, rolls back and cleans up plans.
+/// - `plans` opens, enacts, previews and cleans up plans.
 /// - `controls` has freezes, guards, overrides, drains, roll-outs and access.
+/// - `undo` rolls back names and plans.
 /// - `zones` has zones, direct writes and signing.
 /// - `reports` has what planners report and read.
 ///

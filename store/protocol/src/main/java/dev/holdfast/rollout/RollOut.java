@@ -186,6 +186,22 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
             was.cachedUntil()));
   }
 
+  /// This roll-out after somebody has replaced one of its changes. The gate no longer sees that
+  /// change, so its pass opens only the first stage again.
+  public RollOut repaired(Change change) {
+    Stage was = stage();
+    return with(
+        new Stage(
+            0,
+            was.source(),
+            true,
+            was.changed(),
+            was.opened(),
+            change.revision(),
+            was.movedAt(),
+            was.cachedUntil()));
+  }
+
   public RollOut ended(Phase phase, End end) {
     return with(phase, stage(), progress.answer(), Optional.of(end));
   }

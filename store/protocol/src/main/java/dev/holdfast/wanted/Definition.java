@@ -102,6 +102,15 @@ public record Definition(List<PooledSet> pooled, List<Alias> aliases) {
     return Optional.empty();
   }
 
+  public Definition withTtl(RecordType type, int seconds) {
+    return new Definition(
+            pooled.stream().map(it -> it.type().equals(type) ? it.withTtl(seconds) : it).toList(),
+            aliases.stream()
+                .map(it -> it.type().equals(type) ? new Alias(type, seconds, it.target()) : it)
+                .toList())
+        .shared();
+  }
+
   /// This definition with only the types that `isKept` accepts.
   public Definition only(Predicate<RecordType> isKept) {
     return taking(isKept.negate(), NONE);

@@ -15,6 +15,10 @@ import java.util.stream.IntStream;
 ///   pending refresh can keep the name from having that answer
 public record NameCondition(
     Kind kind, List<Value> values, Obstacle obstacle, String guard, List<Choice> choices) {
+  /// The condition of a name whose only pools or ALIAS were replaced by hand.
+  public static final NameCondition STATIC =
+      new NameCondition(Kind.STATIC, List.of(), Obstacle.NONE, "", List.of());
+
   /// A name has the last of these that applies to it.
   public enum Kind {
     NORMAL,
@@ -22,6 +26,8 @@ public record NameCondition(
     DEGRADED,
     /// Some clients get values from outside their first pool.
     ON_FALLBACK,
+    /// A change by hand has replaced pools or an ALIAS with static records.
+    STATIC,
     /// A check has no verdict or only an old one, or an ALIAS has no addresses to follow.
     UNCHECKED,
     ANSWERS_DRAINED,
@@ -66,7 +72,7 @@ public record NameCondition(
     }
     Obstacle obstacle =
         switch (kind) {
-          case NORMAL, DEGRADED, ON_FALLBACK, UNCHECKED -> Obstacle.NONE;
+          case NORMAL, DEGRADED, ON_FALLBACK, STATIC, UNCHECKED -> Obstacle.NONE;
           case ANSWERS_DRAINED -> Obstacle.LAST_VALUE;
           case ANSWERS_DEAD, WITHDRAWN -> Obstacle.POLICY;
         };
@@ -120,6 +126,11 @@ public record NameCondition(
         obstacle == Obstacle.NONE ? Obstacle.NO_DEFINITION : obstacle,
         guard,
         choices);
+  }
+
+  /// This condition at a name of which some record set was made static by hand.
+  public NameCondition partlyStatic() {
+    return new NameCondition(worse(kind, Kind.STATIC), values, obstacle, guard, choices);
   }
 
   public NameCondition because(Obstacle cause) {

@@ -68,6 +68,10 @@ public record PooledSet(
     return lastResort.type();
   }
 
+  PooledSet withTtl(int seconds) {
+    return new PooledSet(lastResort.withTtl(seconds), pools, policy, rules, check);
+  }
+
   public List<Clients> conditions() {
     return rules.isEmpty() ? List.of() : rules.stream().map(Rule::clients).toList();
   }

@@ -152,6 +152,9 @@ final class GoldenScriptTest {
     if (what.equals("plans")) {
       return state.plans().all().stream().map(GoldenScriptTest::plan).toList();
     }
+    if (what.equals("rejections")) {
+      return ScriptViews.rejections(state);
+    }
     if (what.equals("audit")) {
       return ScriptViews.audit(state);
     }

@@ -96,7 +96,10 @@ final class ScriptCommand {
       case "retire" -> ScriptRetirement.permission(words);
       case "orphans" ->
           new Command.ReportOrphans(words.removeFirst(), ScriptRetirement.report(words));
-      case "give-back" -> new Command.GiveBack(names(words.get(0)));
+      case "give-back" ->
+          words.contains("plan")
+              ? new Command.GiveBack(List.of(), number(1))
+              : new Command.GiveBack(names(words.get(0)));
       case "freeze" -> new Command.Freeze(held());
       case "unfreeze" -> new Command.Unfreeze(held());
       case "drain" -> drain();
@@ -241,7 +244,14 @@ final class ScriptCommand {
         words.contains("to")
             ? new Command.Destination.Generation(Long.parseLong(words.getLast()))
             : new Command.Destination.Previous();
-    return new Command.RollBack(selection, destination, List.copyOf(overrides), freeze);
+    return new Command.RollBack(
+        selection,
+        destination,
+        List.copyOf(overrides),
+        freeze,
+        words.contains("type")
+            ? Optional.of(RecordType.of(words.get(words.indexOf("type") + 1)))
+            : Optional.empty());
   }
 
   private Command backends() {
@@ -264,9 +274,10 @@ final class ScriptCommand {
   }
 
   private Command put() {
+    boolean isStatic = words.remove("static");
     List<Command.Expectation> expectations = expectations();
     return new Command.PutRecordSets(
-        List.of(new Command.Put(name(0), recordSet(words.subList(1, words.size())))),
+        List.of(new Command.Put(name(0), recordSet(words.subList(1, words.size())), isStatic)),
         expectations,
         List.copyOf(overrides));
   }

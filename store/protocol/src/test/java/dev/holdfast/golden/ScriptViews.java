@@ -109,4 +109,15 @@ final class ScriptViews {
                         it.isHeld() ? "is held" : "waits")));
     return List.of(String.join(", ", facts));
   }
+
+  static List<String> rejections(State state) {
+    List<String> lines = new ArrayList<>();
+    state
+        .rejections()
+        .byName()
+        .forEach((owner, all) ->
+            all.forEach(
+                it -> lines.add("%s %s of plan %d".formatted(owner, it.type(), it.plan()))));
+    return lines.isEmpty() ? List.of("none") : lines;
+  }
 }

@@ -131,6 +131,7 @@ class FreezingTest {
     assertThat(store.state().freezes().ofEndpoint(DomainName.of("api.example.")))
         .map(freeze -> freeze.by().reason())
         .contains("rolled back: bad plan");
+    store.apply(new Command.Freeze(endpoints("api.example.")));
     assertThat(store.refusals(back(true))).containsExactly("frozen api.example.");
     store.apply(new Command.Unfreeze(endpoints("api.example.")));
     store.apply("ops", "", back(true));

@@ -149,7 +149,7 @@ class GuardingTest {
   }
 
   @Test
-  void onlyTheGuardsOfRemovalsLetARollBackPass() {
+  void theGuardsOnTheNumberOfAddressesLetARollBackPass() {
     store.apply(store.put("api.example.", a(1, 2)));
     store.apply(store.put("api.example.", a(1, 2, 8, 9)));
     store.apply(set("example.", Optional.empty(), noRemovals()));
@@ -162,8 +162,7 @@ class GuardingTest {
     store.apply(store.put("www.example.", a(1, 2)));
     store.apply(store.put("www.example.", a(1, 2, 3)));
     store.apply(set("example.", Optional.empty(), least(3)));
-    assertThat(store.refusals(rollBack("www.example.")))
-        .containsExactly("min-addresses www.example.");
+    assertThat(store.refusals(rollBack("www.example."))).isEmpty();
   }
 
   @Test

@@ -68,7 +68,7 @@ class ProvenancesTest {
   }
 
   @Test
-  void takesARollBackForAChangeOfAllThatTheWaitingPlanWouldChange() {
+  void marksOnlyTheRecordSetThatARollBackRestores() {
     enact(seal(FIRST, false, only(a(1))));
     enact(seal(FIRST, false, only(a(2))));
     seal(SECOND, false, RecordSets.of(a(2), TEXT));
@@ -80,8 +80,7 @@ class ProvenancesTest {
             List.of(),
             false));
 
-    assertThat(provenance())
-        .isEqualTo(byHand(SECOND, RecordSets.of(a(2), TEXT), RecordType.A, RecordType.TXT));
+    assertThat(provenance()).isEqualTo(byHand(SECOND, only(a(2)), RecordType.A));
   }
 
   @Test

@@ -231,7 +231,8 @@ class AuditTest {
                 empty.planners(),
                 empty.drains(),
                 empty.sources(),
-                empty.verdicts()));
+                empty.verdicts(),
+                empty.rejections()));
     apply(1);
 
     List<AuditEntry> entries = entries(after(0));

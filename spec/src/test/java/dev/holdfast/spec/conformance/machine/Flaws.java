@@ -79,7 +79,7 @@ record Flaws(State state, InitialState setting) {
               var reviewed,
               boolean wantedOnly) ->
           new Command.EnactPlan(generation, scope, mode, overrides, reviewed, wantedOnly);
-      case Command.RollBack(var selection, var destination, var _, boolean freeze) ->
+      case Command.RollBack(var selection, var destination, var _, boolean freeze, var _) ->
           new Command.RollBack(selection, destination, overrides, freeze);
       case Command.DeleteRecordSets(var deletions, var expectations, var _) ->
           new Command.DeleteRecordSets(deletions, expectations, overrides);

@@ -61,7 +61,8 @@ record StateBuilder(SpecState seen, InitialState setting) {
         start.planners(),
         start.drains(),
         start.sources(),
-        start.verdicts());
+        start.verdicts(),
+        start.rejections());
   }
 
   private Zone zone() {

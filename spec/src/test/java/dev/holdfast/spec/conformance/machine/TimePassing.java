@@ -73,6 +73,7 @@ final class TimePassing {
         state.planners(),
         state.drains(),
         state.sources(),
-        state.verdicts());
+        state.verdicts(),
+        state.rejections());
   }
 }

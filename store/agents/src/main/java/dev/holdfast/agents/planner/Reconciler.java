@@ -54,7 +54,8 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
       return Verdict.leave(Cause.FILE_ERROR, "Its ALIAS leads back to the name itself");
     }
     Command.Desired desired = desired(name);
-    return HandEdits.merged(desired.contents(), intent(desired), name.provenance(), name.wanted())
+    return HandEdits.BY_RECORD_SET
+        .merged(desired.contents(), intent(desired), name.provenance(), name.wanted())
         .map(wanted -> inFiles(name, desired, wanted))
         .orElseGet(() ->
             Verdict.leave(
@@ -138,7 +139,9 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
     // Otherwise a return of the files to their earlier entry would look like no change at all.
     boolean endsEdit =
         name.provenance() instanceof Provenance.ByHand
-            && HandEdits.outlasting(desired.contents(), intent, name.provenance()).isEmpty();
+            && HandEdits.BY_NAME
+                .outlasting(desired.contents(), intent, name.provenance())
+                .isEmpty();
     boolean isLive = !endsEdit && isSame(name, wanted, name.wanted());
     boolean needsPlan =
         name.waiting().map(plan -> !brings(plan, name, desired, wanted)).orElse(!isLive)

@@ -79,13 +79,16 @@ public final class FreezeTransitions {
         : Transition.of(state, new Outcome.Refused(refusals));
   }
 
-  /// The freezes in force on exactly what is named.
+  /// The freezes in force on exactly what is named. That of a roll-back gives way to an operator's.
   private static List<Freeze> found(Freezes freezes, Command.Held held) {
     return switch (held) {
       case Command.Held.WholeStore() -> freezes.ofStore().stream().toList();
       case Command.Held.WholeZone(DomainName zone) -> freezes.ofZone(zone).stream().toList();
       case Command.Held.Endpoints(var endpoints) ->
-          endpoints.stream().flatMap(owner -> freezes.ofEndpoint(owner).stream()).toList();
+          endpoints.stream()
+              .flatMap(owner -> freezes.ofEndpoint(owner).stream())
+              .filter(it -> !it.isOfRollBack())
+              .toList();
     };
   }
 

@@ -9,7 +9,7 @@ import static dev.holdfast.access.Role.READER;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.plans.RollBackTransition;
+import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.State;
@@ -48,7 +48,7 @@ final class NeededRoles {
           List.of(Need.at(PLANNER, stage.endpoints(), Command.Desired::owner));
       case Command.SealPlan seal -> List.of(Need.at(PLANNER, planned(state, seal.generation())));
       case Command.EnactPlan enact -> List.of(Need.at(ENACTOR, enacted(state, enact)));
-      case Command.RollBack back -> List.of(Need.at(OPERATOR, rolledBack(state, back)));
+      case Command.RollBack back -> List.of(Need.at(OPERATOR, PlanChanges.selected(state, back)));
       case Command.PutRecordSets put ->
           List.of(
               Need.at(OPERATOR, put.puts(), one -> one.endpoint(state)),
@@ -84,7 +84,10 @@ final class NeededRoles {
       case Command.Drain drain ->
           List.of(new Need(OPERATOR, drain.scopes().stream().map(Area.All::new)));
       case Command.Refresh _ -> List.of();
-      case Command.GiveBack give -> List.of(Need.at(OPERATOR, give.names()));
+      case Command.GiveBack give ->
+          List.of(
+              Need.at(OPERATOR, give.names()),
+              Need.at(OPERATOR, state.rejections().ofRollBack(give.plan()).keySet()));
       case Command.Undrain undrain -> List.of(new Need(OPERATOR, drained(state, undrain)));
       case Command.SetRollOutPolicy set -> List.of(Need.of(ADMIN, governed(set)));
       case Command.ReportGate report -> List.of(Need.of(ENACTOR, Area.zone(report.zone())));
@@ -150,14 +153,6 @@ final class NeededRoles {
     return switch (enact.scope()) {
       case Command.Scope.All() -> planned(state, enact.generation());
       case Command.Scope.Named(var endpoints) -> endpoints;
-    };
-  }
-
-  private static Collection<DomainName> rolledBack(State state, Command.RollBack back) {
-    return switch (back.selection()) {
-      case Command.Selection.Endpoints(var endpoints) -> endpoints;
-      case Command.Selection.LiveFrom(long generation) ->
-          RollBackTransition.liveFrom(state, generation);
     };
   }
 

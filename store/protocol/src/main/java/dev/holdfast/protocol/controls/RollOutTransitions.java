@@ -12,6 +12,7 @@ import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.Edit;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.Undo;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.Gate;
@@ -19,12 +20,13 @@ import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.zone.Zone;
-import dev.holdfast.zone.Zones;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -218,13 +220,10 @@ public final class RollOutTransitions {
       Map<DomainName, RollOut.Copy> copies,
       Command.Mode mode,
       Change change) {
-    LiveWriter writer =
-        new LiveWriter(
-            state, new Writer.Abort(), state.lastGeneration(), mode, OverrideUse.none(), change);
-    Zones zones = state.zones();
+    SequencedMap<DomainName, Edit> earlier = new LinkedHashMap<>();
     copies.forEach((owner, copy) ->
-        writer.write(zones.at(zones.nameIn(apex, owner)), new Edit(copy.wanted(), copy.pools())));
-    return writer.conclude();
+        earlier.put(state.zones().nameIn(apex, owner), new Edit(copy.wanted(), copy.pools())));
+    return Undo.restore(state, new Writer.Abort(), earlier, mode, OverrideUse.none(), change);
   }
 
   private static SortedTable<DomainName, RollOut.Copy> notRestored(

@@ -96,7 +96,8 @@ public record FilesPreview(
         .ownerOf(name)
         .filter(it ->
             !it.equals(source)
-                && HandEdits.merged(
+                && HandEdits.BY_RECORD_SET
+                    .merged(
                         desired.contents(),
                         desired.intent().orElse(Intent.NONE),
                         name.provenance(),

@@ -64,7 +64,7 @@ final class OldPlanRules {
   /// Before `ROLL_BACK_OF_CHANGES`, the roll-back of a plan restores all endpoints at which the
   /// plan is live, whether it changed them or not.
   static List<DomainName> liveFrom(State state, long generation) {
-    if (RollBackTransition.isKnownCleaned(state, generation)) {
+    if (PlanChanges.isKnownCleaned(state, generation)) {
       return liveInZones(state, generation);
     }
     return switch (PlanLookup.sealed(state, generation)) {

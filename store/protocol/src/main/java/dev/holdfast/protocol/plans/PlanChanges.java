@@ -5,6 +5,8 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.DomainName;
@@ -34,6 +36,19 @@ public record PlanChanges(
   /// All lists are empty unless the plan of `generation` is sealed or cleaned.
   public static PlanChanges of(State state, long generation) {
     PlanChanges found = new PlanChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    if (state.has(Feature.ONE_UNDO)) {
+      state
+          .plans()
+          .find(generation)
+          .filter(plan -> !(plan instanceof Plan.Open))
+          .map(plan -> PlanEdits.of(state, plan))
+          .ifPresent(edits ->
+              edits
+                  .names()
+                  .filter(name -> name.endpoint().isPresent())
+                  .forEach(name -> found.add(state, edits, name)));
+      return found;
+    }
     state
         .plans()
         .find(generation)
@@ -54,6 +69,46 @@ public record PlanChanges(
                   }
                 }));
     return found;
+  }
+
+  /// The endpoints that a roll-back may restore; none if its plan is not known.
+  public static List<DomainName> selected(State state, Command.RollBack command) {
+    return switch (command.selection()) {
+      case Command.Selection.Endpoints(var endpoints) -> endpoints;
+      case Command.Selection.LiveFrom(long plan) ->
+          state.has(Feature.ROLL_BACK_OF_CHANGES)
+              ? of(state, plan).current()
+              : OldPlanRules.liveFrom(state, plan);
+    };
+  }
+
+  /// The refusal of a roll-back whose plan is open or missing.
+  public static Optional<Refusal> whyUnknown(State state, long generation) {
+    return !isKnownCleaned(state, generation)
+            && PlanLookup.sealed(state, generation)
+                instanceof PlanLookup.Missing<Plan.Sealed>(Refusal refusal)
+        ? Optional.of(refusal)
+        : Optional.empty();
+  }
+
+  static boolean isKnownCleaned(State state, long generation) {
+    return state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)
+        && state.plans().find(generation).orElse(null) instanceof Plan.Cleaned;
+  }
+
+  private void add(State state, PlanEdits edits, NameState name) {
+    Endpoint endpoint = name.endpoint().orElseThrow();
+    if (edits.standsFor(author(state, endpoint))
+        || !edits.inForce(name).isEmpty()
+        || isAsAddedBelowWildcard(name, edits.firstGeneration())) {
+      current.add(name.owner());
+    } else if (wasChangedBy(endpoint, edits.plan())
+        || endpoint.history().stream()
+            .anyMatch(past -> edits.standsFor(past.change().generation()))) {
+      replaced.add(name.owner());
+    } else if (mayBeChangedBy(state, endpoint, edits.plan())) {
+      unknown.add(name.owner());
+    }
   }
 
   /// The generation that gave the endpoint its live contents; 0 if that is not known.

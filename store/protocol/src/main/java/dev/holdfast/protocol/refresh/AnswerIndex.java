@@ -4,6 +4,7 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.Drains;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
@@ -159,8 +160,13 @@ public final class AnswerIndex {
             });
   }
 
+  /// Whether it has pools of an earlier release, or its files have some that a put may have
+  /// replaced.
   private static boolean hasPools(Optional<Endpoint> endpoint) {
-    return endpoint.isPresent() && !endpoint.get().pools().isEmpty();
+    return endpoint.isPresent()
+        && (!endpoint.get().pools().isEmpty()
+            || endpoint.get().provenance() instanceof Provenance.ByHand edit
+                && !edit.definition().isEmpty());
   }
 
   /// The endpoints of an outer zone get other names when a zone within it is created or deleted.

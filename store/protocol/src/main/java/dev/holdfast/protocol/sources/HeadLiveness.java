@@ -185,7 +185,7 @@ public final class HeadLiveness {
           .withRolledBack(stored.rolledBack().plus(owner, change.revision()))
           .doubted(change);
     }
-    if (stored.rolledBack().containsKey(owner) && !isByHand) {
+    if (stored.rolledBack().containsKey(owner) && (!isByHand || isCorrected(was, is))) {
       SourceZone released = stored.withRolledBack(stored.rolledBack().minus(owner));
       return isOfSource ? released : released.doubted(change);
     }
@@ -195,6 +195,14 @@ public final class HeadLiveness {
                 || isAwaited(was))
         ? stored.doubted(change)
         : stored;
+  }
+
+  /// Whether the roll-back has ended, while another change by hand stays.
+  private boolean isCorrected(NameState was, NameState is) {
+    return after.rejections().at(is.owner()).isEmpty()
+        && was.provenance() instanceof Provenance.ByHand then
+        && is.provenance() instanceof Provenance.ByHand now
+        && !now.types().containsAll(then.types());
   }
 
   private boolean overtakes(NameState was, NameState is) {

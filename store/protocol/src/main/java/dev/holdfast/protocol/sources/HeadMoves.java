@@ -380,9 +380,10 @@ public final class HeadMoves {
 
   /// A name can be rolled back while it is in no head, and that can outlast its return to the
   /// files.
-  private static boolean isRolledBack(NameState name) {
+  private boolean isRolledBack(NameState name) {
     return name.provenance() instanceof Provenance.ByHand
-        && name.endpoint().orElseThrow().lastEdit().change().isUndo();
+        && (name.endpoint().orElseThrow().lastEdit().change().isUndo()
+            || !state.rejections().at(name.owner()).isEmpty());
   }
 
   private void mark(SourceZone stored, DomainName owner) {

@@ -158,10 +158,25 @@ public sealed interface Command {
   ///
   /// @param freeze whether to freeze the endpoints afterwards, so that the next plan cannot undo
   ///   the roll-back unnoticed
+  /// @param type the only record set to roll back at each endpoint; absent for all
   @Stored(5)
   record RollBack(
-      Selection selection, Destination destination, List<Long> overrides, boolean freeze)
-      implements Command, Urgent {}
+      Selection selection,
+      Destination destination,
+      List<Long> overrides,
+      boolean freeze,
+      @Since(Feature.ONE_UNDO) Optional<RecordType> type)
+      implements Command, Urgent {
+
+    public RollBack(
+        Selection selection, Destination destination, List<Long> overrides, boolean freeze) {
+      this(selection, destination, overrides, freeze, Optional.empty());
+    }
+
+    public boolean covers(RecordType other) {
+      return type.isEmpty() || type.get().equals(other);
+    }
+  }
 
   /// Writes record sets without a plan, under a new generation. Each one replaces the record set of
   /// its type, and the other record sets of its endpoint stay as they are.
@@ -433,10 +448,19 @@ public sealed interface Command {
     }
   }
 
-  /// Ends the changes by hand at names. Their planner then plans them as it would any edit.
+  /// Ends the changes by hand and the rejections at names. Their planner then plans them as it
+  /// would any edit.
+  ///
+  /// @param plan whose roll-back ends at all names, with its freezes; 0 for none
   @Stored(41)
   @Since(Feature.DEFINITIONS)
-  record GiveBack(List<DomainName> names) implements Command, Bookkeeping, AddsNothing {}
+  record GiveBack(List<DomainName> names, @Since(Feature.ONE_UNDO) long plan)
+      implements Command, Bookkeeping, AddsNothing {
+
+    public GiveBack(List<DomainName> names) {
+      this(names, 0);
+    }
+  }
 
   /// Sets how plans may change a zone. A running roll-out goes on at its first stage.
   ///
@@ -647,7 +671,14 @@ public sealed interface Command {
 
   record ReportedDrift(DomainName owner, Drift drift) {}
 
-  record Put(DomainName owner, RecordSet recordSet) {
+  /// @param isStatic whether the record set replaces pools or an ALIAS even if it repeats their
+  ///   answer
+  record Put(DomainName owner, RecordSet recordSet, @Since(Feature.ONE_UNDO) boolean isStatic) {
+
+    public Put(DomainName owner, RecordSet recordSet) {
+      this(owner, recordSet, false);
+    }
+
     public DomainName endpoint(State state) {
       return state.endpointOf(owner, recordSet.type());
     }

@@ -157,7 +157,8 @@ public sealed interface Outcome {
     }
   }
 
-  /// @param generation the new generation, under which the old contents are live
+  /// @param generation the new generation, under which the old contents are live; 0 if nothing was
+  ///   restored or rejected
   /// @param frozen whether the endpoints are frozen from now on
   @Stored(5)
   record RolledBack(long generation, int endpoints, boolean frozen) implements Outcome {}

@@ -1319,6 +1319,21 @@ public sealed interface Refusal {
     }
   }
 
+  /// The plan would bring a value that the roll-back of `plan` has rejected.
+  @Stored(151)
+  @Since(Feature.ONE_UNDO)
+  record Rejected(DomainName name, String type, long plan, String author)
+      implements Refusal, OfEndpoint {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.ROLLED_BACK,
+          name.toString(),
+          "no value that was rolled back",
+          "%s as in plan %d".formatted(type, plan));
+    }
+  }
+
   @Stored(142)
   @Since(Feature.SOURCES)
   record NotNewer(DomainName zone, String source, Standing standing) implements Refusal {

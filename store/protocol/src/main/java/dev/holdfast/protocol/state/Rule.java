@@ -69,6 +69,10 @@ public final class Rule {
   public static final String NOT_IN_PLAN = "not-in-plan";
   public static final String NOT_IN_HISTORY = "not-in-history";
   public static final String NOT_LIVE = "not-live";
+
+  /// No plan may bring a value that a roll-back has rejected.
+  public static final String ROLLED_BACK = "rolled-back";
+
   public static final String NO_SUCH_ZONE = "no-such-zone";
   public static final String ZONE_EXISTS = "zone-exists";
   public static final String ZONE_OVERLAP = "zone-overlap";

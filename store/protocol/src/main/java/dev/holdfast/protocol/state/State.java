@@ -13,6 +13,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.Plans;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rejection.Rejections;
 import dev.holdfast.source.Sources;
 import dev.holdfast.zone.Zones;
 import java.time.Instant;
@@ -33,6 +34,7 @@ import org.pcollections.TreePMap;
 /// @param drains the networks that operators have taken out of pools
 /// @param sources the newest plan files that the store has accepted
 /// @param verdicts what the planners have agreed about backends
+/// @param rejections the values that operators have rolled back
 public record State(
     Rules rules,
     Counters counters,
@@ -48,7 +50,8 @@ public record State(
     Planners planners,
     Drains drains,
     Sources sources,
-    Verdicts verdicts) {
+    Verdicts verdicts,
+    Rejections rejections) {
 
   /// The state of a new cluster.
   public static final State EMPTY =
@@ -67,7 +70,8 @@ public record State(
           Planners.NONE,
           Drains.NONE,
           Sources.NONE,
-          Verdicts.NONE);
+          Verdicts.NONE,
+          Rejections.NONE);
 
   /// The empty state of a log that begins in a format version.
   public static State begunIn(int format) {
@@ -142,26 +146,82 @@ public record State(
   /// This state under other rules.
   public State with(Rules changed) {
     return new State(
-        changed, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains, sources, verdicts);
+        changed,
+        counters,
+        zones,
+        plans,
+        targets,
+        backends,
+        freezes,
+        overrides,
+        access,
+        requests,
+        audit,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State with(Counters changed) {
     return new State(
-        rules, changed, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains, sources, verdicts);
+        rules,
+        changed,
+        zones,
+        plans,
+        targets,
+        backends,
+        freezes,
+        overrides,
+        access,
+        requests,
+        audit,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State with(Zones changed) {
     return new State(
-        rules, counters, changed, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains, sources, verdicts);
+        rules,
+        counters,
+        changed,
+        plans,
+        targets,
+        backends,
+        freezes,
+        overrides,
+        access,
+        requests,
+        audit,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State with(Plans changed) {
     return new State(
-        rules, counters, zones, changed, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains, sources, verdicts);
+        rules,
+        counters,
+        zones,
+        changed,
+        targets,
+        backends,
+        freezes,
+        overrides,
+        access,
+        requests,
+        audit,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State with(Plan changed) {
@@ -170,54 +230,174 @@ public record State(
 
   public State with(Targets changed) {
     return new State(
-        rules, counters, zones, plans, changed, backends, freezes, overrides, access, requests,
-        audit, planners, drains, sources, verdicts);
+        rules,
+        counters,
+        zones,
+        plans,
+        changed,
+        backends,
+        freezes,
+        overrides,
+        access,
+        requests,
+        audit,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State with(BackendReports changed) {
     return new State(
-        rules, counters, zones, plans, targets, changed, freezes, overrides, access, requests,
-        audit, planners, drains, sources, verdicts);
+        rules,
+        counters,
+        zones,
+        plans,
+        targets,
+        changed,
+        freezes,
+        overrides,
+        access,
+        requests,
+        audit,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State with(Planners changed) {
     return new State(
-        rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, changed, drains, sources, verdicts);
+        rules,
+        counters,
+        zones,
+        plans,
+        targets,
+        backends,
+        freezes,
+        overrides,
+        access,
+        requests,
+        audit,
+        changed,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State with(Drains changed) {
     return new State(
-        rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, changed, sources, verdicts);
+        rules,
+        counters,
+        zones,
+        plans,
+        targets,
+        backends,
+        freezes,
+        overrides,
+        access,
+        requests,
+        audit,
+        planners,
+        changed,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State with(Sources changed) {
     return changed == sources
         ? this
         : new State(
-            rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-            audit, planners, drains, changed, verdicts);
+            rules,
+            counters,
+            zones,
+            plans,
+            targets,
+            backends,
+            freezes,
+            overrides,
+            access,
+            requests,
+            audit,
+            planners,
+            drains,
+            changed,
+            verdicts,
+            rejections);
   }
 
   public State with(Verdicts changed) {
     return changed == verdicts
         ? this
         : new State(
+            rules,
+            counters,
+            zones,
+            plans,
+            targets,
+            backends,
+            freezes,
+            overrides,
+            access,
+            requests,
+            audit,
+            planners,
+            drains,
+            sources,
+            changed,
+            rejections);
+  }
+
+  public State with(Rejections changed) {
+    return changed == rejections
+        ? this
+        : new State(
             rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-            audit, planners, drains, sources, changed);
+            audit, planners, drains, sources, verdicts, changed);
   }
 
   public State with(Freezes changed) {
     return new State(
-        rules, counters, zones, plans, targets, backends, changed, overrides, access, requests,
-        audit, planners, drains, sources, verdicts);
+        rules,
+        counters,
+        zones,
+        plans,
+        targets,
+        backends,
+        changed,
+        overrides,
+        access,
+        requests,
+        audit,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State withOverrides(TreePMap<Long, GuardOverride> changed) {
     return new State(
-        rules, counters, zones, plans, targets, backends, freezes, changed, access, requests, audit,
-        planners, drains, sources, verdicts);
+        rules,
+        counters,
+        zones,
+        plans,
+        targets,
+        backends,
+        freezes,
+        changed,
+        access,
+        requests,
+        audit,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   /// This state with access control switched off, for trying a change regardless of its caller.
@@ -227,19 +407,61 @@ public record State(
 
   public State with(Access changed) {
     return new State(
-        rules, counters, zones, plans, targets, backends, freezes, overrides, changed, requests,
-        audit, planners, drains, sources, verdicts);
+        rules,
+        counters,
+        zones,
+        plans,
+        targets,
+        backends,
+        freezes,
+        overrides,
+        changed,
+        requests,
+        audit,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State with(RequestTable changed) {
     return new State(
-        rules, counters, zones, plans, targets, backends, freezes, overrides, access, changed,
-        audit, planners, drains, sources, verdicts);
+        rules,
+        counters,
+        zones,
+        plans,
+        targets,
+        backends,
+        freezes,
+        overrides,
+        access,
+        changed,
+        audit,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 
   public State with(AuditLog changed) {
     return new State(
-        rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        changed, planners, drains, sources, verdicts);
+        rules,
+        counters,
+        zones,
+        plans,
+        targets,
+        backends,
+        freezes,
+        overrides,
+        access,
+        requests,
+        changed,
+        planners,
+        drains,
+        sources,
+        verdicts,
+        rejections);
   }
 }

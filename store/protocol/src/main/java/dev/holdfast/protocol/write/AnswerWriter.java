@@ -4,6 +4,7 @@ import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.selection.Answer;
@@ -83,7 +84,19 @@ public final class AnswerWriter {
 
   /// Whether the name has a definition, or needs one to fail over.
   public boolean hasCondition(NameState name) {
-    return !name.definition().isEmpty() || liveDefinition.isMissing(name);
+    return !name.definition().isEmpty() || liveDefinition.isMissing(name) || isStaticByHand(name);
+  }
+
+  /// Pools that were rolled back are not missed.
+  private boolean isStaticByHand(NameState name) {
+    return name.provenance() instanceof Provenance.ByHand edit
+        && edit.types().stream()
+            .anyMatch(type ->
+                edit.definition().has(type)
+                    && !name.definition().has(type)
+                    && name.contents().has(type)
+                    && state.rejections().against(name.owner(), edit.wanted()).stream()
+                        .noneMatch(it -> it.type().equals(type)));
   }
 
   /// The condition of a name that [has one][#hasCondition]. This writes nothing.
@@ -96,7 +109,11 @@ public final class AnswerWriter {
           ? NameCondition.unchecked(Obstacle.NO_DEFINITION)
           : judge(name, overrides.fork()).condition().lackingCheck();
     }
-    return judge(name, overrides.fork()).condition();
+    if (name.definition().isEmpty()) {
+      return NameCondition.STATIC;
+    }
+    NameCondition condition = judge(name, overrides.fork()).condition();
+    return isStaticByHand(name) ? condition.partlyStatic() : condition;
   }
 
   public void refresh(NameState name) {
@@ -210,7 +227,7 @@ public final class AnswerWriter {
   }
 
   private boolean isFrozen(NameState name) {
-    return state.freezes().holding(name.zone().orElseThrow().name(), name.owner()).isPresent();
+    return state.freezes().stoppingAll(name.zone().orElseThrow().name(), name.owner()).isPresent();
   }
 
   private Judgement judgeAlone(NameState name, OverrideUse needed) {

@@ -41,12 +41,15 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
     Intent intent = plan.contents().intent(owner);
     Wanted live = name.wanted();
     Provenance mark = plan.origin().followsFiles() ? name.provenance() : Provenance.UNKNOWN;
-    return HandEdits.merged(stated, intent, mark, live)
+    HandEdits handEdits = plan.origin().handEdits();
+    return handEdits
+        .merged(stated, intent, mark, live)
         .map(wanted ->
             new Edit(
                 wanted,
                 Pools.NONE,
-                HandEdits.outlasting(stated, intent, mark)
+                handEdits
+                    .outlasting(stated, intent, mark)
                     .map(edit ->
                         Provenance.of(
                             plan.origin().files(),

@@ -6,6 +6,7 @@ import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
@@ -23,6 +24,7 @@ public final class LiveWriter {
 
   private final State state;
 
+  private final Writer writer;
   private final long generation;
   private final Command.Mode mode;
   private final OverrideUse overrides;
@@ -30,6 +32,7 @@ public final class LiveWriter {
 
   private final ContentRules contentRules;
   private final WriteGuards guards;
+  private final RejectedValues rejected;
   private final Proposals proposals;
 
   private final Draft draft;
@@ -46,6 +49,7 @@ public final class LiveWriter {
       Change change) {
     this.state = state;
 
+    this.writer = writer;
     this.generation = generation;
     this.mode = mode;
     this.overrides = overrides;
@@ -54,6 +58,7 @@ public final class LiveWriter {
     this.contentRules = new ContentRules(state, writer, overrides);
     this.guards = new WriteGuards(state, generation, writer, overrides);
     this.proposals = new Proposals(state, writer, generation, change);
+    this.rejected = new RejectedValues(state.rejections(), writer, generation);
     this.draft = new Draft(state.zones());
   }
 
@@ -76,7 +81,11 @@ public final class LiveWriter {
       return;
     }
     // ~IsHeldUp(e)
-    Optional<Freeze> freeze = state.freezes().holding(name.zone().get().name(), name.owner());
+    DomainName apex = name.zone().get().name();
+    Optional<Freeze> freeze =
+        writer.repairs()
+            ? state.freezes().stoppingAll(apex, name.owner())
+            : state.freezes().holding(apex, name.owner());
     if (freeze.isPresent()) {
       refuse(new Refusal.Frozen(name.owner(), freeze.get()));
       return;
@@ -130,6 +139,7 @@ public final class LiveWriter {
     Optional<Refusal> invalid =
         contentRules
             .refusal(proposal)
+            .or(() -> rejected.refusal(proposal))
             .or(() -> proposals.unchecked(proposal))
             .or(() ->
                 proposals
@@ -157,7 +167,7 @@ public final class LiveWriter {
         next = next.drawingGeneration();
       }
     }
-    return overrides.consumed(next);
+    return overrides.consumed(next.with(rejected.after(draft)));
   }
 
   /// What a command has written, and what was refused.

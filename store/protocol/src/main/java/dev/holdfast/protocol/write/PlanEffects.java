@@ -233,7 +233,7 @@ public final class PlanEffects {
 
   /// The plan's contents as [LiveWriter] would write them. Whether the nodes keep the DS of an
   /// inner zone depends on that zone, so a DS that the plan lacks is taken to stay.
-  private static RecordSets asWritten(NameState name, RecordSets planned) {
+  public static RecordSets asWritten(NameState name, RecordSets planned) {
     Zone zone = name.zone().orElseThrow();
     RecordSets contents =
         zone.signing().isPresent()

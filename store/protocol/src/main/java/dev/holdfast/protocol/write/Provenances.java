@@ -2,27 +2,22 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.HandEdits;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.state.Transition;
-import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rejection.Rejection;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,7 +114,36 @@ public final class Provenances {
               ? stored
               : afterHandEdit(before, stored, contents, false);
       case WHOLE_NAME -> afterHandEdit(before, stored, contents, true);
+      case WITH_REJECTED -> afterRollBack(before, contents);
     };
+  }
+
+  /// The mark takes only rejected values from a waiting plan, so that a correction in it still
+  /// counts as a change of the files.
+  private Provenance afterRollBack(NameState before, Wanted contents) {
+    Provenance earlier = before.provenance();
+    Optional<Plan.Sealed> overtaken =
+        waiting(before).filter(plan -> !plan.origin().keepsHandEdits());
+    if (overtaken.isEmpty() && earlier instanceof Provenance.Unknown && !hasPlanner(before)) {
+      return earlier;
+    }
+    Wanted known = before.wanted();
+    List<RecordType> types = new ArrayList<>(known.differing(contents));
+    if (earlier instanceof Provenance.ByHand edit) {
+      known = edit.wanted();
+      types.addAll(edit.types());
+    }
+    Wanted files = overtaken.map(plan -> plan.contents().wanted(before.owner())).orElse(known);
+    List<RecordType> rejected =
+        state.rejections().against(before.owner(), files).stream().map(Rejection::type).toList();
+    Wanted planned = known.taking(rejected, files).orElse(files);
+    types.addAll(rejected);
+    types.retainAll(planned.differing(contents));
+    return Provenance.of(
+        overtaken.map(plan -> plan.origin().files()).orElse(earlier.files()),
+        planned,
+        types,
+        contents);
   }
 
   private Provenance afterHandEdit(
@@ -139,7 +163,11 @@ public final class Provenances {
       files = overtaken.get().origin().files();
       planned = plan.wanted(before.owner());
       if (overtaken.get().statesDefinitions()) {
-        HandEdits.outlasting(planned.contents(), plan.intent(before.owner()), earlier)
+        overtaken
+            .get()
+            .origin()
+            .handEdits()
+            .outlasting(planned.contents(), plan.intent(before.owner()), earlier)
             .ifPresent(edit -> types.addAll(edit.types()));
       }
     } else if (earlier instanceof Provenance.ByHand edit) {
@@ -181,23 +209,5 @@ public final class Provenances {
           });
     }
     return marked.isEmpty() ? state : state.with(state.zones().with(marked));
-  }
-
-  public static Transition giveBack(State state, Command.GiveBack command) {
-    Map<DomainName, EndpointUpdate> given = new LinkedHashMap<>();
-    for (DomainName owner : command.names()) {
-      NameState name = state.zones().at(owner);
-      if (name.provenance() instanceof Provenance.ByHand edit) {
-        // No files have brought these contents, so the plan that replaces them is no return.
-        FilesVersion files = state.sources().have(name) ? FilesVersion.UNKNOWN : edit.files();
-        given.put(
-            name.owner(),
-            new EndpointUpdate(
-                name, name.endpoint().orElseThrow().with(new Provenance.Planned(files))));
-      }
-    }
-    return Transition.of(
-        given.isEmpty() ? state : state.with(state.zones().with(given.values())),
-        new Outcome.GivenBack(List.copyOf(given.keySet())));
   }
 }

@@ -18,6 +18,7 @@ import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,7 @@ final class StageLimit {
     private final Map<DomainName, Optional<RollOut.Copy>> copies = new TreeMap<>();
 
     private boolean addsNames;
+    private boolean repairs;
   }
 
   private final State state;
@@ -91,6 +93,9 @@ final class StageLimit {
           copy ->
               copy.taking(types, update.after().live().wanted())
                   .filter(_ -> state.has(Feature.DEFINITIONS)));
+      if (state.has(Feature.ONE_UNDO) && replacesStaged(update.before(), types)) {
+        writesIn(zone).repairs = true;
+      }
     } else if (kind == ChangeKind.RETURN) {
       revise(update, Optional::of);
     }
@@ -104,6 +109,15 @@ final class StageLimit {
     } else {
       writesIn(zone).addsNames = true;
     }
+  }
+
+  private static boolean replacesStaged(NameState name, List<RecordType> types) {
+    return name.zone()
+        .flatMap(Zone::rollOut)
+        .filter(RollOut::isRunning)
+        .map(it -> it.copies().get(name.owner().plain()))
+        .filter(copy -> !Collections.disjoint(copy.wanted().differing(name.wanted()), types))
+        .isPresent();
   }
 
   /// An operator who repairs a name during a roll-out must not lose that repair to the abort.
@@ -182,6 +196,9 @@ final class StageLimit {
           writes.staged.isEmpty()
               ? before.rollOut().orElseThrow()
               : withStaged(before, writes.staged, change);
+      if (writes.repairs) {
+        next = next.repaired(change);
+      }
       for (var copy : writes.copies.entrySet()) {
         next =
             next.with(

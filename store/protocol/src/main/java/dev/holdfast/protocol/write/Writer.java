@@ -12,8 +12,8 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import java.util.Set;
 
-/// Who makes contents live. The fence and the freezes hold for every writer, and [#rules] is the
-/// table of the rules that differ.
+/// Who makes contents live. The fence and operators' freezes hold for every writer, and [#rules] is
+/// the table of the rules that differ.
 public sealed interface Writer {
 
   /// The enactment of a plan.
@@ -46,6 +46,9 @@ public sealed interface Writer {
   /// A roll-back. It only restores contents that the guards have let through before.
   record RollBack() implements Writer {}
 
+  /// A roll-back before format 8.
+  record OldRollBack() implements Writer {}
+
   /// The abort of a roll-out. A failing gate causes it, so nobody is there to grant an override.
   record Abort() implements Writer {}
 
@@ -72,7 +75,10 @@ public sealed interface Writer {
       case Import _ -> new Row(Counted.YES, Staged.YES, Guarded.FULLY, ByHand.YES);
       case Direct _ -> new Row(Counted.YES, Staged.NO, Guarded.FULLY, ByHand.YES);
       case Retiring _ -> new Row(Counted.NO, Staged.NO, Guarded.FULLY, ByHand.NO);
-      case RollBack _ -> new Row(Counted.NO, Staged.NO, Guarded.EXCEPT_REMOVALS, ByHand.WHOLE_NAME);
+      case RollBack _ ->
+          new Row(Counted.NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.WITH_REJECTED);
+      case OldRollBack _ ->
+          new Row(Counted.NO, Staged.NO, Guarded.EXCEPT_REMOVALS, ByHand.WHOLE_NAME);
       case Abort _ -> new Row(Counted.NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.NO);
       case Drain _ -> new Row(Counted.AS_FAIL_OVER, Staged.NO, Guarded.FULLY, ByHand.NO);
       case Refresh _ -> new Row(Counted.AS_FAIL_OVER, Staged.NO, Guarded.AS_ANSWER, ByHand.NO);
@@ -82,7 +88,12 @@ public sealed interface Writer {
 
   /// Whether the writer restores what was wanted before.
   default boolean undoes() {
-    return this instanceof RollBack || this instanceof Abort;
+    return this instanceof RollBack || this instanceof OldRollBack || this instanceof Abort;
+  }
+
+  /// Whether the writer may change a name that a roll-back has frozen.
+  default boolean repairs() {
+    return undoes() || this instanceof Direct;
   }
 
   /// The rules for one writer.
@@ -131,6 +142,8 @@ public sealed interface Writer {
     YES,
     /// The mark also covers the record sets that a waiting plan would have changed.
     WHOLE_NAME,
+    /// The mark also covers the record sets at which the files want a rejected value.
+    WITH_REJECTED,
     NO
   }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.Edit;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
 import dev.holdfast.protocol.write.Writer;
@@ -18,6 +19,7 @@ import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Placeholder;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// PutRecordSets, DeleteRecordSets and Transact: the changes that need no plan. Each draws a
 /// generation and makes it live in the same step, at all of its endpoints or at none.
@@ -54,7 +57,7 @@ public final class DirectWrites {
       DomainName endpoint = put.endpoint(state);
       WantedContents before = wanted(state, endpoint, wanted);
       try {
-        wanted.put(endpoint, before.with(before.stated().with(put.recordSet())));
+        wanted.put(endpoint, before.with(put));
       } catch (InvalidRecordException problem) {
         refusals.add(
             put.recordSet().type().equals(RecordType.SOA)
@@ -121,7 +124,9 @@ public final class DirectWrites {
             Command.Mode.ATOMIC,
             OverrideUse.of(state, overrides),
             change);
-    wanted.values().forEach(one -> writer.write(one.before(), one.contents()));
+    wanted
+        .values()
+        .forEach(one -> writer.write(one.before(), Edit.of(one.before(), one.wanted(state))));
     return writer.conclude();
   }
 
@@ -225,15 +230,31 @@ public final class DirectWrites {
   ///
   /// @param before the name before the write
   /// @param contents everything the endpoint holds afterwards
-  private record WantedContents(NameState before, RecordSets contents) {
+  /// @param pinned the types that become static even if they keep their values
+  private record WantedContents(NameState before, RecordSets contents, List<RecordType> pinned) {
 
     /// The name with its present contents.
     static WantedContents unchanged(NameState before) {
-      return new WantedContents(before, before.contents());
+      return new WantedContents(before, before.contents(), List.of());
     }
 
     WantedContents with(RecordSets changed) {
-      return new WantedContents(before, changed);
+      return new WantedContents(before, changed, pinned);
+    }
+
+    WantedContents with(Command.Put put) {
+      return new WantedContents(
+          before,
+          stated().with(put.recordSet()),
+          put.isStatic()
+              ? Stream.concat(pinned.stream(), Stream.of(put.recordSet().type())).toList()
+              : pinned);
+    }
+
+    Wanted wanted(State state) {
+      return state.has(Feature.ONE_UNDO)
+          ? KeptPools.after(before, contents, pinned)
+          : before.wanted().overwrittenBy(contents);
     }
 
     RecordSets stated() {

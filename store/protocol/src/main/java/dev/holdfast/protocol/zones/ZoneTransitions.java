@@ -22,6 +22,7 @@ import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rejection.Rejections;
 import dev.holdfast.zone.DeletedZones;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Serial;
@@ -230,7 +231,8 @@ public final class ZoneTransitions {
   /// them.
   private static State without(State state, DomainName name) {
     long last = state.lastGeneration();
-    State without = state.with(state.zones().without(name, last));
+    State without =
+        state.with(state.zones().without(name, last)).with(rejectionsOutside(state, name));
     if (!state.has(Feature.FLOORS_BY_ZONE)) {
       return without.with(state.counters().withFloor(last));
     }
@@ -246,6 +248,16 @@ public final class ZoneTransitions {
     return without
         .with(without.zones().with(deleted.without(first)))
         .with(state.counters().withFloor(floor));
+  }
+
+  private static Rejections rejectionsOutside(State state, DomainName apex) {
+    Rejections left = state.rejections();
+    for (DomainName owner : left.within(apex).toList()) {
+      boolean isInZone =
+          state.zones().at(owner).zone().filter(it -> it.name().equals(apex)).isPresent();
+      left = left.without(owner, _ -> isInZone);
+    }
+    return left;
   }
 
   /// The number of endpoints that answer. The apex counts only if it has addresses, because every

@@ -53,7 +53,8 @@ final class ItemCodec {
     INTENT,
     DEFINITION,
     SOURCE,
-    VERDICT
+    VERDICT,
+    REJECTION
   }
 
   private ItemCodec() {}

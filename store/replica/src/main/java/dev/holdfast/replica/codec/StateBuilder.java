@@ -32,6 +32,8 @@ import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.rejection.Rejection;
+import dev.holdfast.rejection.Rejections;
 import dev.holdfast.replica.codec.Forms.Fixed64;
 import dev.holdfast.replica.heap.LoadingHeap;
 import dev.holdfast.rollout.RollOut;
@@ -112,6 +114,7 @@ final class StateBuilder {
   private final SortedMap<String, List<Ballot>> ballots = new TreeMap<>();
   private final ValueInterner interner = new ValueInterner();
   private Freezes freezes = Freezes.NONE;
+  private final SortedMap<DomainName, List<Rejection>> rejections = new TreeMap<>();
   private Drains drains = Drains.NONE;
   private Sources sources = Sources.NONE;
   private final List<HeadInProgress> heads = new ArrayList<>();
@@ -166,6 +169,7 @@ final class StateBuilder {
         heap.ballots(it.check(), it.ballots());
         ballots.put(it.check(), interner.ballots(it.ballots()));
       }
+      case StateRecord.Rejected it -> rejections.put(it.owner(), it.values());
       case StateRecord.Effect it -> effects.add(it);
       case StateRecord.RollOutHead it -> rollOut(it);
       case StateRecord.RollOutCopy it -> copy(it);
@@ -376,7 +380,8 @@ final class StateBuilder {
         planners(),
         drains,
         sources(),
-        new Verdicts(SortedTable.copyOf(ballots), SortedTable.copyOf(voters)));
+        new Verdicts(SortedTable.copyOf(ballots), SortedTable.copyOf(voters)),
+        new Rejections(SortedTable.copyOf(rejections)));
   }
 
   private Planners planners() {

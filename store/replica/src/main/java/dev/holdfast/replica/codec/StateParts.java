@@ -112,6 +112,13 @@ final class StateParts {
     if (before.verdicts() != after.verdicts()) {
       parts.verdicts(before.verdicts(), after.verdicts());
     }
+    if (before.rejections() != after.rejections()) {
+      parts.table(
+          Item.REJECTION,
+          Optional.of(before.rejections().byName()),
+          Optional.of(after.rejections().byName()),
+          StateRecord.Rejected::new);
+    }
   }
 
   private void verdicts(Verdicts before, Verdicts after) {

@@ -36,6 +36,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
+import dev.holdfast.rejection.Rejection;
 import dev.holdfast.replica.codec.Forms.Fixed32;
 import dev.holdfast.replica.codec.Forms.Fixed64;
 import dev.holdfast.rollout.GateAnswer;
@@ -456,6 +457,10 @@ sealed interface StateRecord {
   @Stored(33)
   @Since(Feature.VERDICTS)
   record Ballots(String check, List<Ballot> ballots) implements StateRecord {}
+
+  @Stored(34)
+  @Since(Feature.ONE_UNDO)
+  record Rejected(DomainName owner, List<Rejection> values) implements StateRecord {}
 
   /// @param problem empty while the backend is up
   record Result(

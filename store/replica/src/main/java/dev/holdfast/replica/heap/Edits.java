@@ -3,6 +3,7 @@ package dev.holdfast.replica.heap;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.undo.EarlierValues;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -10,7 +11,6 @@ import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Wanted;
-import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.Zone;
 import java.util.Collection;
 import java.util.HashMap;
@@ -121,30 +121,17 @@ record Edits(Collection<DomainName> names, Function<DomainName, List<Wanted>> lo
   }
 
   private static Edits ofRollBack(Command.RollBack back, State state) {
-    Stream<DomainName> names =
-        switch (back.selection()) {
-          case Command.Selection.Endpoints(var endpoints) -> endpoints.stream();
-          // The contents of the plan may have been cleaned up.
-          case Command.Selection.LiveFrom(long generation) ->
-              state.zones().all().stream()
-                  .flatMap(zone -> zone.endpoints().entrySet().stream())
-                  .filter(it -> it.getValue().lastEdit().change().generation() == generation)
-                  .map(Map.Entry::getKey);
-        };
+
     boolean hasFollowers = state.zones().aliases().followers() > 0;
-    NameLookup lookup = new NameLookup(state.zones());
+
     Map<DomainName, List<Wanted>> restored = new HashMap<>();
-    names.forEach(owner ->
-        lookup
-            .at(owner)
-            .endpoint()
-            .flatMap(endpoint ->
-                switch (back.destination()) {
-                  case Command.Destination.Previous() -> endpoint.previousOther();
-                  case Command.Destination.Generation(long generation) -> endpoint.at(generation);
-                })
-            .filter(past -> hasFollowers || !past.definition().isEmpty())
-            .ifPresent(past -> restored.put(owner, List.of(past.wanted()))));
+    new EarlierValues(state, back)
+        .all()
+        .forEach((owner, wanted) -> {
+          if (hasFollowers || !wanted.definition().isEmpty()) {
+            restored.put(owner, List.of(wanted));
+          }
+        });
     return of(restored);
   }
 

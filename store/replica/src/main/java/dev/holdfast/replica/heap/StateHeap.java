@@ -396,6 +396,7 @@ public final class StateHeap {
     items += state.drains().byId().size() + state.sources().members().size();
     items += state.access().grants().size() + state.access().tokens().size();
     items += state.freezes().zones().size() + state.freezes().endpoints().size();
+    items += state.rejections().byName().size();
     for (OutsideTarget target : state.targets().byName().values()) {
       items += target.holds().size();
     }

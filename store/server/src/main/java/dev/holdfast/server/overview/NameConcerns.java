@@ -113,7 +113,7 @@ final class NameConcerns {
   /// Whether failed or drained backends are what gives the name its condition.
   private static boolean followsBackends(NameCondition condition) {
     return switch (condition.kind()) {
-      case NORMAL, UNCHECKED -> false;
+      case NORMAL, STATIC, UNCHECKED -> false;
       case DEGRADED, ON_FALLBACK, ANSWERS_DRAINED, ANSWERS_DEAD, WITHDRAWN -> true;
     };
   }

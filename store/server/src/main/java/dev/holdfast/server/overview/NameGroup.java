@@ -122,7 +122,7 @@ final class NameGroup {
             || obstacles.contains(NameCondition.Obstacle.GUARD);
     return switch (names.isEmpty() ? NameCondition.Kind.NORMAL : names.firstKey()) {
       case ANSWERS_DEAD, WITHDRAWN -> SEVERITY_CRITICAL;
-      case ANSWERS_DRAINED, UNCHECKED -> SEVERITY_WARNING;
+      case ANSWERS_DRAINED, STATIC, UNCHECKED -> SEVERITY_WARNING;
       case NORMAL, DEGRADED, ON_FALLBACK ->
           undrained.isEmpty() && !isHeld ? SEVERITY_NOTICE : SEVERITY_WARNING;
     };
@@ -147,6 +147,7 @@ final class NameGroup {
       case WITHDRAWN -> have + " withdrawn a record";
       case ANSWERS_DEAD -> answer + " with dead backends";
       case ANSWERS_DRAINED -> answer + " with drained backends";
+      case STATIC -> have + " static records in place of pools";
       case UNCHECKED -> have + " unchecked backends";
       case ON_FALLBACK -> answer + " from a fallback";
       case NORMAL, DEGRADED -> answer + " with fewer backends";

@@ -129,7 +129,7 @@ public final class ConditionMessages {
   private static boolean needsAttention(Kind kind) {
     return switch (kind) {
       case NORMAL, DEGRADED, ON_FALLBACK -> false;
-      case UNCHECKED, ANSWERS_DRAINED, ANSWERS_DEAD, WITHDRAWN -> true;
+      case STATIC, UNCHECKED, ANSWERS_DRAINED, ANSWERS_DEAD, WITHDRAWN -> true;
     };
   }
 
@@ -138,6 +138,7 @@ public final class ConditionMessages {
       case NORMAL -> ConditionKind.CONDITION_KIND_NORMAL;
       case DEGRADED -> ConditionKind.CONDITION_KIND_DEGRADED;
       case ON_FALLBACK -> ConditionKind.CONDITION_KIND_ON_FALLBACK;
+      case STATIC -> ConditionKind.CONDITION_KIND_STATIC;
       case UNCHECKED -> ConditionKind.CONDITION_KIND_UNCHECKED;
       case ANSWERS_DRAINED -> ConditionKind.CONDITION_KIND_ANSWERS_DRAINED;
       case ANSWERS_DEAD -> ConditionKind.CONDITION_KIND_ANSWERS_DEAD;

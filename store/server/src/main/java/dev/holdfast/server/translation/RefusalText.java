@@ -220,6 +220,13 @@ public final class RefusalText {
                       .formatted(it.name()));
 
       // Roll-backs.
+      case Refusal.Rejected it ->
+          text(
+                  "%s would get the %s records of plan %d, which %s has rolled back",
+                  it.name(), it.type(), it.plan(), it.author())
+              .then(
+                  "Correct the plan. If the records are right after all, run 'holdfast records give-back %s'"
+                      .formatted(it.name()));
       case Refusal.NoEarlierContents it when it.kept().isEmpty() -> neverExisted(it.name());
       case Refusal.NoEarlierContents it ->
           text("%s has no earlier record sets", it.name()).then(NOTHING_TO_ROLL_BACK);

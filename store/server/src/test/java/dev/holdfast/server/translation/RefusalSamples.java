@@ -200,6 +200,7 @@ final class RefusalSamples {
           byZone(ZONE, new Violation.LargerThanStage(1, 10, 500)),
           byZone(ZONE, new Violation.RollOutAborted(41)),
           new Refusal.Unchecked(A, 2),
+          new Refusal.Rejected(A, "A", 7, "ada"),
           new Refusal.DeadAnswer(A, List.of("192.0.2.4")),
           new Refusal.NotNewer(A, "zones", Standing.BEHIND),
           new Refusal.VersionMissing(7),

@@ -1,11 +1,10 @@
-package dev.holdfast.protocol.plans;
+package dev.holdfast.protocol.undo;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
-import dev.holdfast.freeze.Freezes;
-import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -22,33 +21,17 @@ import dev.holdfast.zone.NameState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/// RollBack.
-///
-/// The old contents get a new generation above all others, so no late enactor can undo the
-/// roll-back.
-public final class RollBackTransition {
+/// Roll-backs in the logs of formats before 8. They reject no value.
+final class OldRollBacks {
 
-  private RollBackTransition() {}
+  private OldRollBacks() {}
 
-  public static Transition rollBack(State state, Command.RollBack command, Change change) {
-    Optional<Refusal> problem = OverrideUse.problem(state, command.overrides());
-    if (problem.isPresent()) {
-      return Transition.refused(state, problem.get());
-    }
+  static Transition rollBack(State state, Command.RollBack command, Change change) {
     return switch (command.selection()) {
       case Command.Selection.Endpoints(var endpoints) ->
           rollBack(state, endpoints, command, change);
-      case Command.Selection.LiveFrom(long generation) ->
-          isKnownCleaned(state, generation)
-              ? rollBackPlan(state, generation, command, change)
-              : switch (PlanLookup.sealed(state, generation)) {
-                case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) ->
-                    rollBackPlan(state, plan.generation(), command, change);
-                case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) ->
-                    Transition.refused(state, refusal);
-              };
+      case Command.Selection.LiveFrom(long plan) -> rollBackPlan(state, plan, command, change);
     };
   }
 
@@ -56,7 +39,7 @@ public final class RollBackTransition {
   /// only if a wildcard then answers for them as it did before.
   private static Transition rollBackPlan(
       State state, long plan, Command.RollBack command, Change change) {
-    List<DomainName> all = liveFrom(state, plan);
+    List<DomainName> all = PlanChanges.selected(state, command);
     if (undonePlan(state, command).isEmpty()) {
       return rollBack(state, all, command, change);
     }
@@ -90,19 +73,6 @@ public final class RollBackTransition {
                 .map(_ -> Wanted.NONE));
   }
 
-  /// The endpoints that the roll-back of a plan restores; none where no such plan is known.
-  public static List<DomainName> liveFrom(State state, long generation) {
-    return state.has(Feature.ROLL_BACK_OF_CHANGES)
-        ? PlanChanges.of(state, generation).current()
-        : OldPlanRules.liveFrom(state, generation);
-  }
-
-  /// Clean-up takes the contents of live plans too, so the zones have to be searched for them.
-  static boolean isKnownCleaned(State state, long generation) {
-    return state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)
-        && state.plans().find(generation).orElse(null) instanceof Plan.Cleaned;
-  }
-
   private static Transition rollBack(
       State state, List<DomainName> endpoints, Command.RollBack command, Change change) {
     if (endpoints.isEmpty()) {
@@ -116,7 +86,7 @@ public final class RollBackTransition {
     LiveWriter writer =
         new LiveWriter(
             drawn,
-            new Writer.RollBack(),
+            new Writer.OldRollBack(),
             drawn.lastGeneration(),
             Command.Mode.ATOMIC,
             OverrideUse.of(state, command.overrides()),
@@ -135,20 +105,11 @@ public final class RollBackTransition {
       return Transition.of(state, new Outcome.Refused(written.refusals()));
     }
     return new Transition(
-        command.freeze() ? frozen(written.state(), distinct, change) : written.state(),
+        command.freeze()
+            ? RollBackTransition.frozen(written.state(), distinct, change)
+            : written.state(),
         new Outcome.RolledBack(drawn.lastGeneration(), written.enacted(), command.freeze()),
         written.events());
-  }
-
-  /// The reason of the freeze mentions the roll-back, for operators whose changes it refuses.
-  private static State frozen(State state, List<DomainName> endpoints, Change change) {
-    String reason = change.reason().isEmpty() ? "rolled back" : "rolled back: " + change.reason();
-    Change by = new Change(change.author(), reason, change.at(), change.revision());
-    Freezes freezes = state.freezes();
-    for (DomainName owner : endpoints) {
-      freezes = freezes.withEndpoint(owner, by);
-    }
-    return state.with(freezes);
   }
 
   private static void propose(
@@ -167,20 +128,7 @@ public final class RollBackTransition {
     if (content.isPresent()) {
       writer.write(found, Edit.of(found, content.get().wanted()));
     } else {
-      writer.refuse(notInHistory(found, destination));
+      writer.refuse(EarlierValues.notInHistory(found, destination));
     }
-  }
-
-  private static Refusal notInHistory(NameState name, Command.Destination destination) {
-    List<Long> kept =
-        name.endpoint().stream()
-            .flatMap(found -> Stream.concat(Stream.of(found.live()), found.history().stream()))
-            .map(Live::generation)
-            .toList();
-    return switch (destination) {
-      case Command.Destination.Previous() -> new Refusal.NoEarlierContents(name.owner(), kept);
-      case Command.Destination.Generation(long generation) ->
-          new Refusal.NotInHistory(name.owner(), generation, kept);
-    };
   }
 }

@@ -1,0 +1,226 @@
+package dev.holdfast.protocol.plans;
+
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.SetEdit;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.Edit;
+import dev.holdfast.protocol.write.Fence;
+import dev.holdfast.protocol.write.PlanEffects;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.source.SourceFiles;
+import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The record sets that a plan has changed, and those that it has yet to change.
+///
+/// One change of the files can reach the names through several plans: a deployment runs twice, or a
+/// planner repeats what still waits. An operator sees only one of those numbers, so a plan also
+/// stands for the predecessors that it repeats, and for the values that later plans have carried
+/// for it.
+public final class PlanEdits {
+
+  private final State state;
+
+  /// The plan and the predecessors for which it stands, newest first.
+  private final List<Plan> plans;
+
+  private PlanEdits(State state, List<Plan> plans) {
+    this.state = state;
+    this.plans = plans;
+  }
+
+  public static PlanEdits of(State state, Plan plan) {
+    List<Plan> alike = new ArrayList<>(List.of(plan));
+    for (Plan earlier :
+        state.plans().byGeneration().headMap(plan.generation(), false).descendingMap().values()) {
+      if (wasSealed(earlier) && repeats(alike.getLast(), earlier)) {
+        alike.add(earlier);
+      } else if (wasSealed(earlier) && haveSameMaker(plan, earlier)) {
+        break;
+      }
+    }
+    PlanEdits all = new PlanEdits(state, alike);
+    return alike.size() == 1 ? all : new PlanEdits(state, all.ofOneChange());
+  }
+
+  private static boolean wasSealed(Plan plan) {
+    return plan instanceof Plan.Sealed
+        || plan instanceof Plan.Cleaned it && it.sealedAt().isPresent();
+  }
+
+  private static boolean haveSameMaker(Plan one, Plan other) {
+    Optional<String> source = one.origin().sourceFiles().map(SourceFiles::source);
+    return source.isPresent()
+        ? source.equals(other.origin().sourceFiles().map(SourceFiles::source))
+        : one.opened().author().equals(other.opened().author());
+  }
+
+  private static boolean repeats(Plan plan, Plan earlier) {
+    return haveSameContents(plan, earlier)
+        || haveSameFiles(plan, earlier)
+            && plan instanceof Plan.Sealed rest
+            && earlier instanceof Plan.Sealed whole
+            && rest.contents().endpoints().keySet().stream().allMatch(whole.contents()::covers);
+  }
+
+  /// A digest leaves out pools and checks.
+  private static boolean haveSameContents(Plan one, Plan other) {
+    return one.digest().equals(other.digest())
+        && (one instanceof Plan.Sealed first && other instanceof Plan.Sealed second
+            ? first.contents().intents().equals(second.contents().intents())
+            : one.origin().files().digest() == other.origin().files().digest());
+  }
+
+  public static boolean haveSameFiles(Plan one, Plan other) {
+    long digest = one.origin().files().digest();
+    return digest != 0 && digest == other.origin().files().digest();
+  }
+
+  /// Leaves out the predecessors that had finished their work. A repeat that has only overwritten a
+  /// put must not take back last month's deployment.
+  private List<Plan> ofOneChange() {
+    Map<Long, Long> lowestFences = new HashMap<>();
+    names()
+        .forEach(name -> {
+          if (plan() instanceof Plan.Sealed sealed
+              && Fence.admits(sealed.generation(), name)
+              && !awaited(sealed, name).isEmpty()) {
+            lowestFences.merge(sealed.generation(), name.generation(), Math::min);
+          }
+          name.endpoint()
+              .ifPresent(endpoint ->
+                  SetEdit.types(endpoint).stream()
+                      .flatMap(type -> SetEdit.all(endpoint, type).stream())
+                      .forEach(it ->
+                          lowestFences.merge(it.generation(), it.before().fence(), Math::min)));
+        });
+    List<Plan> ofOne = new ArrayList<>();
+    long finished = 0;
+    for (Plan plan : plans) {
+      if (plan.generation() <= finished) {
+        break;
+      }
+      ofOne.add(plan);
+      finished = lowestFences.getOrDefault(plan.generation(), finished);
+    }
+    return ofOne;
+  }
+
+  public Plan plan() {
+    return plans.getFirst();
+  }
+
+  /// The generation of the oldest plan for which this one stands.
+  public long firstGeneration() {
+    return plans.getLast().generation();
+  }
+
+  public boolean standsFor(long generation) {
+    return generation >= firstGeneration()
+        && plans.stream().anyMatch(it -> it.generation() == generation);
+  }
+
+  /// The oldest of the plans that still has its contents. It has the names of all others.
+  private Optional<Plan.Sealed> whole() {
+    return plans.reversed().stream()
+        .filter(Plan.Sealed.class::isInstance)
+        .map(Plan.Sealed.class::cast)
+        .findFirst();
+  }
+
+  /// The names that the plan may concern. After clean-up, the zones have to be searched for them.
+  public Stream<NameState> names() {
+    NameLookup lookup = new NameLookup(state.zones());
+    return whole()
+        .map(it -> it.contents().endpoints().keySet().stream())
+        .orElseGet(() ->
+            state.zones().all().stream()
+                .flatMap(zone ->
+                    zone.endpoints().entrySet().stream()
+                        .filter(it -> it.getValue().live().generation() >= firstGeneration())
+                        .map(it -> state.zones().nameIn(zone.name(), it.getKey()))))
+        .map(lookup::at)
+        .filter(name -> name.zone().isPresent());
+  }
+
+  /// The edits by which record sets of the name have got the plan's values, if they still have
+  /// them.
+  public List<SetEdit> inForce(NameState name) {
+    return name.endpoint().stream()
+        .flatMap(endpoint ->
+            SetEdit.types(endpoint).stream().flatMap(type -> origin(endpoint, type).stream()))
+        .filter(edit -> standsFor(edit.generation()) || isCarried(name, edit))
+        .toList();
+  }
+
+  /// The edit that has brought the present value. A roll-back or an abort has only returned to it.
+  private Optional<SetEdit> origin(Endpoint endpoint, RecordType type) {
+    return SetEdit.all(endpoint, type).stream()
+        .filter(it -> !isUndo(it) && it.after().wanted().isSameAt(type, endpoint.live().wanted()))
+        .findFirst();
+  }
+
+  private boolean isUndo(SetEdit edit) {
+    return edit.after().change().isUndo() && state.plans().find(edit.generation()).isEmpty();
+  }
+
+  private boolean isCarried(NameState name, SetEdit edit) {
+    long generation = plan().generation();
+    return edit.generation() > generation
+        && state
+            .plans()
+            .find(edit.generation())
+            .filter(later -> edit.before().fence() < generation || haveSameFiles(later, plan()))
+            .filter(later ->
+                haveSameContents(later, plan())
+                    || whole()
+                        .filter(it ->
+                            it.contents().covers(name.owner())
+                                && it.contents()
+                                    .wanted(name.owner())
+                                    .isSameAt(edit.type(), name.wanted()))
+                        .isPresent())
+            .isPresent();
+  }
+
+  /// The values of the plan that have not reached the name. A planner repeats those that a write of
+  /// another record set has overtaken, or that an abort has undone.
+  public SortedMap<RecordType, Wanted> unreached(NameState name) {
+    SortedMap<RecordType, Wanted> values =
+        whole().map(it -> awaited(it, name)).orElseGet(TreeMap::new);
+    if (!Fence.admits(plan().generation(), name)) {
+      values
+          .keySet()
+          .removeIf(type ->
+              !plan().origin().followsFiles()
+                  || name.endpoint()
+                      .flatMap(it -> origin(it, type))
+                      .filter(it -> it.generation() >= firstGeneration())
+                      .isPresent());
+    }
+    return values;
+  }
+
+  /// The types that `plan` would change at the name, each with what the name would want then.
+  public static SortedMap<RecordType, Wanted> awaited(Plan.Sealed plan, NameState name) {
+    SortedMap<RecordType, Wanted> values = new TreeMap<>();
+    Optional.ofNullable(plan.contents().endpoints().get(name.owner()))
+        .flatMap(stated -> Edit.of(plan, name.owner(), stated, name))
+        .map(edit ->
+            new Wanted(
+                PlanEffects.asWritten(name, edit.wanted().contents()), edit.wanted().definition()))
+        .ifPresent(
+            wanted -> wanted.differing(name.wanted()).forEach(type -> values.put(type, wanted)));
+    return values;
+  }
+}

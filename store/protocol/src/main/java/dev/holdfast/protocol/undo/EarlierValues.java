@@ -1,0 +1,155 @@
+package dev.holdfast.protocol.undo;
+
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.SetEdit;
+import dev.holdfast.protocol.plans.PlanChanges;
+import dev.holdfast.protocol.plans.PlanEdits;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.NewNames;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/// What a roll-back restores, name by name. It leaves out the names that would stay as they are.
+public final class EarlierValues {
+
+  private final State state;
+  private final Command.RollBack command;
+  private final SequencedMap<DomainName, Wanted> byName = new LinkedHashMap<>();
+  private final List<Refusal> refusals = new ArrayList<>();
+
+  /// The names that the plan has added. Deleting them would leave them empty, so they go only if a
+  /// wildcard then answers for them as it did before.
+  private final List<DomainName> added = new ArrayList<>();
+
+  private final Optional<PlanEdits> plan;
+
+  public EarlierValues(State state, Command.RollBack command) {
+    this.state = state;
+    this.command = command;
+    this.plan =
+        command.selection() instanceof Command.Selection.LiveFrom(long generation)
+            ? state.plans().find(generation).map(it -> PlanEdits.of(state, it))
+            : Optional.empty();
+    NameLookup names = new NameLookup(state.zones());
+    PlanChanges.selected(state, command).stream().distinct().map(names::at).forEach(this::add);
+  }
+
+  private void add(NameState name) {
+    if (plan.isEmpty() || !(command.destination() instanceof Command.Destination.Previous)) {
+      addFromHistory(name);
+      return;
+    }
+    long first = plan.get().firstGeneration();
+    List<SetEdit> edits = plan.get().inForce(name);
+    if (PlanChanges.isAdded(name, first)) {
+      added.add(name.owner());
+      if (NewNames.wildcardOver(name, first).isPresent()) {
+        restore(
+            name,
+            edits.isEmpty() ? name.wanted().differing(Wanted.NONE) : types(edits),
+            Wanted.NONE);
+      }
+    } else if (edits.isEmpty()) {
+      addFromHistory(name);
+    } else {
+      Live earlier =
+          edits.stream()
+              .map(SetEdit::before)
+              .min(Comparator.comparingLong(Live::generation))
+              .orElseThrow();
+      restore(name, types(edits), earlier.wanted());
+    }
+  }
+
+  private static List<RecordType> types(List<SetEdit> edits) {
+    return edits.stream().map(SetEdit::type).toList();
+  }
+
+  private void addFromHistory(NameState name) {
+    name.endpoint()
+        .flatMap(this::destination)
+        .map(Live::wanted)
+        .ifPresentOrElse(
+            earlier -> restore(name, name.wanted().differing(earlier), earlier),
+            () -> refusals.add(notInHistory(name, command.destination())));
+  }
+
+  private Optional<Live> destination(Endpoint endpoint) {
+    return switch (command.destination()) {
+      case Command.Destination.Previous() ->
+          command
+              .type()
+              .map(
+                  type -> SetEdit.last(endpoint, type).map(SetEdit::before).orElse(endpoint.live()))
+              .or(endpoint::previousOther);
+      case Command.Destination.Generation(long generation) ->
+          endpoint.at(generation).or(() -> endpoint.editedIn(generation));
+    };
+  }
+
+  private void restore(NameState name, List<RecordType> types, Wanted earlier) {
+    Optional<Wanted> restored =
+        name.wanted().taking(types.stream().filter(command::covers).toList(), earlier);
+    if (restored.isEmpty() && plan.isEmpty()) {
+      refusals.add(
+          new Refusal.CnameNotAlone(
+              name.owner(), "a CNAME must be alone, and the roll-back keeps other record sets"));
+    }
+    restored
+        .filter(it -> !it.isSameAs(name.wanted()))
+        .ifPresent(it -> byName.put(name.owner(), it));
+  }
+
+  static Refusal notInHistory(NameState name, Command.Destination destination) {
+    List<Long> kept =
+        name.endpoint().stream()
+            .flatMap(found -> Stream.concat(Stream.of(found.live()), found.history().stream()))
+            .map(Live::generation)
+            .toList();
+    return switch (destination) {
+      case Command.Destination.Previous() -> new Refusal.NoEarlierContents(name.owner(), kept);
+      case Command.Destination.Generation(long generation) ->
+          new Refusal.NotInHistory(name.owner(), generation, kept);
+    };
+  }
+
+  public SequencedMap<DomainName, Wanted> all() {
+    return byName;
+  }
+
+  SequencedMap<DomainName, Wanted> withoutAdded() {
+    SequencedMap<DomainName, Wanted> rest = new LinkedHashMap<>(byName);
+    added.forEach(rest::remove);
+    return rest;
+  }
+
+  Optional<PlanEdits> plan() {
+    return plan;
+  }
+
+  List<Refusal> refusals() {
+    return refusals;
+  }
+
+  /// Why the roll-back of a plan finds nothing to do.
+  List<Refusal> refusalsOfPlan() {
+    return added.isEmpty()
+        ? List.of(new Refusal.PlanChangedNothing())
+        : added.stream()
+            .map(owner -> notInHistory(state.zones().at(owner), command.destination()))
+            .toList();
+  }
+}

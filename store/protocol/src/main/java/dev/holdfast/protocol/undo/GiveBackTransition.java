@@ -1,0 +1,92 @@
+package dev.holdfast.protocol.undo;
+
+import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.freeze.Freeze;
+import dev.holdfast.freeze.Freezes;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rejection.Rejection;
+import dev.holdfast.rejection.Rejections;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameState;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// GiveBack: a person lets plans change what was changed by hand or rolled back. No record changes
+/// in this step.
+public final class GiveBackTransition {
+
+  private final State state;
+  private final Set<DomainName> given = new LinkedHashSet<>();
+  private final Map<DomainName, EndpointUpdate> unmarked = new LinkedHashMap<>();
+  private Rejections rejections;
+  private Freezes freezes;
+
+  private GiveBackTransition(State state) {
+    this.state = state;
+    this.rejections = state.rejections();
+    this.freezes = state.freezes();
+  }
+
+  public static Transition giveBack(State state, Command.GiveBack command) {
+    GiveBackTransition step = new GiveBackTransition(state);
+    state.rejections().ofRollBack(command.plan()).forEach(step::endRollBack);
+    command.names().forEach(owner -> step.giveBackWhole(state.zones().at(owner)));
+    return step.conclude();
+  }
+
+  /// Other changes by hand at the name stay.
+  private void endRollBack(DomainName owner, List<Rejection> ended) {
+    given.add(owner);
+    rejections = rejections.without(owner, ended::contains);
+    NameState name = state.zones().at(owner);
+    if (name.provenance() instanceof Provenance.ByHand edit) {
+      unmark(
+          name,
+          edit,
+          ended.stream().filter(it -> it.isIn(edit.wanted())).map(Rejection::type).toList());
+    }
+    if (rejections.at(owner).isEmpty()
+        && freezes.ofEndpoint(owner).filter(Freeze::isOfRollBack).isPresent()) {
+      freezes = freezes.withoutEndpoint(owner);
+    }
+  }
+
+  private void giveBackWhole(NameState name) {
+    if (!rejections.at(name.owner()).isEmpty()) {
+      given.add(name.owner());
+      rejections = rejections.without(name.owner(), _ -> true);
+    }
+    if (name.provenance() instanceof Provenance.ByHand edit) {
+      given.add(name.owner());
+      unmark(name, edit, edit.types());
+    }
+  }
+
+  private void unmark(NameState name, Provenance.ByHand edit, List<RecordType> types) {
+    // No files have brought these contents, so the plan that replaces them is no return.
+    FilesVersion files = state.sources().have(name) ? FilesVersion.UNKNOWN : edit.files();
+    List<RecordType> left = edit.types().stream().filter(type -> !types.contains(type)).toList();
+    Provenance next =
+        left.isEmpty()
+            ? new Provenance.Planned(files)
+            : new Provenance.ByHand(files, edit.planned(), left, edit.definition());
+    unmarked.put(name.owner(), new EndpointUpdate(name, name.endpoint().orElseThrow().with(next)));
+  }
+
+  private Transition conclude() {
+    State next =
+        given.isEmpty()
+            ? state
+            : state.with(state.zones().with(unmarked.values())).with(rejections).with(freezes);
+    return Transition.of(next, new Outcome.GivenBack(List.copyOf(given)));
+  }
+}

@@ -1,0 +1,172 @@
+package dev.holdfast.protocol.undo;
+
+import dev.holdfast.access.Area;
+import dev.holdfast.access.Role;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.endpoint.SetEdit;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.plans.PlanEdits;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.Fence;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rejection.Rejection;
+import dev.holdfast.rejection.Rejections;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Finds the values that one roll-back rejects: where it undoes them, and where they are still to
+/// come. Without the second part, the repair of a first stage would let the gate pass, and the
+/// wrong value would reach all other names.
+final class Rejecting {
+
+  private record Value(RecordType type, Wanted wanted) {
+    static Value of(Rejection rejection) {
+      return new Value(rejection.type(), rejection.value());
+    }
+  }
+
+  private final State state;
+  private final Command.RollBack command;
+  private final Optional<PlanEdits> plan;
+  private final Change change;
+  private final List<Plan.Sealed> sealed;
+  private Rejections rejections;
+
+  /// The undone values in each zone with a running roll-out.
+  private final SortedMap<DomainName, Set<Value>> inRollOuts = new TreeMap<>();
+
+  private final SortedSet<DomainName> unreached = new TreeSet<>();
+
+  Rejecting(
+      State state,
+      Command.RollBack command,
+      Optional<PlanEdits> plan,
+      SequencedMap<DomainName, Wanted> restored,
+      Change change) {
+    this.state = state;
+    this.command = command;
+    this.plan = plan;
+    this.change = change;
+    this.sealed = state.plans().sealedNewestFirst().stream().filter(Rejecting::isEdit).toList();
+    this.rejections = state.rejections();
+    restored.forEach((owner, earlier) -> rejectUndone(state.zones().at(owner), earlier));
+    plan.filter(it -> isEdit(it.plan())).ifPresent(this::rejectRest);
+    inRollOuts.forEach(
+        (apex, values) -> sealed.forEach(waiting -> rejectInRollOut(apex, values, waiting)));
+  }
+
+  /// Planners of release 0.2.0 make plans for their fail-overs too.
+  private static boolean isEdit(Plan plan) {
+    return plan.origin().source() != PlanOrigin.Source.HEALTH;
+  }
+
+  /// Only a plan's value is rejected. No automation repeats a put or an undo.
+  private void rejectUndone(NameState name, Wanted earlier) {
+    Zone zone = name.zone().orElseThrow();
+    for (RecordType type : name.wanted().differing(earlier)) {
+      Optional<Plan> author =
+          plan.map(PlanEdits::plan)
+              .or(() ->
+                  name.endpoint()
+                      .flatMap(it -> SetEdit.last(it, type))
+                      .flatMap(it -> state.plans().find(it.generation())))
+              .filter(Rejecting::isEdit);
+      if (author.isPresent()) {
+        Rejection rejection = Rejection.of(type, name.wanted(), author.get().generation(), change);
+        rejections = rejections.with(name.owner(), rejection);
+        if (zone.rollOut().filter(RollOut::isRunning).isPresent()) {
+          inRollOuts.computeIfAbsent(zone.name(), _ -> new HashSet<>()).add(Value.of(rejection));
+        }
+      }
+    }
+  }
+
+  private void rejectRest(PlanEdits edits) {
+    edits
+        .names()
+        .forEach(name -> rejectUnreached(name, edits.unreached(name), edits.plan(), _ -> true));
+  }
+
+  private void rejectInRollOut(DomainName apex, Set<Value> undone, Plan.Sealed waiting) {
+    // Clean-up may have taken the contents of a plan that a planner has repeated.
+    boolean isRepeat = plan.filter(it -> PlanEdits.haveSameFiles(it.plan(), waiting)).isPresent();
+    NameLookup names = new NameLookup(state.zones());
+    waiting.contents().endpoints().tailMap(apex, true).keySet().stream()
+        .takeWhile(owner -> owner.isWithin(apex))
+        .map(names::at)
+        .filter(name ->
+            name.zone().filter(it -> it.name().equals(apex)).isPresent()
+                && Fence.admits(waiting.generation(), name))
+        .forEach(name ->
+            rejectUnreached(
+                name,
+                PlanEdits.awaited(waiting, name),
+                waiting,
+                it -> isRepeat || undone.contains(Value.of(it))));
+  }
+
+  /// A caller holds back no change of a name at which it is no operator.
+  private void rejectUnreached(
+      NameState name,
+      SortedMap<RecordType, Wanted> values,
+      Plan author,
+      Predicate<Rejection> isChosen) {
+    values.forEach((type, wanted) -> {
+      Rejection rejection = Rejection.of(type, wanted, author.generation(), change);
+      if (command.covers(type)
+          && isChosen.test(rejection)
+          && Permissions.judge(state, change.author(), Role.OPERATOR, new Area.Name(name.owner()))
+              .isEmpty()) {
+        rejections = rejections.with(name.owner(), rejection);
+        unreached.add(name.owner());
+      }
+    });
+  }
+
+  Rejections rejections() {
+    return rejections;
+  }
+
+  /// The unreached names that take the roll-back's generation and mark, so that no plan goes on
+  /// waiting there. A correction that waits must not be overtaken.
+  Stream<NameState> restated() {
+    return unreached.stream()
+        .map(state.zones()::at)
+        .filter(name ->
+            state.freezes().stoppingAll(name.zone().orElseThrow().name(), name.owner()).isEmpty())
+        .filter(name ->
+            next(name).filter(it -> !rejections.against(name.owner(), it).isEmpty()).isPresent());
+  }
+
+  /// What the newest waiting plan wants or, if a put has overtaken that, what its planner will
+  /// repeat.
+  private Optional<Wanted> next(NameState name) {
+    return sealed.stream()
+        .filter(it -> Fence.admits(it.generation(), name) && it.contents().covers(name.owner()))
+        .findFirst()
+        .map(it -> it.contents().wanted(name.owner()))
+        .or(() ->
+            name.provenance() instanceof Provenance.ByHand edit
+                ? Optional.of(edit.wanted())
+                : Optional.empty());
+  }
+}
