@@ -72,7 +72,7 @@ final class CommandTable {
       case Command.Unfreeze unfreeze -> FreezeTransitions.unfreeze(state, unfreeze);
       case Command.Drain drain -> DrainTransitions.drain(state, drain, change);
       case Command.Refresh refresh -> Refreshes.refresh(state, refresh);
-      case Command.GiveBack give -> GiveBackTransition.giveBack(state, give);
+      case Command.GiveBack give -> GiveBackTransition.giveBack(state, give, change);
       case Command.Undrain undrain -> DrainTransitions.undrain(state, undrain);
       case Command.SetRollOutPolicy set -> RollOutTransitions.setPolicy(state, set, change);
       case Command.ReportGate report -> RollOutTransitions.reportGate(state, report, change);

@@ -80,24 +80,32 @@ public final class EarlierValues {
 
   private void addFromHistory(NameState name) {
     name.endpoint()
-        .flatMap(this::destination)
+        .flatMap(endpoint -> destination(name, endpoint))
         .map(Live::wanted)
         .ifPresentOrElse(
             earlier -> restore(name, name.wanted().differing(earlier), earlier),
             () -> refusals.add(notInHistory(name, command.destination())));
   }
 
-  private Optional<Live> destination(Endpoint endpoint) {
+  private Optional<Live> destination(NameState name, Endpoint endpoint) {
     return switch (command.destination()) {
       case Command.Destination.Previous() ->
           command
               .type()
-              .map(
-                  type -> SetEdit.last(endpoint, type).map(SetEdit::before).orElse(endpoint.live()))
-              .or(endpoint::previousOther);
+              .map(type -> beforeLastEdit(name, endpoint, type))
+              .orElseGet(endpoint::previousOther);
       case Command.Destination.Generation(long generation) ->
           endpoint.at(generation).or(() -> endpoint.editedIn(generation));
     };
+  }
+
+  /// Edits of other record sets may have pushed the last edit out of a full history.
+  private static Optional<Live> beforeLastEdit(NameState name, Endpoint endpoint, RecordType type) {
+    boolean isWhole =
+        endpoint.history().size() < name.zone().orElseThrow().settings().historyLimit();
+    return SetEdit.last(endpoint, type)
+        .map(SetEdit::before)
+        .or(() -> Optional.of(endpoint.live()).filter(_ -> isWhole));
   }
 
   private void restore(NameState name, List<RecordType> types, Wanted earlier) {

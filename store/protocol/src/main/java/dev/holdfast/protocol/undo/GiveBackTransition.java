@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.undo;
 
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.freeze.Freeze;
@@ -14,6 +15,8 @@ import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rejection.Rejections;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,11 +39,11 @@ public final class GiveBackTransition {
     this.freezes = state.freezes();
   }
 
-  public static Transition giveBack(State state, Command.GiveBack command) {
+  public static Transition giveBack(State state, Command.GiveBack command, Change change) {
     GiveBackTransition step = new GiveBackTransition(state);
     state.rejections().ofRollBack(command.plan()).forEach(step::endRollBack);
     command.names().forEach(owner -> step.giveBackWhole(state.zones().at(owner)));
-    return step.conclude();
+    return step.conclude(change);
   }
 
   /// Other changes by hand at the name stay.
@@ -82,11 +85,36 @@ public final class GiveBackTransition {
     unmarked.put(name.owner(), new EndpointUpdate(name, name.endpoint().orElseThrow().with(next)));
   }
 
-  private Transition conclude() {
+  private Transition conclude(Change change) {
     State next =
         given.isEmpty()
             ? state
-            : state.with(state.zones().with(unmarked.values())).with(rejections).with(freezes);
+            : state
+                .with(atFirstStages(state.zones().with(unmarked.values()), change))
+                .with(rejections)
+                .with(freezes);
     return Transition.of(next, new Outcome.GivenBack(List.copyOf(given)));
+  }
+
+  /// The same files may have passed stages without the rejected values.
+  private Zones atFirstStages(Zones zones, Change change) {
+    List<DomainName> apexes =
+        given.stream()
+            .filter(owner -> !state.rejections().at(owner).isEmpty())
+            .flatMap(owner -> zones.at(owner).zone().stream())
+            .filter(zone ->
+                zone.rollOut()
+                    .filter(it ->
+                        it.isRunning() && !(it.stage().index() == 0 && it.stage().changed() == 0))
+                    .isPresent())
+            .map(Zone::name)
+            .distinct()
+            .toList();
+    Zones after = zones;
+    for (DomainName apex : apexes) {
+      Zone zone = zones.find(apex).orElseThrow();
+      after = after.with(zone.with(zone.rollOut().map(it -> it.repaired(change))));
+    }
+    return after;
   }
 }

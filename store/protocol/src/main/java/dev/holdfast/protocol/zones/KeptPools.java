@@ -58,13 +58,10 @@ final class KeptPools {
         .isPresent();
   }
 
-  /// With another TTL, the put may leave out the weights, which a DNS answer does not show.
+  /// The put may leave out the weights, which a DNS answer does not show.
   private static boolean repeats(RecordSet put, RecordSet set) {
     RecordSet stated = put.withTtl(set.ttlSeconds());
     return stated.equals(set)
-        || put.ttlSeconds() != set.ttlSeconds()
-            && !set.hasVariants()
-            && set.type().isAddress()
-            && stated.equals(set.flattened());
+        || !set.hasVariants() && set.type().isAddress() && stated.equals(set.flattened());
   }
 }
