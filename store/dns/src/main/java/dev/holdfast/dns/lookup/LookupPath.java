@@ -5,14 +5,14 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
-/// The names that the lookup of one query has visited, for explanations of its answer.
-///
-/// @param visits at least one, beginning with the name in the query
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
+/// The names that the lookup of one query has visited, for explanations of its answer.
+///
+/// @param visits at least one, beginning with the name in the query
 public record LookupPath(Zone zone, List<Visit> visits, Rcode rcode) {
 
   /// @param answered the sets that this name has added to the answer section

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// Collects the facts about one name of a route, and the next steps that follow from them.
-
 final class Findings {
 
   /// The kinds of `ExplainedFact`, in the order in which they are shown.

@@ -2,10 +2,6 @@ package dev.holdfast.server.explain;
 
 import dev.holdfast.dns.subnet.Places;
 import dev.holdfast.dns.subnet.VariantSelector;
-/// The DNS query to explain.
-///
-/// @param type empty if the caller leaves it to the name's records
-/// @param client empty for a client that no rule matches
 import dev.holdfast.dns.text.ConditionText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;
@@ -17,6 +13,10 @@ import dev.holdfast.server.translation.Names;
 import dev.holdfast.v1.ExplainRequest;
 import java.util.Optional;
 
+/// The DNS query to explain.
+///
+/// @param type empty if the caller leaves it to the name's records
+/// @param client empty for a client that no rule matches
 public record Query(
     DomainName name, Optional<RecordType> type, Optional<Network> client, Places places) {
 

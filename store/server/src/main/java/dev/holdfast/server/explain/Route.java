@@ -14,9 +14,6 @@ import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
-/// The names that decide the answer to a query. A DNS response ends at the border of its zone. The
-/// route goes on, to the targets of CNAMEs in other zones and to the target of an ALIAS, because a
-/// fault there reaches the client too.
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +22,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+/// The names that decide the answer to a query. A DNS response ends at the border of its zone. The
+/// route goes on, to the targets of CNAMEs in other zones and to the target of an ALIAS, because a
+/// fault there reaches the client too.
 final class Route {
 
   /// Resolvers give up on shorter chains than this.

@@ -7,12 +7,12 @@ import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Wanted;
-/// The phrases that several kinds of facts share.
 import dev.holdfast.zone.NameState;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
+/// The phrases that several kinds of facts share.
 final class Words {
 
   private static final int MOST_LISTED = 8;
