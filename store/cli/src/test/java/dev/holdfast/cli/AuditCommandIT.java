@@ -6,7 +6,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.holdfast.v1.AuditEntry;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,15 +91,21 @@ class AuditCommandIT {
   }
 
   @Test
-  void followPrintsNewEntriesAsTheyAreMade() throws Exception {
+  void followPrintsNewEntriesAsTheyAreMade() {
     long known = entries("audit").getLast().getSequence();
-    CompletableFuture<List<AuditEntry>> followed =
-        CompletableFuture.supplyAsync(
-            () -> entries("audit", "--since", Long.toString(known), "--follow", "--for", "4s"));
-    SharedNode.done("records", "put", "d.audit.test.", "60", "A", "192.0.2.1");
+    try (RunningCli following =
+        SharedNode.start(
+            "audit", "--since", Long.toString(known - 1), "--follow", "--output", "json")) {
+      following.awaitOutput("\"sequence\":\"%d\"".formatted(known));
+      SharedNode.done("records", "put", "d.audit.test.", "60", "A", "192.0.2.1");
+      following.awaitOutput("d.audit.test. A");
 
-    assertThat(followed.get())
-        .anySatisfy(entry -> assertThat(entry.getSubjects(0)).isEqualTo("d.audit.test. A"));
+      assertThat(following.stop().lines())
+          .map(line -> entry(line).getSequence())
+          .startsWith(known, known + 1)
+          .isSorted()
+          .doesNotHaveDuplicates();
+    }
   }
 
   @Test

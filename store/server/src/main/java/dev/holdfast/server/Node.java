@@ -33,12 +33,14 @@ import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.http.HttpPort;
 import dev.holdfast.server.http.Pages;
+import dev.holdfast.server.journal.Journal;
 import dev.holdfast.server.metrics.BackendMeter;
 import dev.holdfast.server.metrics.CallMeter;
 import dev.holdfast.server.metrics.CertificateMeter;
 import dev.holdfast.server.metrics.ConditionMeter;
 import dev.holdfast.server.metrics.DnsMeter;
 import dev.holdfast.server.metrics.DriftMeter;
+import dev.holdfast.server.metrics.JournalMeter;
 import dev.holdfast.server.metrics.Metrics;
 import dev.holdfast.server.metrics.PlaceMeter;
 import dev.holdfast.server.metrics.PlannerMeter;
@@ -171,6 +173,7 @@ public final class Node implements AutoCloseable {
             config.dns().transfers()::hasSecondaries);
     BackendHistory backends = new BackendHistory();
     LostPlanners lostPlanners = new LostPlanners();
+    Journal journal = closing.add(new Journal(Journal.Options.of(config)));
     Replica replica =
         closing.add(
             replication.open(
@@ -178,12 +181,15 @@ public final class Node implements AutoCloseable {
                 nodeTls,
                 step -> {
                   changes.add(step);
+                  journal.add(step);
                   backends.add(step);
                   lostPlanners.add(step.after().planners());
                   history.add(step.after().zones());
                 }));
     changes.beginAt(replica.applied().state().revision());
     closing.add(changes::end);
+    journal.begin(replica.applied().state());
+    JournalMeter.bind(journal, metrics.registry());
     WatchRegistry watches = closing.add(WatchRegistry.of(changes));
     ReplicaMeter.bind(replica, metrics.registry());
     StoreMeter.bind(replica, metrics.registry());
@@ -224,6 +230,7 @@ public final class Node implements AutoCloseable {
             changes,
             watches,
             audit,
+            journal,
             backends,
             lostPlanners,
             waiting,

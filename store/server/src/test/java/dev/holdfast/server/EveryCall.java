@@ -189,6 +189,7 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
         of("TargetService/ListTargets", Role.READER, Where.STORE, ""),
         of("TargetService/ListHeldEndpoints", Role.READER, Where.STORE, "target: 'edge'"),
         of("AuditService/StreamAudit", Role.READER, Where.STORE, ""),
+        of("AuditService/ReadJournal", Role.READER, Where.ZONE, "names: 'api.example.'"),
         of("BackupService/SaveBackup", Role.ADMIN, Where.STORE, ""),
         of(
             "RecordSetService/Transact",

@@ -115,9 +115,17 @@ public record TestNodeFile(List<Member> members, Map<String, String> settings) {
     return NodeConfig.load(write(folder));
   }
 
-  /// The configuration for a node that stores no data.
+  /// The configuration for a node that has its state in memory, with an empty folder for its
+  /// journal.
   NodeConfig load() {
-    return load(Path.of("target", "node-files", Integer.toString(members.getFirst().raft())));
+    try {
+      Path all = Files.createDirectories(Path.of("target", "node-files"));
+      NodeConfig config = load(Files.createTempDirectory(all, "node"));
+      Files.createDirectories(config.dataFolder());
+      return config;
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   private String yaml() {

@@ -1,30 +1,122 @@
 package dev.holdfast.cli.audit;
 
+import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
+import dev.holdfast.cli.console.WeightedValues;
+import dev.holdfast.cli.plan.DefinitionText;
 import dev.holdfast.v1.AuditEntry;
+import dev.holdfast.v1.DownBackend;
+import dev.holdfast.v1.JournalChange;
+import dev.holdfast.v1.JournalGap;
+import dev.holdfast.v1.NameContents;
+import dev.holdfast.v1.NameMention;
+import dev.holdfast.v1.RecordSet;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/// An entry of the audit log for people: a line, and one more for each refusal.
-final class AuditText {
+/// The entries and gaps of the journal for people. An entry has one line, and more for its refusals
+/// and changes.
+public final class AuditText {
+  private static final int SHOWN = 10;
 
   private AuditText() {}
 
   static String of(AuditEntry entry) {
-    StringBuilder text =
-        new StringBuilder(
-            "%d  %s  %s  %s"
-                .formatted(
-                    entry.getSequence(),
-                    Times.print(entry.getAt()),
-                    entry.getCaller(),
-                    entry.getCommand()));
-    if (entry.getSubjectsCount() > 0) {
-      text.append(' ').append(String.join(", ", entry.getSubjectsList()));
+    List<String> lines = new ArrayList<>(List.of(headline(entry)));
+    lines.addAll(entry.getRefusalsList());
+    for (NameMention mention : entry.getMentionsList()) {
+      List<String> unlisted =
+          mention.getNamesList().stream()
+              .filter(name ->
+                  entry.getRefusalDetailsList().stream()
+                      .noneMatch(it -> it.getSubject().equals(name)))
+              .toList();
+      if (!mention.getRefusedBy().isEmpty() && !unlisted.isEmpty()) {
+        lines.add("%s: refused by %s".formatted(few(unlisted), mention.getRefusedBy()));
+      }
     }
-    text.append(": ").append(entry.getResult());
-    if (!entry.getReason().isEmpty()) {
-      text.append(" (").append(entry.getReason()).append(')');
+    int others = entry.getChangedNameCount();
+    for (JournalChange change : entry.getChangesList().stream().limit(SHOWN).toList()) {
+      lines.addAll(lines(change));
+      others -= change.getNamesCount();
     }
-    entry.getRefusalsList().forEach(refusal -> text.append("\n    ").append(refusal));
-    return text.toString();
+    if (others > 0) {
+      lines.add(Texts.counted(others, "other name") + " changed");
+    }
+    return lines.stream().map(AuditText::oneLine).collect(Collectors.joining("\n    "));
+  }
+
+  private static String headline(AuditEntry entry) {
+    String subjects =
+        entry.getSubjectsCount() == 0 ? "" : " " + String.join(", ", entry.getSubjectsList());
+    String reason = entry.getReason().isEmpty() ? "" : " (" + entry.getReason() + ")";
+    return "%d  %s  %s  %s%s: %s%s"
+        .formatted(
+            entry.getSequence(),
+            Times.print(entry.getAt()),
+            entry.getCaller(),
+            entry.getCommand(),
+            subjects,
+            entry.getResult(),
+            reason);
+  }
+
+  private static List<String> lines(JournalChange change) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        few(change.getNamesList())
+            + (change.getReason().isEmpty() ? "" : ": " + change.getReason()));
+    Set<String> before = lines(change.getBefore());
+    Set<String> after = lines(change.getAfter());
+    before.stream().filter(it -> !after.contains(it)).forEach(it -> lines.add("  - " + it));
+    after.stream().filter(it -> !before.contains(it)).forEach(it -> lines.add("  + " + it));
+    change.getDownList().forEach(it -> lines.add("  " + of(it)));
+    return lines;
+  }
+
+  private static Set<String> lines(NameContents contents) {
+    Set<String> lines = new LinkedHashSet<>();
+    for (RecordSet set : contents.getRecordSetsList()) {
+      WeightedValues.print(set)
+          .forEach(value -> lines.add(set.getTtlSeconds() + " " + set.getType() + " " + value));
+    }
+    DefinitionText.lines(contents.getDefinition())
+        .forEach(it -> lines.add(it.ttlSeconds() + " " + it.type() + " " + it.text()));
+    return lines;
+  }
+
+  private static String few(List<String> names) {
+    return names.size() <= SHOWN
+        ? String.join(", ", names)
+        : few(names.subList(0, SHOWN)) + " and %d more".formatted(names.size() - SHOWN);
+  }
+
+  /// A line break in a caller's text must not look like the start of another entry.
+  public static String oneLine(String text) {
+    return text.replace('\n', ' ');
+  }
+
+  public static String of(DownBackend backend) {
+    return "check of %s: %s".formatted(backend.getValue(), backend.getProblem());
+  }
+
+  public static String of(JournalGap gap) {
+    String time =
+        (gap.hasSince() ? " from " + Times.print(gap.getSince()) : "")
+            + (gap.hasUntil() ? " up to " + Times.print(gap.getUntil()) : "");
+    String cause =
+        switch (gap.getCause()) {
+          case CAUSE_NOT_KEPT, CAUSE_UNSPECIFIED, UNRECOGNIZED -> "they are no longer kept";
+          case CAUSE_SNAPSHOT -> "the node went on from a snapshot";
+          case CAUSE_OVERLOAD -> "changes came faster than the node could write them";
+          case CAUSE_NOT_WRITTEN -> "the node could not write them";
+          case CAUSE_DAMAGED -> "their file is damaged or was deleted";
+          case CAUSE_RESTORED -> "the cluster was restored from a backup";
+        };
+    return "Gap%s: entries %d to %d are missing, because %s."
+        .formatted(time, gap.getFirstSequence(), gap.getLastSequence(), cause);
   }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.v1.Alarm;
 import dev.holdfast.v1.StatusResponse;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Prints the nodes' alarms on disk, memory, clocks and differing copies; nothing if there are
@@ -13,7 +14,11 @@ final class CheckupText {
   private CheckupText() {}
 
   static String of(List<StatusResponse> answers) {
-    return alarms(answers) + clocks(answers) + heaps(answers) + differing(answers);
+    return alarms(answers)
+        + warnings("CLOCK", answers, StatusResponse::getClockWarning)
+        + warnings("MEMORY", answers, StatusResponse::getHeapWarning)
+        + warnings("JOURNAL", answers, StatusResponse::getJournalWarning)
+        + differing(answers);
   }
 
   /// Each alarm once, though every node reports the alarms of all.
@@ -32,22 +37,13 @@ final class CheckupText {
             .formatted();
   }
 
-  private static String clocks(List<StatusResponse> answers) {
+  private static String warnings(
+      String subject, List<StatusResponse> answers, Function<StatusResponse, String> warning) {
     String lines =
         answers.stream()
-            .filter(status -> !status.getClockWarning().isEmpty())
+            .filter(status -> !warning.apply(status).isEmpty())
             .map(status ->
-                "CLOCK of %s: %s.%n".formatted(status.getNodeId(), status.getClockWarning()))
-            .collect(Collectors.joining());
-    return lines.isEmpty() ? "" : lines + "%n".formatted();
-  }
-
-  private static String heaps(List<StatusResponse> answers) {
-    String lines =
-        answers.stream()
-            .filter(status -> !status.getHeapWarning().isEmpty())
-            .map(status ->
-                "MEMORY of %s: %s.%n".formatted(status.getNodeId(), status.getHeapWarning()))
+                "%s of %s: %s.%n".formatted(subject, status.getNodeId(), warning.apply(status)))
             .collect(Collectors.joining());
     return lines.isEmpty() ? "" : lines + "%n".formatted();
   }

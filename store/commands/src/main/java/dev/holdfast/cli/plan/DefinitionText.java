@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Prints a definition in lines that can be compared one by one.
-final class DefinitionText {
+public final class DefinitionText {
   private DefinitionText() {}
 
-  record Line(int ttlSeconds, String type, String text) {}
+  public record Line(int ttlSeconds, String type, String text) {}
 
-  static List<Line> lines(dev.holdfast.v1.Definition message) {
+  public static List<Line> lines(dev.holdfast.v1.Definition message) {
     Definition definition = DefinitionMessages.definition(message);
     List<Line> lines = new ArrayList<>();
     for (Alias alias : definition.aliases()) {

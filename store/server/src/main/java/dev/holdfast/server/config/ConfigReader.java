@@ -43,7 +43,9 @@ final class ConfigReader {
             listen(Keys.LISTEN_RAFT),
             listen(Keys.LISTEN_GRPC),
             listen(Keys.LISTEN_DNS),
-            listen(Keys.LISTEN_HTTP)));
+            listen(Keys.LISTEN_HTTP)),
+        new NodeConfig.Journal(
+            values.get(Keys.JOURNAL_MAX_AGE), values.get(Keys.JOURNAL_MAX_SIZE).orElse(0L)));
   }
 
   /// The IPv6 wildcard takes IPv4 too, so both wildcards with one port are one socket.

@@ -363,6 +363,19 @@ final class Keys {
               + " each 128 bytes of a fail-over's answer that names do not share. The"
               + " latest change is always kept.");
 
+  static final Key<Duration> JOURNAL_MAX_AGE =
+      key(
+          "journal.max_age",
+          ValueTypes.duration("1h", "3660d"),
+          "90d",
+          "How long the [journal](../tasks/journal.md) keeps its entries.");
+  static final Key<Optional<Long>> JOURNAL_MAX_SIZE =
+      key(
+          "journal.max_size",
+          ValueTypes.orNone("off", ValueTypes.octets("1MiB", "16GiB")),
+          "1GiB",
+          "The maximum size of the journal's files. Above it, the node deletes the oldest ones. With `off`, the node writes no journal.");
+
   static final Key<Path> TRACE_FILE =
       optional(
           "trace.file",

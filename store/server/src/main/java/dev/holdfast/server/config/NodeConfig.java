@@ -34,7 +34,8 @@ public record NodeConfig(
     Optional<TracingConfig> tracing,
     Optional<TlsFiles> tls,
     KeyConfig keys,
-    Listen listen) {
+    Listen listen,
+    Journal journal) {
 
   public NodeConfig {
     members = List.copyOf(members);
@@ -154,4 +155,7 @@ public record NodeConfig(
   /// @param file where each applied command is recorded
   /// @param maxOctets the file's largest size
   public record Trace(Path file, long maxOctets) {}
+
+  /// @param maxBytes 0 if the node writes no journal
+  public record Journal(Duration maxAge, long maxBytes) {}
 }

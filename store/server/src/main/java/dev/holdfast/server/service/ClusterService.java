@@ -86,6 +86,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
     checkup(replica.checkup(), status);
     clock(replica.clock(), status);
     replica.heapWarning().ifPresent(status::setHeapWarning);
+    node.journal().warning().ifPresent(status::setJournalWarning);
     replica
         .failedEntry()
         .ifPresent(entry ->

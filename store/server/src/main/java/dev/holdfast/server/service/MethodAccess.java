@@ -257,7 +257,9 @@ final class MethodAccess {
     reads(
         AuditServiceGrpc.getReadJournalMethod(),
         (ReadJournalRequest request) ->
-            request.getNamesCount() == 0 || request.getWordsCount() > 0
+            request.getNamesCount() == 0
+                    || request.getWordsCount() > 0
+                    || !request.getUnder().isEmpty()
                 ? Stream.of(Area.store())
                 : names(request.getNamesList()));
     put(AccessServiceGrpc.getListRolesMethod(), EVERYTHING);

@@ -9,9 +9,11 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallerInterceptor;
@@ -303,7 +305,9 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
               (Live contents) ->
                   Optional.of(
                       DefinitionMessages.with(
-                          EndpointMessages.live(zone.name(), owner, contents),
+                          EndpointMessages.live(zone.name(), owner, contents).toBuilder()
+                              .setEditGeneration(editGeneration(moment.state(), endpoint, contents))
+                              .build(),
                           contents.wanted().definition())));
       GetHistoryResponse.Builder response =
           GetHistoryResponse.newBuilder()
@@ -313,6 +317,15 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
               .setHistoryLimit(zone.settings().historyLimit());
       nearest(moment.state().freezes(), zone, owner).ifPresent(response::setFreeze);
       return response.build();
+    }
+
+    private static long editGeneration(State state, Endpoint endpoint, Live version) {
+      if (version.change().isRefresh()) {
+        return 0;
+      }
+      return version.equals(endpoint.lastEdit())
+          ? PlanChanges.author(state, endpoint)
+          : version.change().generation();
     }
 
     private static Optional<FreezeInForce> nearest(Freezes freezes, Zone zone, DomainName owner) {

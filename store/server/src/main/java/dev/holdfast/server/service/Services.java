@@ -13,6 +13,9 @@ import dev.holdfast.server.call.RequiredAccess;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.journal.Journal;
+import dev.holdfast.server.journal.JournalPages;
+import dev.holdfast.server.journal.JournalReader;
 import dev.holdfast.server.overview.LostPlanners;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.signing.MemberReports;
@@ -70,6 +73,7 @@ public final class Services {
       RecentChanges changes,
       WatchRegistry watches,
       AuditSignal audit,
+      Journal journal,
       BackendHistory backends,
       LostPlanners lostPlanners,
       WaitingNames waiting,
@@ -112,6 +116,7 @@ public final class Services {
     Collection<String> enactors = new ConcurrentLinkedQueue<>();
     ClusterService cluster = new ClusterService(reads, node, enactors);
     KeyEncryption encryption = new KeyEncryption(node.secret(), node::askMembers);
+    JournalPages journal = new JournalReader(node.journal(), () -> AuditService.otherMembers(node));
     return new Services(
         List.of(
             new ZoneService(changes, reads, headers, node.secondaries()),
@@ -133,7 +138,8 @@ public final class Services {
             new TargetService(changes, reads, headers, node.targetDelays()),
             new BackendService(changes, reads, headers, node.backends()),
             new PlannerService(changes, reads, headers, node.waiting(), node.refresher()),
-            new AuditService(replica, reads, headers, node.audit(), node.bookmarkInterval()),
+            new AuditService(
+                replica, reads, headers, node.audit(), journal, node.bookmarkInterval()),
             new BackupService(
                 reads, headers, node.cluster(), node.version(), InstantSource.system()),
             new MembershipService(replica, node.members(), node.refusedRules()),

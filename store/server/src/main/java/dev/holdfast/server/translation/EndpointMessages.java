@@ -48,7 +48,7 @@ public final class EndpointMessages {
         .build();
   }
 
-  static ChangeCause cause(Change.Cause cause) {
+  public static ChangeCause cause(Change.Cause cause) {
     return switch (cause) {
       case UNDO -> ChangeCause.CHANGE_CAUSE_UNDO;
       case HEALTH -> ChangeCause.CHANGE_CAUSE_HEALTH;
@@ -96,7 +96,7 @@ public final class EndpointMessages {
     return recordSet(owner.toString(), set);
   }
 
-  static dev.holdfast.v1.RecordSet recordSet(String name, RecordSet set) {
+  public static dev.holdfast.v1.RecordSet recordSet(String name, RecordSet set) {
     dev.holdfast.v1.RecordSet.Builder message =
         dev.holdfast.v1.RecordSet.newBuilder()
             .setName(name)

@@ -1,0 +1,278 @@
+package dev.holdfast.server.journal;
+
+import dev.holdfast.backend.Ballot;
+import dev.holdfast.backend.Verdict;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.AuditLog;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Routine;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.replica.Replica;
+import dev.holdfast.server.translation.AuditMessages;
+import dev.holdfast.server.translation.DefinitionMessages;
+import dev.holdfast.server.translation.EndpointMessages;
+import dev.holdfast.server.translation.SourceMessages;
+import dev.holdfast.source.SourceFiles;
+import dev.holdfast.v1.AuditEntry;
+import dev.holdfast.v1.DownBackend;
+import dev.holdfast.v1.JournalChange;
+import dev.holdfast.v1.NameContents;
+import dev.holdfast.v1.NameMention;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.Zone;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Turns one applied step into the lines of its entry. Changes come from a comparison of the two
+/// states, so no command can change a name unseen. A line takes only names from the command, which
+/// may also hold keys and tokens.
+final class Entries {
+  /// A large entry has several lines, so that a search by name reads only one of them.
+  private static final int NAMES_PER_LINE = 1_000;
+
+  private static final int BYTES_PER_LINE = 32 << 10;
+
+  private record Changed(DomainName name, Optional<Endpoint> before, Optional<Endpoint> after) {}
+
+  private record Contents(RecordSets records, Definition definition) {
+    static final Contents NONE = new Contents(RecordSets.NONE, Definition.NONE);
+
+    static Contents of(Optional<Endpoint> endpoint) {
+      return endpoint
+          .map(it -> new Contents(it.live().contents(), it.live().definition()))
+          .orElse(NONE);
+    }
+
+    NameContents message() {
+      NameContents.Builder message = NameContents.newBuilder();
+      records.forEach(set -> message.addRecordSets(EndpointMessages.recordSet("", set)));
+      return (definition.isEmpty()
+              ? message
+              : message.setDefinition(DefinitionMessages.message(definition)))
+          .build();
+    }
+  }
+
+  /// What names have in common if they change alike.
+  private record Alike(Contents before, Contents after, Optional<Change> change) {}
+
+  private final Replica.Step step;
+  private final JournalWriter writer;
+  private final List<Changed> changed = new ArrayList<>();
+  private final Map<Alike, JournalChange.Builder> changes = new LinkedHashMap<>();
+  private final Map<String, NameMention.Builder> mentions = new LinkedHashMap<>();
+  private int names;
+  private int bytes;
+
+  private Entries(Replica.Step step, JournalWriter writer) {
+    this.step = step;
+    this.writer = writer;
+  }
+
+  /// @param step one that has added an entry to the audit log
+  static void write(Replica.Step step, JournalWriter writer) throws IOException {
+    new Entries(step, writer).writeLines();
+  }
+
+  private void writeLines() throws IOException {
+    step.before().zones().byName().differences(step.after().zones().byName(), this::compareZones);
+    AuditEntry.Builder head = head();
+    Map<DomainName, String> mentioned = mentioned(step.answered().orElseThrow());
+    for (Changed one : changed) {
+      makeRoom(head);
+      mentioned.remove(one.name(), "");
+      Alike alike =
+          new Alike(
+              Contents.of(one.before()),
+              Contents.of(one.after()),
+              one.after()
+                  .map(it -> it.live().change())
+                  .filter(it -> it.revision() == step.after().revision()));
+      changes.computeIfAbsent(alike, it -> change(it, one)).addNames(one.name().toString());
+    }
+    for (Map.Entry<DomainName, String> one : mentioned.entrySet()) {
+      makeRoom(head);
+      mentions
+          .computeIfAbsent(one.getValue(), rule -> NameMention.newBuilder().setRefusedBy(rule))
+          .addNames(one.getKey().toString());
+    }
+    writer.add(line(head), true);
+  }
+
+  /// Counts one more name, for which it begins a new line if the present one is full.
+  private void makeRoom(AuditEntry.Builder head) throws IOException {
+    if (names == NAMES_PER_LINE || bytes > BYTES_PER_LINE) {
+      writer.add(line(head.clone()), false);
+      changes.clear();
+      mentions.clear();
+      names = 0;
+      bytes = 0;
+    }
+    names++;
+  }
+
+  private AuditEntry line(AuditEntry.Builder head) {
+    changes.values().forEach(head::addChanges);
+    mentions.values().forEach(head::addMentions);
+    return head.build();
+  }
+
+  private void compareZones(DomainName apex, Optional<Zone> before, Optional<Zone> after) {
+    if (before.isPresent() && after.isPresent()) {
+      before
+          .get()
+          .endpoints()
+          .differences(
+              after.get().endpoints(),
+              (owner, was, is) -> compare(step.after().zones().nameIn(apex, owner), was, is));
+      return;
+    }
+    // A zone that comes or goes also hides or uncovers names of the zone around it.
+    var own = before.or(() -> after).orElseThrow().endpoints();
+    Stream<DomainName> around =
+        step.before().zones().zoneAbove(apex).stream()
+            .flatMap(outer ->
+                outer.endpoints().tailMap(apex, true).keySet().stream()
+                    .takeWhile(it -> it.isWithin(apex)))
+            .filter(it -> !own.containsKey(it));
+    NameLookup was = new NameLookup(step.before().zones());
+    NameLookup is = new NameLookup(step.after().zones());
+    Stream.concat(own.keySet().stream(), around)
+        .forEach(name -> compare(name, was.at(name).endpoint(), is.at(name).endpoint()));
+  }
+
+  private void compare(DomainName name, Optional<Endpoint> before, Optional<Endpoint> after) {
+    if (!Contents.of(before).equals(Contents.of(after))) {
+      changed.add(new Changed(name, before, after));
+    }
+  }
+
+  private AuditEntry.Builder head() {
+    AuditLog audit = step.after().audit();
+    AuditEntry.Builder head =
+        AuditMessages.entry(audit.entries().get(audit.last())).toBuilder()
+            .setChangedNameCount(changed.size());
+    step.before().plans().find(head.getEnactedPlan()).ifPresent(plan -> addPlan(plan, head));
+    if (step.answered().orElseThrow().request().command() instanceof Command.SetRollOutPolicy set) {
+      // The parameters of a gate's URL may hold a token.
+      set.policy()
+          .map(it -> it.gate().url())
+          .filter(url -> url.contains("?"))
+          .ifPresent(url ->
+              head.setResult(
+                  head.getResult().replace(url, url.substring(0, url.indexOf('?')) + "?...")));
+    }
+    return head;
+  }
+
+  private static void addPlan(Plan plan, AuditEntry.Builder head) {
+    head.setPlanAuthor(plan.opened().author()).setPlanReason(plan.opened().reason());
+    plan.stated()
+        .flatMap(PlanOrigin::sourceFiles)
+        .map(SourceFiles::checkout)
+        .filter(it -> it.commit().isPresent())
+        .ifPresent(it -> head.setCommit(SourceMessages.message(it).getCommit()));
+  }
+
+  private JournalChange.Builder change(Alike alike, Changed example) {
+    JournalChange.Builder message =
+        JournalChange.newBuilder()
+            .setBefore(alike.before().message())
+            .setAfter(alike.after().message());
+    bytes += message.getBefore().getSerializedSize() + message.getAfter().getSerializedSize();
+    alike
+        .change()
+        .ifPresent(change -> {
+          message.setGeneration(
+              change.generation() > 0
+                  ? change.generation()
+                  : example.after().orElseThrow().live().generation());
+          change.cause().map(EndpointMessages::cause).ifPresent(message::setCause);
+          message.setReason(change.isRefresh() ? change.reason() : "");
+        });
+    for (PooledSet set : alike.after().definition().pooled()) {
+      set.checks()
+          .forEach((value, check) ->
+              problem(check, example.name())
+                  .ifPresent(problem ->
+                      message.addDown(
+                          DownBackend.newBuilder()
+                              .setValue(RdataText.print(set.type(), value))
+                              .setProblem(problem))));
+    }
+    return message;
+  }
+
+  private Optional<String> problem(HealthCheck check, DomainName name) {
+    State state = step.after();
+    return state
+        .verdicts()
+        .ballot(check.key(), caller -> PlannerScope.ofCaller(state, caller).covers(name))
+        .map(Ballot::verdict)
+        .filter(Verdict::isDown)
+        .map(Verdict::problem);
+  }
+
+  /// The names of the command and of its refusals, each with the rule that has refused it or an
+  /// empty text.
+  private static Map<DomainName, String> mentioned(Replica.Answered answered) {
+    Map<DomainName, String> rules = new LinkedHashMap<>();
+    for (DomainName name : named(answered.request().command())) {
+      rules.put(name, "");
+    }
+    if (answered.reply().outcome() instanceof Outcome.GivenBack given) {
+      given.names().forEach(name -> rules.put(name, ""));
+    }
+    for (Refusal refusal : answered.reply().outcome().refusals()) {
+      if (!Routine.isOutOfTurn(refusal)) {
+        refusal.endpoint().ifPresent(name -> rules.put(name, refusal.rule()));
+      }
+    }
+    return rules;
+  }
+
+  /// The names that a caller has singled out. Plans and refreshes list many that they leave alone.
+  private static List<DomainName> named(Command command) {
+    return switch (command) {
+      case Command.PutRecordSets it -> it.puts().stream().map(Command.Put::owner).toList();
+      case Command.DeleteRecordSets it ->
+          it.deletions().stream().map(Command.Deletion::owner).toList();
+      case Command.Transact it ->
+          Stream.concat(it.then().owners(), it.otherwise().owners()).toList();
+      case Command.RollBack it
+          when it.selection() instanceof Command.Selection.Endpoints(var all) ->
+          all;
+      case Command.Freeze it -> held(it.held());
+      case Command.Unfreeze it -> held(it.held());
+      case Command.GiveBack it -> it.names();
+      case Command.GrantOverride it -> it.endpoints();
+      case Command.SetGuards it -> List.of(it.endpoint().orElse(it.zone()));
+      case Command _ -> List.of();
+    };
+  }
+
+  private static List<DomainName> held(Command.Held held) {
+    return switch (held) {
+      case Command.Held.Endpoints it -> it.endpoints();
+      case Command.Held.WholeZone it -> List.of(it.zone());
+      case Command.Held.WholeStore _ -> List.of();
+    };
+  }
+}

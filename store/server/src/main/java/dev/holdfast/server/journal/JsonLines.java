@@ -1,0 +1,223 @@
+package dev.holdfast.server.journal;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.WireFormat;
+import com.google.protobuf.util.Timestamps;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// A buffer of messages in Protobuf's JSON, one on each line.
+///
+/// `JsonFormat` reads fields by reflection, which is too slow to do for every write. This class
+/// converts the binary form instead. It supports the kinds of fields that the journal has.
+final class JsonLines {
+  private static final int FIRST_BYTES = 256 << 10;
+  private static final Map<Descriptor, Field[]> FIELDS = new ConcurrentHashMap<>();
+
+  private byte[] bytes = new byte[FIRST_BYTES];
+  private int size;
+
+  /// The commands of one log entry have the same time.
+  private Timestamp lastTime = Timestamp.getDefaultInstance();
+
+  private String lastTimeText = Timestamps.toString(lastTime);
+
+  /// What is needed to print a field, looked up once.
+  private static final class Field {
+    final FieldDescriptor descriptor;
+    final FieldDescriptor.Type type;
+    final boolean isMap;
+    final boolean isPacked;
+    final byte[] opening;
+    final String closing;
+
+    Field(FieldDescriptor descriptor) {
+      this.descriptor = descriptor;
+      type = descriptor.getType();
+      isMap = descriptor.isMapField();
+      isPacked = descriptor.isPacked();
+      String bracket = isMap ? "{" : descriptor.isRepeated() ? "[" : "";
+      opening =
+          ("\"" + descriptor.getJsonName() + "\":" + bracket).getBytes(StandardCharsets.UTF_8);
+      closing = isMap ? "}" : descriptor.isRepeated() ? "]" : "";
+    }
+  }
+
+  void add(Message message) throws IOException {
+    byte[] wire = message.toByteArray();
+    object(message.getDescriptorForType(), wire, CodedInputStream.newInstance(wire));
+    put('\n');
+  }
+
+  int size() {
+    return size;
+  }
+
+  /// Writes the lines to `out`, and empties this buffer.
+  void moveTo(OutputStream out) throws IOException {
+    out.write(bytes, 0, size);
+    clear();
+  }
+
+  void clear() {
+    size = 0;
+    if (bytes.length > FIRST_BYTES) {
+      bytes = new byte[FIRST_BYTES];
+    }
+  }
+
+  /// `text` as it stands in a line, without the quotes.
+  static String escaped(String text) {
+    StringBuilder escaped = new StringBuilder();
+    text.chars()
+        .forEach(it -> escaped.append(needsEscape(it) ? escape(it) : Character.toString(it)));
+    return escaped.toString();
+  }
+
+  private static boolean needsEscape(int character) {
+    return character < ' ' || character == '"' || character == '\\';
+  }
+
+  private static String escape(int character) {
+    return switch (character) {
+      case '"' -> "\\\"";
+      case '\\' -> "\\\\";
+      default -> "\\u%04x".formatted(character);
+    };
+  }
+
+  private static Field[] fieldsByNumber(Descriptor type) {
+    Field[] fields =
+        new Field
+            [type.getFields().stream().mapToInt(FieldDescriptor::getNumber).max().orElse(0) + 1];
+    type.getFields().forEach(it -> fields[it.getNumber()] = new Field(it));
+    return fields;
+  }
+
+  private void object(Descriptor type, byte[] wire, CodedInputStream in) throws IOException {
+    Field[] fields = FIELDS.computeIfAbsent(type, JsonLines::fieldsByNumber);
+    put('{');
+    int tag = in.readTag();
+    while (tag != 0) {
+      Field field = fields[WireFormat.getTagFieldNumber(tag)];
+      put(field.opening, 0, field.opening.length);
+      int repeated = tag;
+      do {
+        values(field, wire, in);
+        tag = in.readTag();
+        commaIf(tag == repeated);
+      } while (tag == repeated);
+      put(field.closing);
+      commaIf(tag != 0);
+    }
+    put('}');
+  }
+
+  private void values(Field field, byte[] wire, CodedInputStream in) throws IOException {
+    if (!field.isPacked && field.type != FieldDescriptor.Type.MESSAGE) {
+      scalar(field, wire, in);
+      return;
+    }
+    int outer = in.pushLimit(in.readRawVarint32());
+    if (field.isPacked) {
+      while (!in.isAtEnd()) {
+        scalar(field, wire, in);
+        commaIf(!in.isAtEnd());
+      }
+    } else if (field.isMap) {
+      in.readTag();
+      string(wire, in);
+      put(':');
+      in.readTag();
+      string(wire, in);
+    } else if (field.descriptor.getMessageType().equals(Timestamp.getDescriptor())) {
+      time(Timestamp.parseFrom(in));
+    } else {
+      object(field.descriptor.getMessageType(), wire, in);
+    }
+    in.popLimit(outer);
+  }
+
+  private void scalar(Field field, byte[] wire, CodedInputStream in) throws IOException {
+    switch (field.type) {
+      case STRING -> string(wire, in);
+      case BOOL -> put(Boolean.toString(in.readBool()));
+      case UINT32 -> put(Integer.toUnsignedString(in.readUInt32()));
+      case UINT64 -> quoted(Long.toUnsignedString(in.readUInt64()));
+      case ENUM ->
+          quoted(field.descriptor.getEnumType().findValueByNumber(in.readEnum()).getName());
+      default ->
+          throw new IllegalArgumentException(field.descriptor + " needs a case in JsonLines");
+    }
+  }
+
+  private void time(Timestamp time) {
+    if (!time.equals(lastTime)) {
+      lastTime = time;
+      lastTimeText = Instant.ofEpochSecond(time.getSeconds(), time.getNanos()).toString();
+    }
+    quoted(lastTimeText);
+  }
+
+  private void string(byte[] wire, CodedInputStream in) throws IOException {
+    int length = in.readRawVarint32();
+    int from = in.getTotalBytesRead();
+    int end = from + length;
+    in.skipRawBytes(length);
+    put('"');
+    for (int at = from; at < end; at++) {
+      if (needsEscape(Byte.toUnsignedInt(wire[at]))) {
+        put(wire, from, at - from);
+        put(escape(wire[at]));
+        from = at + 1;
+      }
+    }
+    put(wire, from, end - from);
+    put('"');
+  }
+
+  private void quoted(String ascii) {
+    put('"');
+    put(ascii);
+    put('"');
+  }
+
+  private void commaIf(boolean hasNext) {
+    if (hasNext) {
+      put(',');
+    }
+  }
+
+  private void put(String ascii) {
+    reserve(ascii.length());
+    for (int i = 0; i < ascii.length(); i++) {
+      bytes[size++] = (byte) ascii.charAt(i);
+    }
+  }
+
+  private void put(char ascii) {
+    reserve(1);
+    bytes[size++] = (byte) ascii;
+  }
+
+  private void put(byte[] source, int from, int length) {
+    reserve(length);
+    System.arraycopy(source, from, bytes, size, length);
+    size += length;
+  }
+
+  private void reserve(int more) {
+    if (size + more > bytes.length) {
+      bytes = Arrays.copyOf(bytes, 2 * (size + more));
+    }
+  }
+}
