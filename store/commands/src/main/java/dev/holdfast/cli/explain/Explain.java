@@ -1,14 +1,17 @@
 package dev.holdfast.cli.explain;
 
+import com.google.protobuf.Timestamp;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.PastTimes;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.ALabelForm;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.ExplainRequest;
 import dev.holdfast.v1.ExplainResponse;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,7 +26,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  holdfast explain www.eu.example.",
-      "  holdfast explain www.eu.example. AAAA --client 198.51.100.7"
+      "  holdfast explain www.eu.example. AAAA --client 198.51.100.7",
+      "  holdfast explain www.eu.example. --at 2026-01-31T03:10:00Z"
     })
 public final class Explain extends ClusterCommand {
 
@@ -45,6 +49,14 @@ public final class Explain extends ClusterCommand {
           "Explain the answer for a client with this address or subnet. Default: a client that no rule matches.")
   private String address = "";
 
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = PastTimes.class,
+      description =
+          "Explain the answer of this time from the journal: an age such as 1h30m, or a time such as 2026-01-31T12:00:00Z. The exit code is 1 if a gap in the journal makes the answer uncertain.")
+  private Optional<Timestamp> at = Optional.empty();
+
   @Mixin private ReadingOptions reading = new ReadingOptions();
 
   @Override
@@ -59,9 +71,16 @@ public final class Explain extends ClusterCommand {
       // This lets a node without a leader read its own copy.
       request.getReadBuilder().clearConsistency();
     }
+    at.map(Explain::endOfSecond).ifPresent(request::setAt);
     ExplainResponse response = client.explanations().explain(request.build());
     console.show(response, () -> ExplanationText.of(response));
     return response.getUncertain() ? ExitCode.REFUSED : ExitCode.DONE;
+  }
+
+  /// Commands print times in whole seconds. The printed time of a change must show the answer after
+  /// it.
+  private static Timestamp endOfSecond(Timestamp time) {
+    return time.getNanos() == 0 ? time.toBuilder().setNanos(999_999_999).build() : time;
   }
 
   /// The name as a browser would query it. If it has no such form, the node reports why.

@@ -3,15 +3,16 @@ package dev.holdfast.server.explain;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.SetEdit;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.explain.Findings.Kind;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.v1.LastEdit;
-import java.time.Instant;
 import java.util.Optional;
 
 /// The last edit of one record set, and the last fail-over after it, from the history in the state.
@@ -33,33 +34,32 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
 
   private void add(Endpoint endpoint) {
     RecordType type = hop.type();
-    Live later = endpoint.live();
-    if (later.change().isRefresh() && later.definition().has(type)) {
+    Live live = endpoint.live();
+    if (live.change().isRefresh() && live.definition().has(type)) {
       findings.fact(
           Kind.FAIL_OVER,
           "The name's answer last changed at %s: %s"
-              .formatted(Words.time(later.change().at()), later.change().reason()));
+              .formatted(Words.time(live.change().at()), live.change().reason()));
     }
-    for (Live earlier : endpoint.history()) {
-      if (!later.change().isRefresh()
-          && (later.wanted().isEmpty() || !later.wanted().isSameAt(type, earlier.wanted()))) {
-        addEdit(later.change());
-        return;
-      }
-      later = earlier;
-    }
-    if (!later.wanted().has(type)) {
+    Optional<Live> edited =
+        live.wanted().isEmpty() && !endpoint.history().isEmpty()
+            ? Optional.of(live)
+            : SetEdit.last(endpoint, type).map(SetEdit::after);
+    Live oldest = endpoint.history().isEmpty() ? live : endpoint.history().getLast();
+    Change change = edited.orElse(oldest).change();
+    if (edited.isEmpty() && !oldest.wanted().has(type)) {
       return;
     }
     // A full history may have lost the edit, and begin with that of another type.
-    if (!later.change().isRefresh()
-        && endpoint.history().size() < hop.owner().zone().orElseThrow().settings().historyLimit()) {
-      addEdit(later.change());
+    boolean isWhole =
+        endpoint.history().size() < hop.owner().zone().orElseThrow().settings().historyLimit();
+    if (!change.isRefresh() && (edited.isPresent() || isWhole)) {
+      addEdit(change);
     } else {
       findings.fact(
           Kind.LAST_EDIT,
           "These records were not edited after %s. 'holdfast records history %s' shows earlier changes"
-              .formatted(Words.time(later.change().at()), hop.owner().owner()));
+              .formatted(Words.time(change.at()), hop.owner().owner()));
     }
   }
 
@@ -72,7 +72,7 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
         LastEdit.newBuilder()
             .setAt(Times.message(change.at()))
             .setCaller(asked.author())
-            .setReason(asked.reason());
+            .setReason(asked.reason().isEmpty() ? change.reason() : asked.reason());
     plan.ifPresent(
         it -> edit.setPlan(it.generation()).setCanRollBack(canRollBack(it.generation())));
     files
@@ -81,13 +81,15 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
     describe(
         edit.build(),
         change.isUndo(),
-        files.map(SourceFiles::text).orElse(asked.reason()),
+        files.map(SourceFiles::text).orElse(edit.getReason()),
         hop,
         findings);
   }
 
+  /// A trial of the roll-back would cost as much as the plan has names.
   private boolean canRollBack(long plan) {
-    return PlanChanges.undone(hop.owner().endpoint().orElseThrow(), plan).isPresent();
+    return !PlanChanges.isAdded(hop.owner(), plan)
+        || NewNames.wildcardOver(hop.owner(), plan).isPresent();
   }
 
   /// @param origin the commit, or else the caller's reason
@@ -106,7 +108,7 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
                     .formatted(
                         actor,
                         act,
-                        Words.time(Instant.ofEpochSecond(edit.getAt().getSeconds())),
+                        Words.time(edit.getAt()),
                         origin.isEmpty() ? "" : ": " + origin))
             + (edit.getCanRollBack()
                 ? " 'holdfast plan rollback --plan %d' undoes that plan".formatted(edit.getPlan())

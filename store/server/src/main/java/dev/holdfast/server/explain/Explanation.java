@@ -10,16 +10,25 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.explain.Findings.Kind;
+import dev.holdfast.server.journal.JournalPages;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.v1.ExplainResponse;
 import dev.holdfast.v1.ExplainedName;
+import dev.holdfast.v1.JournalGap;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
 /// Builds the explanation of one query for one caller.
 public final class Explanation {
+
+  private static final int MOST_GAPS = 3;
 
   private final State state;
   private final String caller;
@@ -53,6 +62,67 @@ public final class Explanation {
         .addAllNextSteps(nextSteps);
   }
 
+  /// Explains the answer of an earlier time.
+  public ExplainResponse.Builder ofPast(JournalPages journal, Instant time) {
+    PastRecords records = new PastRecords(state, journal, time);
+    Route route = PastRoute.of(records, query, this::isReadable);
+    List<String> warnings = warnings(records.gaps());
+    Set<DomainName> guessed = records.guessed();
+    boolean isUnknown =
+        route.hops().isEmpty()
+            ? !guessed.isEmpty()
+            : route.hops().stream().anyMatch(it -> guessed.contains(it.owner().owner()));
+    if (isUnknown) {
+      return response(route)
+          .setUncertain(true)
+          .setSummary(
+              "The journal does not show what %s answered at %s."
+                  .formatted(question(route), Words.time(time)))
+          .addAllWarnings(warnings)
+          .addNextSteps(
+              "'holdfast records history %s' shows the changes that are known."
+                  .formatted(query.name()));
+    }
+    Optional<DomainName> doubtedZone =
+        route
+            .end()
+            .filter(it -> it.set().isEmpty())
+            .map(Route.Hop::apex)
+            .filter(records::mayHaveBeenDelegated);
+    doubtedZone.ifPresent(it ->
+        warnings.add(
+            "Zone %s was imported later. If that import created it, the answer was a referral."
+                .formatted(it)));
+    boolean isUncertain = !guessed.isEmpty() || doubtedZone.isPresent();
+    return describe(
+            route, new HashSet<>(), (hop, findings) -> new PastFacts(records, hop, findings).add())
+        .setUncertain(isUncertain)
+        .addAllWarnings(warnings)
+        .setSummary(
+            Words.sentence(
+                "At %s, %s %s with %s"
+                    .formatted(
+                        Words.time(time),
+                        question(route),
+                        isUncertain ? "probably answered" : "answered",
+                        result(route))));
+  }
+
+  private static List<String> warnings(Collection<JournalGap> gaps) {
+    List<String> warnings = new ArrayList<>();
+    gaps.stream().limit(MOST_GAPS).forEach(it -> warnings.add(Words.sentence(Words.gap(it))));
+    if (gaps.size() > MOST_GAPS) {
+      warnings.add("These are only the first %d of %d gaps.".formatted(MOST_GAPS, gaps.size()));
+    }
+    return warnings;
+  }
+
+  private ExplainResponse.Builder response(Route route) {
+    return ExplainResponse.newBuilder()
+        .setType(TypeText.print(route.type()))
+        .setName(query.name().toString());
+  }
+
   private boolean isReadable(DomainName name) {
     return Permissions.mayRead(state, caller, new Area.Name(name));
   }
@@ -61,10 +131,7 @@ public final class Explanation {
   private ExplainResponse.Builder describe(
       Route route, Set<String> nextSteps, BiConsumer<Route.Hop, Findings> details) {
     ExplainResponse.Builder response =
-        ExplainResponse.newBuilder()
-            .setName(query.name().toString())
-            .setType(TypeText.print(route.type()))
-            .setRcode(route.rcode().map(Rcode::name).orElse(""));
+        response(route).setRcode(route.rcode().map(Rcode::name).orElse(""));
     for (Route.Hop hop : route.hops()) {
       Findings findings = new Findings(hop.visit().name(), nextSteps);
       new RecordFacts(query, hop, findings).add();

@@ -13,6 +13,7 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.explain.Findings.Kind;
@@ -20,6 +21,7 @@ import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.RefusalText;
 import dev.holdfast.source.SourceZone;
+import dev.holdfast.v1.ConditionKind;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
@@ -40,6 +42,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
   }
 
   private void add(NameState name) {
+    state.rejections().at(name.owner()).forEach(it -> addRejection(name, it));
     Freezes freezes = state.freezes();
     Stream.of(freezes.ofEndpoint(name.owner()), freezes.ofZone(hop.apex()), freezes.ofStore())
         .flatMap(Optional::stream)
@@ -56,8 +59,28 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
   private void addFreeze(Freeze freeze) {
     findings.trouble(
         Kind.FREEZE,
-        "The freeze of %s stops all changes and fail-overs. It was set %s"
-            .formatted(freeze.area(), Words.by(freeze.by())));
+        "The freeze of %s stops %s. It was set %s"
+            .formatted(
+                freeze.area(),
+                freeze.isOfRollBack() ? "plans, but not fail-overs" : "all changes and fail-overs",
+                Words.by(freeze.by())));
+    if (freeze.isOfRollBack()) {
+      findings.next(
+          "When the plans are right again, run 'holdfast unfreeze %s'".formatted(freeze.area()));
+    }
+  }
+
+  private void addRejection(NameState name, Rejection rejection) {
+    findings.trouble(
+        Kind.REJECTED,
+        "No plan may bring %s. Plan %d was rolled back %s"
+            .formatted(
+                Words.wanted(rejection.type(), rejection.value()),
+                rejection.plan(),
+                Words.by(rejection.by())));
+    findings.next(
+        "Correct the plan file. If it is right after all, run 'holdfast records give-back %s'"
+            .formatted(name.owner()));
   }
 
   /// @param plan the newest that can go live at the name, which is the one that enactors write
@@ -98,6 +121,10 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
               .formatted(plan.generation()));
       return;
     }
+    if (refusal instanceof Refusal.Rejected) {
+      // The rejection has a fact of its own.
+      return;
+    }
     Refusal shown = Disclosure.of(refusal, state, caller);
     findings.next(RefusalText.nextStep(shown));
     boolean isOfRollOut = refusal.rule().equals(RollOutPolicy.RULE);
@@ -131,7 +158,16 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
   }
 
   private void addHandEdit(NameState name) {
-    if (name.provenance() instanceof Provenance.ByHand edit && edit.types().contains(hop.type())) {
+    if (name.provenance() instanceof Provenance.ByHand edit
+        && edit.types().contains(hop.type())
+        && state.rejections().against(name.owner(), edit.wanted()).stream()
+            .noneMatch(it -> it.type().equals(hop.type()))) {
+      if (edit.definition().has(hop.type()) && !name.definition().has(hop.type())) {
+        findings.message().setCondition(ConditionKind.CONDITION_KIND_STATIC);
+        findings.trouble(
+            Kind.BY_HAND,
+            "The name does not fail over, because its pools or its ALIAS were replaced");
+      }
       findings.trouble(
           Kind.BY_HAND,
           "%s was changed by hand; its plan file wants %s"

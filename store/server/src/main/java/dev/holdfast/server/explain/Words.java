@@ -1,11 +1,13 @@
 package dev.holdfast.server.explain;
 
+import com.google.protobuf.Timestamp;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.v1.JournalGap;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import java.time.Instant;
@@ -66,6 +68,17 @@ final class Words {
 
   static String time(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  static String time(Timestamp time) {
+    return time(Instant.ofEpochSecond(time.getSeconds()));
+  }
+
+  static String gap(JournalGap gap) {
+    return "The journal lacks the changes%s until %s"
+        .formatted(
+            gap.hasSince() ? " from " + time(gap.getSince()) : "",
+            gap.hasUntil() ? time(gap.getUntil()) : "the present");
   }
 
   /// Such as `by ada at 2026-01-31T12:00:00Z: maintenance`.

@@ -1,24 +1,38 @@
 package dev.holdfast.server.service;
 
+import dev.holdfast.contract.Failure;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.explain.Explanation;
 import dev.holdfast.server.explain.Query;
+import dev.holdfast.server.journal.JournalPages;
 import dev.holdfast.server.translation.Field;
+import dev.holdfast.server.translation.Times;
+import dev.holdfast.signing.Signing;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.ExplainRequest;
 import dev.holdfast.v1.ExplainResponse;
 import dev.holdfast.v1.ExplainServiceGrpc;
 import dev.holdfast.v1.ResponseHeader;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /// Explains DNS answers.
 final class ExplainService extends ExplainServiceGrpc.ExplainServiceImplBase {
 
+  /// A caller whose clock is ahead by less than this may still ask for its own present.
+  private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
+
   private final Reads reads;
+  private final JournalPages journal;
   private final ResponseHeaders headers;
   private final Services.Dependencies node;
 
-  ExplainService(Reads reads, ResponseHeaders headers, Services.Dependencies node) {
+  ExplainService(
+      Reads reads, ResponseHeaders headers, JournalPages journal, Services.Dependencies node) {
+    this.journal = journal;
     this.reads = reads;
     this.headers = headers;
     this.node = node;
@@ -37,7 +51,10 @@ final class ExplainService extends ExplainServiceGrpc.ExplainServiceImplBase {
     ResponseHeader header = headers.of(moment);
     Explanation explanation =
         new Explanation(moment.state().at(moment.now()), CallerInterceptor.name(), query);
-    ExplainResponse.Builder response = explanation.ofPresent();
+    ExplainResponse.Builder response =
+        request.hasAt()
+            ? explanation.ofPast(withinTimeLimit(), earlierTime(request, query, moment))
+            : explanation.ofPresent();
     if (header.hasAge()
         && (header.getLeaderId().isEmpty()
             || request.getRead().getConsistency() != Consistency.CONSISTENCY_LOCAL)) {
@@ -53,5 +70,36 @@ final class ExplainService extends ExplainServiceGrpc.ExplainServiceImplBase {
     }
     observer.onNext(response.setHeader(header).build());
     observer.onCompleted();
+  }
+
+  private static Instant earlierTime(ExplainRequest request, Query query, ReadState moment) {
+    Instant time = Times.instant(Field.of("at"), request.getAt());
+    if (time.isAfter(moment.now().plus(CLOCK_TOLERANCE))) {
+      throw Field.of("at")
+          .invalid(
+              "%s is in the future; the store's time is %s. Give an earlier time, or none for the present"
+                  .formatted(
+                      time.truncatedTo(ChronoUnit.SECONDS),
+                      moment.now().truncatedTo(ChronoUnit.SECONDS)));
+    }
+    if (query.type().filter(it -> it.equals(RecordType.SOA) || Signing.isOfKeys(it)).isPresent()) {
+      throw Field.of("type")
+          .invalid(
+              "the journal has no SOA and none of the keys that the nodes make; leave out the time");
+    }
+    return time;
+  }
+
+  /// A search must not go on when its caller has given up.
+  private JournalPages withinTimeLimit() {
+    WaitLimit limit = WaitLimit.ofThisCall();
+    return (state, request) -> {
+      if (!limit.left().isPositive()) {
+        throw new Failure.TooLate(
+                "The search of the journal has not ended in time; allow more time, or read the name's history")
+            .toException();
+      }
+      return journal.page(state, request);
+    };
   }
 }

@@ -130,7 +130,7 @@ public final class Services {
             new FreezeService(changes, reads, headers),
             new DrainService(changes, reads, headers, node),
             new ConditionService(reads, headers, node.refresher()),
-            new ExplainService(reads, headers, node),
+            new ExplainService(reads, headers, journal, node),
             new RollOutService(changes, reads, headers),
             new RetirementService(changes, reads, headers),
             new SourceService(changes, reads, headers, node.waiting()),

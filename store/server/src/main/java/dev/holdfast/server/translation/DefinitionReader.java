@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 
 /// Reads the definitions of one request. Planners put the texts of a check into their requests and
 /// reports as they are, so a request may state only what a plan file can.
-final class DefinitionReader {
+public final class DefinitionReader {
   private static final int MOST_POOLS = 100;
   private static final int LONGEST_POOL_NAME = 255;
   private static final int LONGEST_TEXT = 8_192;
@@ -66,7 +66,7 @@ final class DefinitionReader {
         message.getEndsHandEdit());
   }
 
-  private static Definition definition(Field field, dev.holdfast.v1.Definition message) {
+  public static Definition definition(Field field, dev.holdfast.v1.Definition message) {
     return new Definition(
             each(field.child("pooled"), message.getPooledList(), 0, 2, DefinitionReader::pooled),
             each(field.child("aliases"), message.getAliasesList(), 0, 2, DefinitionReader::alias))
