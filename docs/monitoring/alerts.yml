@@ -159,14 +159,14 @@ groups:
       # These rules take the minimum over the nodes, because a node that is cut off keeps an old state.
       - alert: HoldfastDrift
         expr: >-
-          min by (job, cause) (holdfast_drift_age_seconds{cause!~"changed-by-hand|frozen|file-error|waiting-for-stage|rollout-aborted|not-in-files|retiring|files-.+"}) > 900
+          min by (job, cause) (holdfast_drift_age_seconds{cause!~"changed-by-hand|rolled-back|frozen|file-error|waiting-for-stage|rollout-aborted|not-in-files|retiring|files-.+"}) > 900
         labels: {severity: page}
         annotations:
           summary: 'Names have differed from what their planner wants for {{ $value | humanizeDuration }}: {{ $labels.cause }}'
           runbook: runbook.md#HoldfastDrift
 
       - alert: HoldfastDriftByOperator
-        expr: min by (job, cause) (holdfast_drift_age_seconds{cause=~"changed-by-hand|frozen|not-in-files"}) > 86400
+        expr: min by (job, cause) (holdfast_drift_age_seconds{cause=~"changed-by-hand|rolled-back|frozen|not-in-files"}) > 86400
         labels: {severity: ticket}
         annotations:
           summary: 'Names have differed from their plan files for over a day: {{ $labels.cause }}'

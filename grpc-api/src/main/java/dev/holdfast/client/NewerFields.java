@@ -44,6 +44,7 @@ final class NewerFields {
           field("GiveBackRequest.rejected_of_plan", 8),
           field("PutRecordSetsRequest.make_static", 8),
           field("RollBackRequest.type", 8),
+          field("TransactRequest.make_static", 8),
           field("OperatorAction.put", 8),
           field("OperatorAction.delete", 8),
           field("OperatorAction.transact", 8),

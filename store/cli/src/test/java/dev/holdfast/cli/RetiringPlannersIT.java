@@ -4,12 +4,6 @@ import static dev.holdfast.cli.PlanRepository.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.enactor.Enactor;
-import dev.holdfast.agents.enactor.EnactorOptions;
-import dev.holdfast.agents.enactor.StepHook;
-import dev.holdfast.agents.health.HealthChecks;
-import dev.holdfast.agents.planner.PlannerLoop;
-import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.testing.TestTimeouts;
@@ -18,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -186,31 +179,11 @@ class RetiringPlannersIT {
   private void start(TestNodeFile file) {
     cluster = TestCluster.start(file);
     agents = Executors.newVirtualThreadPerTaskExecutor();
-    agents.execute(() -> {
-      try (HoldfastClient client = cluster.client("enactor")) {
-        new Enactor(client, EnactorOptions.DEFAULT, StepHook.FREE).run();
-      } catch (InterruptedException _) {
-        // The test has stopped it.
-      }
-    });
+    agents.execute(TestAgents.enactor(cluster));
   }
 
   private void startPlanner(PlanRepository files) {
-    agents.execute(() -> {
-      try (HoldfastClient client = cluster.client("planner");
-          var planner =
-              new PlannerLoop(
-                  client,
-                  files.root().getFileName().toString(),
-                  Path.of(files.zones()),
-                  Duration.ofMillis(200),
-                  Duration.ofMillis(200),
-                  new HealthChecks(HealthChecks.INTERVAL, HealthChecks.TIMEOUT))) {
-        planner.run();
-      } catch (InterruptedException _) {
-        // The test has stopped it.
-      }
-    });
+    agents.execute(TestAgents.planner(cluster, files));
   }
 
   private int deleteByUpdate(String label) {

@@ -109,7 +109,7 @@ final class CommandLines {
   }
 
   /// A command without its options and subcommands.
-  private static CommandSpec listed(Class<?> command) {
+  static CommandSpec listed(Class<?> command) {
     Command described = command.getAnnotation(Command.class);
     CommandSpec spec = CommandSpec.create();
     spec.usageMessage().description(described.description()).hidden(described.hidden());

@@ -49,6 +49,14 @@ final class HelpLayout {
     StringBuilder text = new StringBuilder();
     for (Holdfast.Task task : Holdfast.tasks()) {
       Map<String, Help> commands = new LinkedHashMap<>();
+      for (Holdfast.Nested nested : task.nested()) {
+        String group = Holdfast.name(nested.group());
+        if (help.subcommands().containsKey(group)) {
+          String name = group + " " + Holdfast.name(nested.command());
+          commands.put(
+              name, new Help(CommandLines.listed(nested.command()).name(name), help.colorScheme()));
+        }
+      }
       task.commands().stream()
           .map(Holdfast::name)
           .filter(help.subcommands()::containsKey)

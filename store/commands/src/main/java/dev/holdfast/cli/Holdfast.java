@@ -30,8 +30,11 @@ import dev.holdfast.cli.member.MemberCommands;
 import dev.holdfast.cli.outside.TargetCommands;
 import dev.holdfast.cli.override.OverrideCommands;
 import dev.holdfast.cli.plan.PlanCommands;
+import dev.holdfast.cli.plan.RollBack;
+import dev.holdfast.cli.records.GiveBack;
 import dev.holdfast.cli.records.RecordCommands;
 import dev.holdfast.cli.retire.RetireCommands;
+import dev.holdfast.cli.rollout.AbortRollOut;
 import dev.holdfast.cli.rollout.RollOutCommands;
 import dev.holdfast.cli.source.SourceCommands;
 import dev.holdfast.cli.zone.ZoneCommands;
@@ -57,7 +60,15 @@ import picocli.CommandLine.ScopeType;
 final class Holdfast {
 
   /// The commands that the help lists under one heading.
-  record Task(String title, List<Class<?>> commands) {}
+  ///
+  /// @param nested subcommands of other groups that the heading lists first
+  record Task(String title, List<Nested> nested, List<Class<?>> commands) {
+    Task(String title, List<Class<?>> commands) {
+      this(title, List.of(), commands);
+    }
+  }
+
+  record Nested(Class<?> group, Class<?> command) {}
 
   @Option(
       names = "--debug",
@@ -115,6 +126,10 @@ final class Holdfast {
                 ShowOutcome.class)),
         new Task(
             "Act in an incident",
+            List.of(
+                new Nested(PlanCommands.class, RollBack.class),
+                new Nested(RollOutCommands.class, AbortRollOut.class),
+                new Nested(RecordCommands.class, GiveBack.class)),
             List.of(
                 StartDrain.class,
                 EndDrain.class,

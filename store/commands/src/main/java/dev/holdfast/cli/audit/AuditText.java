@@ -1,9 +1,10 @@
 package dev.holdfast.cli.audit;
 
+import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.console.WeightedValues;
-import dev.holdfast.cli.plan.DefinitionText;
+import dev.holdfast.server.translation.DefinitionText;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.DownBackend;
 import dev.holdfast.v1.JournalChange;
@@ -83,7 +84,7 @@ public final class AuditText {
       WeightedValues.print(set)
           .forEach(value -> lines.add(set.getTtlSeconds() + " " + set.getType() + " " + value));
     }
-    DefinitionText.lines(contents.getDefinition())
+    DefinitionText.lines(DefinitionMessages.definition(contents.getDefinition()))
         .forEach(it -> lines.add(it.ttlSeconds() + " " + it.type() + " " + it.text()));
     return lines;
   }

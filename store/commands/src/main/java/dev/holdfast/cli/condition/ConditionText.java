@@ -37,15 +37,24 @@ public final class ConditionText {
       return "";
     }
     String heading =
-        needsAttention(summary)
-            ? "ATTENTION: clients may get no working backend"
-            : "Some backends are out of the answers";
+        !needsAttention(summary)
+            ? "Some backends are out of the answers"
+            : isOnlyStatic(summary)
+                ? "ATTENTION: some names do not fail over"
+                : "ATTENTION: clients may get no working backend";
     return Stream.concat(
             counts(summary.getConditionsList()),
             Stream.of("the node has not computed the newest conditions")
                 .filter(_ -> summary.getConditionsOutdated()))
         .collect(
             Collectors.joining("\n  ", "\n\n" + heading + "; see 'holdfast conditions'.\n  ", ""));
+  }
+
+  private static boolean isOnlyStatic(DriftSummary summary) {
+    return !summary.getConditionsOutdated()
+        && summary.getConditionsList().stream()
+            .filter(ConditionCount::getNeedsAttention)
+            .allMatch(it -> it.getKind() == ConditionKind.CONDITION_KIND_STATIC);
   }
 
   private static Stream<String> counts(List<ConditionCount> counts) {
@@ -64,7 +73,9 @@ public final class ConditionText {
           kind(name.getKind()),
           steps(name),
           obstacle(name),
-          values(name, ValueState::getAnswered),
+          name.getKind() == ConditionKind.CONDITION_KIND_STATIC && name.getValuesCount() == 0
+              ? "its static records"
+              : values(name, ValueState::getAnswered),
           values(name, it -> !it.getAnswered()));
     }
     return table

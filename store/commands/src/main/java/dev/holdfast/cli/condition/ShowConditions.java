@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Shows which names answer with dead or drained backends, or have failed over.",
       "Without NAME, it lists all names with pools or an ALIAS whose condition is not normal, the"
-          + " worst first. For each name, it shows the state of each value, the step that selects the answer, and why the name has no"
+          + " worst first, and those whose pools were replaced by hand. For each name, it shows the state of each value, the step that selects the answer, and why the name has no"
           + " better answer."
     },
     footer = {
@@ -52,7 +52,7 @@ public final class ShowConditions extends ClusterCommand {
   @Option(
       names = "--check",
       description =
-          "Exit with 1 if a name answers with a dead or drained backend, has failed closed, or is unchecked.")
+          "Exit with 1 if a name answers with a dead or drained backend, has failed closed, is unchecked, or has lost its pools by a change by hand.")
   private boolean check;
 
   @Mixin private ReadingOptions reading = new ReadingOptions();

@@ -29,6 +29,15 @@ public final class ChangeOptions {
     return header(reason, requestId);
   }
 
+  /// The header of an operator's act, which asks for the effect.
+  public RequestHeader headerOfAct() {
+    return headerOfAct(reason, requestId);
+  }
+
+  public static RequestHeader headerOfAct(String reason, String requestId) {
+    return header(reason, requestId).toBuilder().setWithEffect(true).build();
+  }
+
   /// The header of a change. It has the age of the request if the id contains its time.
   public static RequestHeader header(String reason, String requestId) {
     RequestHeader.Builder header =

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.drain;
 
+import dev.holdfast.cli.connect.DryRun;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
@@ -88,7 +89,7 @@ public final class DrainText {
                     Texts.counted(summary.getPendingCount(), "name"),
                     kept == 0 ? "none" : kept));
     lines.addAll(causes(summary, true));
-    lines.add("This was a dry run. Nothing was changed.");
+    lines.add(DryRun.NOTHING_CHANGED);
     return String.join("\n", lines);
   }
 

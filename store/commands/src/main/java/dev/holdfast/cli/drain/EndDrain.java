@@ -2,21 +2,23 @@ package dev.holdfast.cli.drain;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.DryRun;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.record.Network;
 import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.ListDrainsRequest;
 import dev.holdfast.v1.ListDrainsResponse;
+import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.UndrainRequest;
 import dev.holdfast.v1.UndrainResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,11 +48,19 @@ public final class EndDrain extends ClusterCommand {
 
   @Mixin private ChangeOptions change = new ChangeOptions();
 
+  @Mixin private DryRun dryRun = new DryRun();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     if (arguments.size() == 1 && arguments.getFirst().matches("[0-9]{1,18}")) {
       long id = Long.parseLong(arguments.getFirst());
-      console.show(end(client, id), () -> "Drain %d has ended.".formatted(id));
+      if (dryRun.isAsked()) {
+        return preview(client, console, id);
+      }
+      UndrainResponse response = end(client, id);
+      console.show(
+          response,
+          () -> EffectText.after("Drain %d has ended.".formatted(id), response.getHeader()));
       return ExitCode.DONE;
     }
     List<Network> given = arguments.stream().map(StartDrain::network).toList();
@@ -69,41 +79,63 @@ public final class EndDrain extends ClusterCommand {
           "No drain covers %s. 'holdfast drains' lists the drains."
               .formatted(String.join(", ", arguments)));
     }
-    List<DrainInForce> ended = new ArrayList<>();
+    List<DrainInForce> within = new ArrayList<>();
     for (DrainInForce drain : touched) {
-      endWithin(given, client, drain)
-          .ifPresentOrElse(
-              why -> console.note("Drain %d stays in force: %s".formatted(drain.getId(), why)),
-              () -> ended.add(drain));
+      if (networks(drain).allMatch(own -> given.stream().anyMatch(one -> contains(one, own)))) {
+        within.add(drain);
+      } else {
+        console.note(
+            "Drain %d stays in force: it covers %s, which is more than you named. To end all of it: holdfast undrain %d"
+                .formatted(drain.getId(), DrainText.networks(drain), drain.getId()));
+      }
     }
-    if (console.isJson() || !ended.isEmpty()) {
-      console.show(
-          ListDrainsResponse.newBuilder().addAllDrains(ended),
-          () -> ended.stream().map(DrainText::ended).collect(Collectors.joining("\n")));
-    }
-    return ended.size() == touched.size() ? ExitCode.DONE : ExitCode.REFUSED;
+    ExitCode code =
+        dryRun.isAsked() ? previewOne(client, console, within) : endAll(client, console, within);
+    return within.size() == touched.size() ? code : ExitCode.REFUSED;
   }
 
-  /// @return why the drain was not ended, if it was not
-  private Optional<String> endWithin(
-      List<Network> given, HoldfastClient client, DrainInForce drain) {
-    if (!networks(drain).allMatch(own -> given.stream().anyMatch(one -> contains(one, own)))) {
-      return Optional.of(
-          "it covers %s, which is more than you named. To end all of it: holdfast undrain %d"
-              .formatted(DrainText.networks(drain), drain.getId()));
+  private ExitCode endAll(HoldfastClient client, Console console, List<DrainInForce> drains) {
+    ListDrainsResponse.Builder ended = ListDrainsResponse.newBuilder();
+    List<String> texts = new ArrayList<>();
+    for (DrainInForce drain : drains) {
+      try {
+        texts.add(EffectText.after(DrainText.ended(drain), end(client, drain.getId()).getHeader()));
+        ended.addDrains(drain);
+      } catch (NotPermittedException refused) {
+        console.note("Drain %d stays in force: %s".formatted(drain.getId(), refused.getMessage()));
+      }
     }
-    try {
-      end(client, drain.getId());
-      return Optional.empty();
-    } catch (NotPermittedException refused) {
-      return Optional.of(refused.getMessage());
+    if (console.isJson() || !texts.isEmpty()) {
+      console.show(ended, () -> String.join("\n", texts));
     }
+    return texts.size() == drains.size() ? ExitCode.DONE : ExitCode.REFUSED;
+  }
+
+  /// The effect of ending a second drain depends on the end of the first, which a dry run does not
+  /// make.
+  private static ExitCode previewOne(
+      HoldfastClient client, Console console, List<DrainInForce> drains) {
+    if (drains.size() > 1) {
+      throw CommandException.usage(
+          "--dry-run shows the end of one drain, and these networks select several. Give one of these ids: %s."
+              .formatted(Texts.listed(drains.stream().map(DrainInForce::getId).toList(), true)));
+    }
+    return drains.isEmpty()
+        ? ExitCode.REFUSED
+        : preview(client, console, drains.getFirst().getId());
+  }
+
+  private static ExitCode preview(HoldfastClient client, Console console, long id) {
+    return DryRun.show(
+        client,
+        console,
+        OperatorAction.newBuilder().setUndrain(UndrainRequest.newBuilder().setId(id)));
   }
 
   private UndrainResponse end(HoldfastClient client, long id) {
     return client
         .drains()
-        .undrain(UndrainRequest.newBuilder().setHeader(change.header()).setId(id).build());
+        .undrain(UndrainRequest.newBuilder().setHeader(change.headerOfAct()).setId(id).build());
   }
 
   private static Stream<Network> networks(DrainInForce drain) {

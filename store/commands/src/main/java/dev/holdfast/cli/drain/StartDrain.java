@@ -5,15 +5,21 @@ import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.RefusedException;
 import dev.holdfast.drain.NetworkText;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.Network;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.DrainResponse;
+import dev.holdfast.v1.Effect;
+import dev.holdfast.v1.OperatorAction;
+import dev.holdfast.v1.ResponseHeader;
 import dev.holdfast.v1.SurveyDrainRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,6 +122,13 @@ public final class StartDrain extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) throws InterruptedException {
     survey.check();
     List<String> checked = networks.stream().map(text -> network(text).toString()).toList();
+    DrainRequest.Builder request =
+        DrainRequest.newBuilder()
+            .setHeader(ChangeOptions.headerOfAct(reason, requestId))
+            .addAllNetworks(checked)
+            .addAllScopes(scopes())
+            .setForce(force);
+    validFor.map(Times::message).ifPresent(request::setValidFor);
     if (dryRun) {
       return survey.preview(
           client,
@@ -124,25 +137,21 @@ public final class StartDrain extends ClusterCommand {
               .addAllNetworks(checked)
               .addAllScopes(scopes())
               .setForce(force)
-              .build());
+              .build(),
+          previewed(client, request));
     }
     if (reason.isBlank()) {
       throw CommandException.usage("Give the reason for the drain with --reason.");
     }
-    DrainRequest.Builder request =
-        DrainRequest.newBuilder()
-            .setHeader(ChangeOptions.header(reason, requestId))
-            .addAllNetworks(checked)
-            .addAllScopes(scopes())
-            .setForce(force);
-    validFor.map(Times::message).ifPresent(request::setValidFor);
     DrainResponse response = client.drains().drain(request.build());
     DrainInForce drain = response.getDrain();
     if (drain.getNetworksCount() == 0) {
       throw CommandException.refused("Drain %d has ended already.".formatted(drain.getId()));
     }
     String started =
-        "%s To end it: holdfast undrain %d".formatted(DrainText.started(drain), drain.getId());
+        EffectText.after(
+            "%s To end it: holdfast undrain %d".formatted(DrainText.started(drain), drain.getId()),
+            response.getHeader());
     if (noWait || !console.isJson()) {
       console.show(response, () -> started);
     } else {
@@ -157,6 +166,25 @@ public final class StartDrain extends ClusterCommand {
           "The drain is forced, so names may be left with dead backends. 'holdfast conditions' lists them.");
     }
     return noWait ? ExitCode.DONE : survey.await(client, console, drain.getId());
+  }
+
+  /// The effect is absent for a caller who may only read, and at a node of an older release. Both
+  /// still get the survey.
+  private static Optional<Effect> previewed(HoldfastClient client, DrainRequest.Builder request) {
+    try {
+      return Optional.of(
+              client
+                  .cluster()
+                  .preview(OperatorAction.newBuilder().setDrain(request).build())
+                  .getHeader())
+          .filter(ResponseHeader::hasEffect)
+          .map(ResponseHeader::getEffect);
+    } catch (RefusedException refused) {
+      if (refused.names(Rule.FORMAT_NOT_YET)) {
+        return Optional.empty();
+      }
+      throw refused;
+    }
   }
 
   private List<AccessScope> scopes() {

@@ -3,11 +3,13 @@ package dev.holdfast.cli.drain;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.v1.DrainSummary;
+import dev.holdfast.v1.Effect;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.SurveyDrainRequest;
@@ -15,6 +17,7 @@ import dev.holdfast.v1.SurveyDrainResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /// The options and the steps that `drain` and `drains ID` share.
@@ -50,9 +53,14 @@ final class SurveyOptions {
   }
 
   /// Prints what a drain would do.
-  ExitCode preview(HoldfastClient client, Console console, SurveyDrainRequest request) {
+  ExitCode preview(
+      HoldfastClient client, Console console, SurveyDrainRequest request, Optional<Effect> effect) {
     SurveyDrainResponse survey = read(client, request);
-    console.show(survey, () -> DrainText.preview(survey));
+    SurveyDrainResponse.Builder shown = survey.toBuilder();
+    effect.ifPresent(shown.getHeaderBuilder()::setEffect);
+    console.show(
+        shown,
+        () -> effect.map(it -> EffectText.of(it) + "\n\n").orElse("") + DrainText.preview(survey));
     notes(console, survey);
     DrainSummary summary = survey.getSummary();
     return summary.getRemainingCount() == summary.getPendingCount()

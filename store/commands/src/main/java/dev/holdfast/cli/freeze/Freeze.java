@@ -2,13 +2,17 @@ package dev.holdfast.cli.freeze;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.DryRun;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.FreezePurpose;
 import dev.holdfast.v1.FreezeRequest;
+import dev.holdfast.v1.OperatorAction;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Holds something as it is.
@@ -25,10 +29,6 @@ import picocli.CommandLine.Option;
       "  holdfast freeze --store --reason 'nobody touches anything now'"
     })
 public final class Freeze extends ClusterCommand {
-
-  /// The note of this command, and of a roll-back that freezes names.
-  public static final String STOPS_FAIL_OVER =
-      "Frozen names do not fail over, so a backend that fails stays in their answers.";
 
   @ArgGroup(multiplicity = "1")
   private HeldOptions held;
@@ -48,22 +48,29 @@ public final class Freeze extends ClusterCommand {
               + " The store makes the change only once, even if the earlier attempt succeeded.")
   private String requestId = "";
 
+  @Mixin private DryRun dryRun = new DryRun();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     FreezeRequest request =
         FreezeRequest.newBuilder()
             .setPurpose(FreezePurpose.FREEZE_PURPOSE_OTHER)
-            .setHeader(ChangeOptions.header(reason, requestId))
+            .setHeader(ChangeOptions.headerOfAct(reason, requestId))
             .setStore(held.store())
             .setZone(held.zone())
             .addAllEndpoints(held.names())
             .build();
+    if (dryRun.isAsked()) {
+      return DryRun.show(client, console, OperatorAction.newBuilder().setFreeze(request));
+    }
+    var response = client.freezes().freeze(request);
     console.show(
-        client.freezes().freeze(request),
+        response,
         () ->
-            "%s %s frozen. To unfreeze: holdfast unfreeze %s"
-                .formatted(held.text(), held.verb(), held.arguments()));
-    console.note(STOPS_FAIL_OVER);
+            EffectText.after(
+                "%s %s frozen. To unfreeze: holdfast unfreeze %s"
+                    .formatted(held.text(), held.verb(), held.arguments()),
+                response.getHeader()));
     return ExitCode.DONE;
   }
 }

@@ -49,12 +49,13 @@ public final class ListFreezes extends ClusterCommand {
     if (freezes.isEmpty()) {
       return name.isEmpty() ? "Nothing is frozen." : "No freeze applies to %s.".formatted(name);
     }
-    Table table = Table.of("FROZEN", "SINCE", "BY", "REASON");
+    Table table = Table.of("FROZEN", "SINCE", "BY", "STOPS", "REASON");
     freezes.forEach(freeze ->
         table.row(
             subject(freeze),
             Times.print(freeze.getFrozenAt()),
             freeze.getFrozenBy(),
+            freeze.getOnlyPlans() ? "plans" : "all changes",
             freeze.getReason()));
     return table.toString();
   }

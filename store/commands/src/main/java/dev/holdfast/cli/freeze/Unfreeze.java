@@ -2,9 +2,13 @@ package dev.holdfast.cli.freeze;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.DryRun;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.UnfreezeRequest;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -31,18 +35,27 @@ public final class Unfreeze extends ClusterCommand {
 
   @Mixin private ChangeOptions change = new ChangeOptions();
 
+  @Mixin private DryRun dryRun = new DryRun();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     UnfreezeRequest request =
         UnfreezeRequest.newBuilder()
-            .setHeader(change.header())
+            .setHeader(change.headerOfAct())
             .setStore(held.store())
             .setZone(held.zone())
             .addAllEndpoints(held.names())
             .build();
+    if (dryRun.isAsked()) {
+      return DryRun.show(client, console, OperatorAction.newBuilder().setUnfreeze(request));
+    }
+    var response = client.freezes().unfreeze(request);
     console.show(
-        client.freezes().unfreeze(request),
-        () -> "%s %s not frozen any more.".formatted(held.text(), held.verb()));
+        response,
+        () ->
+            EffectText.after(
+                "Ended %s.".formatted(Texts.counted(response.getUnfrozenCount(), "freeze")),
+                response.getHeader()));
     return ExitCode.DONE;
   }
 }

@@ -1,10 +1,12 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.server.translation.DefinitionText;
 import dev.holdfast.v1.Definition;
 import dev.holdfast.v1.DiffPlanResponseOrBuilder;
 import dev.holdfast.v1.EndpointDiff;
@@ -74,6 +76,11 @@ public final class DiffText {
     if (endpoint.getChangesPools() && endpoint.getRefusalsCount() > 0) {
       lines.add("  ~ other pools");
     }
+    if (!endpoint.getRejected().isEmpty()) {
+      lines.add(
+          "  ~ %s was rolled back, and stays rejected until 'holdfast records give-back'"
+              .formatted(endpoint.getRejected()));
+    }
     endpoint.getRefusalsList().stream()
         .map(ErrorReport::line)
         .map("  ! "::concat)
@@ -122,7 +129,7 @@ public final class DiffText {
         records.add("%d %s %s".formatted(set.getTtlSeconds(), set.getType(), value));
       }
     }
-    DefinitionText.lines(definition)
+    DefinitionText.lines(DefinitionMessages.definition(definition))
         .forEach(
             line -> records.add("%d %s %s".formatted(line.ttlSeconds(), line.type(), line.text())));
     return records;

@@ -66,7 +66,10 @@ final class ReviewText {
     return DiffText.lines(
         endpoint,
         isKept
-            ? "would stay as it is; it differs only in records that were changed by hand, or that the nodes make"
+            ? "would stay as it is"
+                + (endpoint.getRejected().isEmpty()
+                    ? "; it differs only in records that were changed by hand, or that the nodes make"
+                    : "")
             : DiffText.outcome(endpoint));
   }
 

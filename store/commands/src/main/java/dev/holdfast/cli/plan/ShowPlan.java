@@ -1,5 +1,6 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
 import dev.holdfast.cli.console.Console;
@@ -9,6 +10,7 @@ import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.server.translation.DefinitionText;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GetPlanResponse;
 import dev.holdfast.v1.GetPlanResponseOrBuilder;
@@ -103,7 +105,7 @@ final class ShowPlan extends ClusterCommand {
             .forEach(
                 value -> table.row(endpoint.getName(), set.getTtlSeconds(), set.getType(), value));
       }
-      DefinitionText.lines(endpoint.getDefinition())
+      DefinitionText.lines(DefinitionMessages.definition(endpoint.getDefinition()))
           .forEach(
               line -> table.row(endpoint.getName(), line.ttlSeconds(), line.type(), line.text()));
       endpoint

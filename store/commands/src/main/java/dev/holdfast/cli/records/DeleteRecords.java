@@ -2,13 +2,16 @@ package dev.holdfast.cli.records;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.DryRun;
 import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DeleteRecordSetsResponse;
+import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.RecordSetKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,26 +45,33 @@ final class DeleteRecords extends ClusterCommand {
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
 
+  @Mixin private DryRun dryRun = new DryRun();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     DeleteRecordSetsRequest request =
         DeleteRecordSetsRequest.newBuilder()
-            .setHeader(change.header())
+            .setHeader(change.headerOfAct())
             .addKeys(RecordSetKey.newBuilder().setName(name).setType(type))
             .addAllPreconditions(preconditions.of(name))
             .addAllOverrideIds(overrides.ids())
             .build();
+    if (dryRun.isAsked()) {
+      return DryRun.show(client, console, OperatorAction.newBuilder().setDelete(request));
+    }
     DeleteRecordSetsResponse response = client.recordSets().delete(request);
     console.show(
         response,
         () ->
-            response.getDeletedCount() == 0
-                ? "There was nothing to delete."
-                : "%s deleted from %s by generation %d."
-                    .formatted(
-                        Texts.counted(response.getDeletedCount(), "record set"),
-                        name,
-                        response.getGeneration()));
+            EffectText.after(
+                response.getDeletedCount() == 0
+                    ? "There was nothing to delete."
+                    : "%s deleted from %s by generation %d."
+                        .formatted(
+                            Texts.counted(response.getDeletedCount(), "record set"),
+                            name,
+                            response.getGeneration()),
+                response.getHeader()));
     return ExitCode.DONE;
   }
 }

@@ -2,53 +2,87 @@ package dev.holdfast.cli.records;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.DryRun;
+import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.GiveBackRequest;
 import dev.holdfast.v1.GiveBackResponse;
+import dev.holdfast.v1.OperatorAction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Ends changes by hand.
+/// Ends changes by hand, and the rejections of roll-backs.
 @Command(
     name = "give-back",
     description = {
-      "Gives names that were changed by hand back to their planner.",
-      "The planner then plans what its files have for the names, with their health checks. Freezes,"
-          + " guards and stages apply to that plan. The exit code is 1 if a name had no change by hand."
+      "Lets names follow their plans again after a change by hand or a roll-back.",
+      "The planner then plans what its files have for the names, with their health checks, and also the values that a roll-back has rejected. Freezes,"
+          + " guards and stages apply to that plan. The exit code is 1 if a name had nothing to give back."
     },
-    footer = {"  holdfast records give-back api.eu.example. --reason 'the incident is over'"})
-final class GiveBack extends ClusterCommand {
+    footer = {
+      "  holdfast records give-back api.eu.example. --reason 'the incident is over'",
+      "  holdfast records give-back --plan 17 --reason 'the plan was right after all'"
+    })
+public final class GiveBack extends ClusterCommand {
 
-  @Parameters(paramLabel = "NAME", arity = "1..*", description = "The name of an endpoint.")
+  @Parameters(paramLabel = "NAME", arity = "0..*", description = "The name of an endpoint.")
   private List<String> names = new ArrayList<>();
+
+  @Option(
+      names = "--plan",
+      paramLabel = "GEN",
+      description =
+          "Instead of NAME: give back all names at which a roll-back has rejected a value of this plan, and end the roll-back's freezes there.")
+  private Optional<Long> plan = Optional.empty();
 
   @Mixin private ChangeOptions change = new ChangeOptions();
 
+  @Mixin private DryRun dryRun = new DryRun();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
-    GiveBackResponse response =
-        client
-            .recordSets()
-            .giveBack(
-                GiveBackRequest.newBuilder().setHeader(change.header()).addAllNames(names).build());
+    if (names.isEmpty() == plan.isEmpty()) {
+      throw CommandException.usage("Give either NAME or --plan GEN.");
+    }
+    GiveBackRequest request =
+        GiveBackRequest.newBuilder()
+            .setHeader(change.headerOfAct())
+            .addAllNames(names)
+            .setRejectedOfPlan(plan.orElse(0L))
+            .build();
+    if (dryRun.isAsked()) {
+      return DryRun.show(client, console, OperatorAction.newBuilder().setGiveBack(request));
+    }
+    GiveBackResponse response = client.recordSets().giveBack(request);
+    long given = plan.isPresent() ? response.getGivenCount() : response.getNamesCount();
     console.show(
         response,
         () ->
-            response.getNamesCount() == 0
-                ? "No name was given back."
-                : "Gave %s back to the planner. 'holdfast drift' shows what still differs from the files."
-                    .formatted(Texts.counted(response.getNamesCount(), "name")));
+            EffectText.after(
+                given == 0
+                    ? "No name was given back."
+                    : "Gave %s back.".formatted(Texts.counted(given, "name")),
+                response.getHeader()));
+    if (plan.isPresent() && given == 0) {
+      console.note(
+          "No value of plan %d is rejected. 'holdfast drift' lists the rejected values with their plans."
+              .formatted(plan.get()));
+      return ExitCode.REFUSED;
+    }
     if (response.getUnchangedCount() == 0) {
       return ExitCode.DONE;
     }
     console.note(
-        "These names have no change by hand that overrules a planner: "
+        "These names have no change by hand that overrules a planner, and no rejected value: "
             + Texts.listed(response.getUnchangedList(), false));
     return ExitCode.REFUSED;
   }

@@ -2,12 +2,13 @@ package dev.holdfast.cli.records;
 
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
+import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.cli.audit.AuditText;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.console.WeightedValues;
-import dev.holdfast.cli.plan.DefinitionText;
 import dev.holdfast.contract.JournalOrder;
+import dev.holdfast.server.translation.DefinitionText;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.ChangeCause;
 import dev.holdfast.v1.GetHistoryResponse;
@@ -77,8 +78,8 @@ final class HistoryTable {
     change.getDownList().forEach(it -> reasons.add(AuditText.of(it)));
     List<DefinitionText.Line> values = values(change.getAfter().getRecordSetsList());
     List<DefinitionText.Line> earlierPools =
-        DefinitionText.lines(change.getBefore().getDefinition());
-    DefinitionText.lines(change.getAfter().getDefinition()).stream()
+        DefinitionText.lines(DefinitionMessages.definition(change.getBefore().getDefinition()));
+    DefinitionText.lines(DefinitionMessages.definition(change.getAfter().getDefinition())).stream()
         .filter(it -> !earlierPools.contains(it))
         .forEach(values::add);
     return new Row(

@@ -2,9 +2,11 @@ package dev.holdfast.cli.records;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.DryRun;
 import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Seconds;
@@ -12,14 +14,11 @@ import dev.holdfast.cli.console.TypedValues;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
-import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.PutRecordSetsResponse;
 import dev.holdfast.v1.RecordSet;
 import java.util.List;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,7 +30,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Creates or replaces the record set of one name and type.",
       "Record sets of other types stay, with one exception: a CNAME replaces the name's"
-          + " addresses, and addresses replace its CNAME."
+          + " addresses, and addresses replace its CNAME.",
+      "If the values repeat the answer of a record set with pools or an ALIAS, only its TTL changes, and it still fails over. Other values replace the pools. The command prints what it has removed and added."
     },
     footer = {
       "  holdfast records put api.eu.example. 60 A 192.0.2.1 192.0.2.2",
@@ -74,9 +74,17 @@ final class PutRecords extends ClusterCommand {
       description = "Also delete all other record sets of the name, in the same step.")
   private boolean replace;
 
+  @Option(
+      names = "--static",
+      description =
+          "Replace the pools or the ALIAS of the record set even if the values repeat its answer. The name then does not fail over until 'holdfast records give-back'.")
+  private boolean isStatic;
+
   @Mixin private PreconditionOptions preconditions = new PreconditionOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
+
+  @Mixin private DryRun dryRun = new DryRun();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
@@ -88,35 +96,31 @@ final class PutRecords extends ClusterCommand {
     set.clearValues().addAllValues(meant);
     PutRecordSetsRequest request =
         PutRecordSetsRequest.newBuilder()
-            .setHeader(change.header())
+            .setHeader(change.headerOfAct())
             .addRecordSets(set)
+            .setMakeStatic(isStatic)
             .addAllPreconditions(preconditions.of(name))
             .addAllOverrideIds(overrides.ids())
             .build();
+    if (dryRun.isAsked()) {
+      return DryRun.show(console, new Replacement(request).preview(client, replace));
+    }
     PutRecordSetsResponse response = put(new Replacement(request), client);
     console.show(
         response,
         () ->
-            "%s is live at %s by generation %d.".formatted(type, name, response.getGeneration())
-                + stored(known, set.build()));
+            EffectText.after(
+                "%s is live at %s by generation %d."
+                    .formatted(type, name, response.getGeneration()),
+                response.getHeader()));
     return ExitCode.DONE;
-  }
-
-  /// One line for each record, as the store reads it.
-  private static String stored(RecordType type, RecordSet set) {
-    RecordSet.Builder read = set.toBuilder().clearValues();
-    set.getValuesList()
-        .forEach(it -> read.addValues(RdataText.print(type, RdataText.parse(type, it))));
-    return WeightedValues.print(read.build()).stream()
-        .map(it -> "\n  %d %s %s".formatted(set.getTtlSeconds(), TypeText.print(type), it))
-        .collect(Collectors.joining());
   }
 
   private PutRecordSetsResponse put(Replacement replacement, HoldfastClient client) {
     try {
       return replace ? replacement.putAlone(client) : replacement.put(client);
     } catch (RefusedException refused) {
-      if (!Replacement.isAboutAlias(refused)) {
+      if (!Replacement.isAboutAlias(refused.refusals())) {
         throw refused;
       }
       throw CommandException.refused(

@@ -5,11 +5,15 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.v1.Comparison;
+import dev.holdfast.v1.EffectKind;
+import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.Precondition;
+import dev.holdfast.v1.PreviewActionResponse;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.PutRecordSetsResponse;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetKey;
+import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.TransactBranch;
 import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
@@ -33,17 +37,41 @@ record Replacement(PutRecordSetsRequest request) {
     try {
       return client.recordSets().put(request);
     } catch (RefusedException refused) {
-      List<String> replaced = replaced();
-      if (replaced.isEmpty() || !isAboutAlias(refused)) {
+      if (replaced().isEmpty() || !isAboutAlias(refused.refusals())) {
         throw refused;
       }
-      return replace(client, replaced.stream().map(type -> key().setType(type).build()).toList());
+      return replace(client, replaced());
     }
   }
 
   /// Puts the record set in place of everything at the name.
   PutRecordSetsResponse putAlone(HoldfastClient client) {
     return replace(client, List.of(key().build()));
+  }
+
+  /// The preview of [#putAlone] or of [#put].
+  PreviewActionResponse preview(HoldfastClient client, boolean isAlone) {
+    if (isAlone) {
+      return previewReplacing(client, List.of(key().build()));
+    }
+    PreviewActionResponse beside =
+        client.cluster().preview(OperatorAction.newBuilder().setPut(request).build());
+    return replaced().isEmpty() || !isAboutAlias(beside.getRefusalsList())
+        ? beside
+        : previewReplacing(client, replaced());
+  }
+
+  private PreviewActionResponse previewReplacing(
+      HoldfastClient client, List<RecordSetKey> deleted) {
+    PreviewActionResponse preview =
+        client
+            .cluster()
+            .preview(OperatorAction.newBuilder().setTransact(transaction(deleted)).build());
+    if (preview.getHeader().getEffect().getNotesList().stream()
+        .anyMatch(it -> it.getKind() == EffectKind.EFFECT_KIND_COMPARISON_FAILS)) {
+      throw unmetPrecondition();
+    }
+    return preview;
   }
 
   RecordSet recordSet() {
@@ -54,8 +82,12 @@ record Replacement(PutRecordSetsRequest request) {
     return RecordSetKey.newBuilder().setName(recordSet().getName());
   }
 
-  /// The types that make way for the record set without being asked.
-  private List<String> replaced() {
+  /// The record sets that make way for the record set without being asked.
+  private List<RecordSetKey> replaced() {
+    return replacedTypes().stream().map(type -> key().setType(type).build()).toList();
+  }
+
+  private List<String> replacedTypes() {
     String type = recordSet().getType().toUpperCase(Locale.ROOT);
     if (type.equals(ALIAS)) {
       return ADDRESSES;
@@ -63,15 +95,16 @@ record Replacement(PutRecordSetsRequest request) {
     return ADDRESSES.contains(type) ? List.of(ALIAS) : List.of();
   }
 
-  static boolean isAboutAlias(RefusedException refused) {
-    return refused.refusals().stream()
-        .allMatch(refusal -> refusal.getRule().equals(Guards.CNAME_ALONE));
+  static boolean isAboutAlias(List<Refusal> refusals) {
+    return !refusals.isEmpty()
+        && refusals.stream().allMatch(refusal -> refusal.getRule().equals(Guards.CNAME_ALONE));
   }
 
-  private PutRecordSetsResponse replace(HoldfastClient client, List<RecordSetKey> deleted) {
+  private TransactRequest transaction(List<RecordSetKey> deleted) {
     TransactRequest.Builder transaction =
         TransactRequest.newBuilder()
             .setHeader(request.getHeader())
+            .setMakeStatic(request.getMakeStatic())
             .setThen(TransactBranch.newBuilder().addAllDelete(deleted).addPut(recordSet()))
             .addAllOverrideIds(request.getOverrideIdsList());
     String id = request.getHeader().getRequestId();
@@ -81,11 +114,19 @@ record Replacement(PutRecordSetsRequest request) {
       transaction.getHeaderBuilder().setRequestId(UUID.nameUUIDFromBytes(name).toString());
     }
     request.getPreconditionsList().forEach(it -> transaction.addComparisons(comparison(it)));
-    TransactResponse response = client.recordSets().transact(transaction.build());
+    return transaction.build();
+  }
+
+  private CommandException unmetPrecondition() {
+    return CommandException.refused(
+        "Refused: %s does not meet the precondition (precondition). Read it again before you repeat the change."
+            .formatted(recordSet().getName()));
+  }
+
+  private PutRecordSetsResponse replace(HoldfastClient client, List<RecordSetKey> deleted) {
+    TransactResponse response = client.recordSets().transact(transaction(deleted));
     if (!response.getComparisonsHeld()) {
-      throw CommandException.refused(
-          "Refused: %s does not meet the precondition (precondition). Read it again before you repeat the change."
-              .formatted(recordSet().getName()));
+      throw unmetPrecondition();
     }
     return PutRecordSetsResponse.newBuilder()
         .setHeader(response.getHeader())

@@ -4,12 +4,15 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.DryRun;
 import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.textfile.TextFile;
+import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
 import java.io.IOException;
@@ -46,12 +49,17 @@ final class TransactRecords extends ClusterCommand {
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
 
+  @Mixin private DryRun dryRun = new DryRun();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
     TransactRequest request =
-        read(file).setHeader(change.header()).addAllOverrideIds(overrides.ids()).build();
+        read(file).setHeader(change.headerOfAct()).addAllOverrideIds(overrides.ids()).build();
+    if (dryRun.isAsked()) {
+      return DryRun.show(client, console, OperatorAction.newBuilder().setTransact(request));
+    }
     TransactResponse response = client.recordSets().transact(request);
-    console.show(response, () -> text(response));
+    console.show(response, () -> EffectText.after(text(response), response.getHeader()));
     return ExitCode.DONE;
   }
 

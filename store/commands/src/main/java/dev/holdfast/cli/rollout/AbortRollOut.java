@@ -2,11 +2,14 @@ package dev.holdfast.cli.rollout;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.DryRun;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AbortRollOutResponse;
+import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.RollOutResult;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,38 +20,43 @@ import picocli.CommandLine.Parameters;
     name = "abort",
     description = {
       "Restores what the running roll-out of a zone has changed, and holds the zone's plans.",
-      "Names that were changed by hand meanwhile stay as they are. The exit code is 1 if a freeze"
+      "Names that were changed by hand meanwhile stay as they are. The exit code is 1 if an operator's freeze"
           + " or never-empty keeps a name from being restored. Remove the cause, and repeat the"
           + " command."
     },
     footer = {
       "  holdfast rollout abort eu.example. --reason 'the new load balancer drops requests'"
     })
-final class AbortRollOut extends ClusterCommand {
+public final class AbortRollOut extends ClusterCommand {
 
   @Parameters(paramLabel = "ZONE", description = "The zone.")
   private String zone = "";
 
   @Mixin private ChangeOptions change = new ChangeOptions();
 
+  @Mixin private DryRun dryRun = new DryRun();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     long id = RollOutCommands.withRollOut(client, zone).getRollout().getId();
-    AbortRollOutResponse response =
-        client
-            .rollOuts()
-            .abort(
-                AbortRollOutRequest.newBuilder()
-                    .setHeader(change.header())
-                    .setZone(zone)
-                    .setId(id)
-                    .build());
+    var request =
+        AbortRollOutRequest.newBuilder()
+            .setHeader(change.headerOfAct())
+            .setZone(zone)
+            .setId(id)
+            .build();
+    if (dryRun.isAsked()) {
+      return DryRun.show(client, console, OperatorAction.newBuilder().setAbort(request));
+    }
+    AbortRollOutResponse response = client.rollOuts().abort(request);
     RollOutResult result = response.getResult();
     console.show(
         response,
         () ->
-            "Roll-out %d is aborted, and has restored %s. Plans wait until: holdfast rollout resume %s"
-                .formatted(id, RollOutText.names(result.getEndpointCount()), zone));
+            EffectText.after(
+                "Roll-out %d is aborted, and has restored %s."
+                    .formatted(id, RollOutText.names(result.getEndpointCount())),
+                response.getHeader()));
     if (result.getNotRestoredCount() == 0) {
       return ExitCode.DONE;
     }

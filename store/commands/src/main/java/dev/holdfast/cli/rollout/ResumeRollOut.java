@@ -2,9 +2,12 @@ package dev.holdfast.cli.rollout;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.DryRun;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.ResumeRollOutRequest;
 import dev.holdfast.v1.ZoneRollOut;
 import picocli.CommandLine.Command;
@@ -27,21 +30,25 @@ final class ResumeRollOut extends ClusterCommand {
 
   @Mixin private ChangeOptions change = new ChangeOptions();
 
+  @Mixin private DryRun dryRun = new DryRun();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     ZoneRollOut found = RollOutCommands.withRollOut(client, zone);
     var request =
         ResumeRollOutRequest.newBuilder()
-            .setHeader(change.header())
+            .setHeader(change.headerOfAct())
             .setZone(zone)
             .setId(found.getRollout().getId());
+    if (dryRun.isAsked()) {
+      return DryRun.show(client, console, OperatorAction.newBuilder().setResume(request));
+    }
+    var response = client.rollOuts().resume(request.build());
     console.show(
-        client.rollOuts().resume(request.build()),
+        response,
         () ->
-            "Plans may change zone %s again.".formatted(found.getZone())
-                + (found.getPendingPlansCount() == 0
-                    ? ""
-                    : " These begin a new roll-out: %s.".formatted(RollOutText.pending(found))));
+            EffectText.after(
+                "Roll-out %d is resumed.".formatted(request.getId()), response.getHeader()));
     return ExitCode.DONE;
   }
 }

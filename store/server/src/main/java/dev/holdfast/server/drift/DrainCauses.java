@@ -119,7 +119,7 @@ final class DrainCauses {
           Finding.frozen(
               settled
                   .freezes()
-                  .holding(name.zone().orElseThrow().name(), name.owner())
+                  .stoppingAll(name.zone().orElseThrow().name(), name.owner())
                   .orElseThrow());
       case GUARD ->
           new Finding(DrainCause.DRAIN_CAUSE_GUARD, condition.guard(), () -> "", List.of());

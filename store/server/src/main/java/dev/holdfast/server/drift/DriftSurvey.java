@@ -11,9 +11,11 @@ import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Excerpt;
+import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.drift.WaitingNames.Waiting;
@@ -112,6 +114,9 @@ public final class DriftSurvey {
       Key key, Instant since, OrphanSurvey.Fate fate, String planner, String source)
       implements Entry {}
 
+  /// A rejection outlasts its plan, and needs no planner to report it.
+  private record RolledBack(Key key, Instant since, List<Rejection> rejections) implements Entry {}
+
   private record OfSource(Key key, Instant since, SourceDrift.Finding finding) implements Entry {
     OfSource(SourceDrift.Finding finding) {
       this(
@@ -155,6 +160,7 @@ public final class DriftSurvey {
     this.heads = new HeadSurvey(state.at(this.now), waiting, zone);
     state.planners().byKey().forEach((planner, status) -> addReported(planner, status, found));
     addOrphans(found);
+    addRolledBack(found);
     state
         .sources()
         .all()
@@ -186,13 +192,33 @@ public final class DriftSurvey {
     entries.sort(Comparator.comparing(Entry::key));
   }
 
+  private void addRolledBack(List<Entry> found) {
+    state
+        .rejections()
+        .byName()
+        .forEach((owner, rejections) -> {
+          if (isWanted(owner)) {
+            found.add(new RolledBack(Key.of(owner), rejections.getFirst().by().at(), rejections));
+          }
+        });
+  }
+
+  private static String detail(List<Rejection> rejections) {
+    Change by = rejections.getLast().by();
+    return "%s is rejected after a roll-back by %s%s"
+        .formatted(
+            DriftMessages.rejected(rejections),
+            by.author(),
+            by.reason().isEmpty() ? "" : ": " + by.reason());
+  }
+
   /// Whether the entry of one of its names shows why a head is not wholly live.
   private boolean isExplained(SourceZone stored) {
     return HeadSurvey.within(stored.zone(), entries, entry -> entry.key().name())
         .filter(entry -> !entry.key().isZone() && stored.hasOrHad(entry.key().name()))
         .anyMatch(entry ->
             switch (entry) {
-              case Planned _ -> true;
+              case Planned _, RolledBack _ -> true;
               case Reported reported ->
                   switch (reported.drift().cause()) {
                     case NEWER_FILES, FILE_ERROR, NOT_PROPOSED -> true;
@@ -235,8 +261,14 @@ public final class DriftSurvey {
       case Planned _ -> 0;
       case Held _ -> 1;
       case Orphaned _, OfSource _ -> 2;
-      case Reported reported when reported.isSilent() -> 4;
-      case Reported reported -> reported.drift().cause() == Drift.Cause.NEWER_FILES ? 3 : 2;
+      case RolledBack _ -> 3;
+      case Reported reported when reported.isSilent() -> 6;
+      case Reported reported ->
+          switch (reported.drift().cause()) {
+            case NEWER_FILES -> 5;
+            case CHANGED_BY_HAND -> 4;
+            case HEALTH_UNKNOWN, REMOVAL_LIMITED, FILE_ERROR, NOT_PROPOSED, LOOKUP_FAILED -> 2;
+          };
     };
   }
 
@@ -266,7 +298,7 @@ public final class DriftSurvey {
       Instant since = differsSince(plans);
       waitingSince = earlier(waitingSince, since);
       differing.add(new Planned(Key.of(newest.owner()), since, newest, newest, slice));
-      if (!isFrozen(newest.name()) && rollOutCause(newest).isEmpty()) {
+      if (!isFrozen(newest.name()) && !isRejected(newest) && rollOutCause(newest).isEmpty()) {
         unfrozenWaitingSince = earlier(unfrozenWaitingSince, since);
       }
     }
@@ -379,6 +411,10 @@ public final class DriftSurvey {
     return zone.isEmpty() || (apex.isPresent() ? apex.equals(zone) : owner.isWithin(zone.get()));
   }
 
+  private boolean isRejected(Waiting waiting) {
+    return WaitingNames.isRejected(state, waiting.plan(), waiting.name());
+  }
+
   private boolean isFrozen(NameState name) {
     return name.zone().flatMap(in -> state.freezes().holding(in.name(), name.owner())).isPresent();
   }
@@ -393,7 +429,7 @@ public final class DriftSurvey {
     return waitingSince;
   }
 
-  /// As [#waitingSince], for names that are neither frozen nor held by a roll-out.
+  /// As [#waitingSince], for names that are not held by a freeze, a rejection or a roll-out.
   public Instant unfrozenWaitingSince() {
     return unfrozenWaitingSince;
   }
@@ -431,6 +467,11 @@ public final class DriftSurvey {
               .setPlanner(Reporter.of(finding.planner()).planner())
               .setSource(finding.stored().source())
               .setGeneration(finding.generation());
+      case RolledBack back ->
+          message
+              .setRule(Rule.ROLLED_BACK)
+              .setGeneration(back.rejections().getLast().plan())
+              .setDetail(detail(back.rejections()));
       case Planned planned -> explain(planned, message);
       case Held held ->
           message
@@ -493,9 +534,9 @@ public final class DriftSurvey {
                   || orphan.fate() instanceof OrphanSurvey.Fate.Waits
               ? DriftCause.DRIFT_CAUSE_RETIRING
               : DriftCause.DRIFT_CAUSE_NOT_IN_FILES;
+      case RolledBack _ -> DriftCause.DRIFT_CAUSE_ROLLED_BACK;
       case OfSource ofSource -> ofSource.finding().cause();
-      case Planned planned ->
-          obviousCause(planned.newest().name()).orElseGet(() -> triedCause(planned));
+      case Planned planned -> obviousCause(planned.newest()).orElseGet(() -> triedCause(planned));
     };
   }
 
@@ -537,7 +578,11 @@ public final class DriftSurvey {
   }
 
   /// The causes that need no dry run.
-  private Optional<DriftCause> obviousCause(NameState name) {
+  private Optional<DriftCause> obviousCause(Waiting waiting) {
+    NameState name = waiting.name();
+    if (isRejected(waiting)) {
+      return Optional.of(DriftCause.DRIFT_CAUSE_ROLLED_BACK);
+    }
     if (name.zone().isEmpty()) {
       return Optional.of(DriftCause.DRIFT_CAUSE_NO_SUCH_ZONE);
     }
@@ -597,7 +642,7 @@ public final class DriftSurvey {
     return entry instanceof Planned planned
             && trials.triedNames() >= EXAMINED_NAMES
             && !planned.slice().isTried()
-        ? obviousCause(planned.newest().name())
+        ? obviousCause(planned.newest())
             .or(() -> rollOutCause(planned.newest()))
             .orElse(DriftCause.DRIFT_CAUSE_NOT_EXAMINED)
         : cause(entry);

@@ -1,6 +1,7 @@
 package dev.holdfast.server.drift;
 
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.PlanEdits;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.PlannedChange;
@@ -35,6 +36,12 @@ public final class WaitingNames {
   private record Found(Set<DomainName> apexes, Map<Long, List<DomainName>> byGeneration) {}
 
   private volatile Found previous = new Found(Set.of(), Map.of());
+
+  /// Whether `plan` would bring a value to the name that a roll-back has rejected.
+  public static boolean isRejected(State state, Plan.Sealed plan, NameState name) {
+    return state.rejections().at(name.owner()).stream()
+        .anyMatch(it -> PlanEdits.awaited(plan, name).values().stream().anyMatch(it::isIn));
+  }
 
   /// The newest plan first, and the names of each plan in their order.
   List<Waiting> in(State state) {

@@ -5,6 +5,7 @@ import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.v1.OperatorAction;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +34,8 @@ public record Viewer(State state, Instant now, String caller) {
   List<OperatorAction> permitted(OperatorAction.Builder... actions) {
     return Stream.of(actions)
         .map(OperatorAction.Builder::build)
-        .filter(action -> Permissions.judge(state, caller, ActionPreview.command(action)).isEmpty())
+        .filter(
+            action -> Permissions.judge(state, caller, ActionCommands.of(action, state)).isEmpty())
         .toList();
   }
 }

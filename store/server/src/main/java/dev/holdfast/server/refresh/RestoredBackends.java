@@ -77,7 +77,9 @@ public final class RestoredBackends {
   private static Stream<DomainName> restored(Command command, Outcome outcome, State after) {
     if (command instanceof Command.RollBack back && outcome instanceof Outcome.RolledBack done) {
       return switch (back.selection()) {
-        case Command.Selection.Endpoints(var names) -> names.stream();
+        case Command.Selection.Endpoints(var names) ->
+            names.stream()
+                .filter(owner -> after.zones().at(owner).generation() == done.generation());
         case Command.Selection.LiveFrom _ ->
             after.zones().all().stream().flatMap(zone -> editedBy(done.generation(), zone));
       };
@@ -91,7 +93,9 @@ public final class RestoredBackends {
 
   private static Stream<DomainName> editedBy(long generation, Zone zone) {
     return zone.endpoints().entrySet().stream()
-        .filter(it -> it.getValue().live().fence() == generation)
+        .filter(it ->
+            it.getValue().live().fence() == generation
+                && it.getValue().lastEdit().change().generation() == generation)
         .map(Map.Entry::getKey);
   }
 

@@ -31,6 +31,7 @@ import dev.holdfast.server.call.AsyncResponse;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.Forwarding;
 import dev.holdfast.server.call.SerialExecutor;
+import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.server.tracing.ChangeSpans;
 import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.Field;
@@ -43,6 +44,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -71,6 +73,7 @@ final class Changes {
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
 
   private final Replica replica;
+  private final AskedEffects effects;
   private final ResponseHeaders headers;
   private final SecondaryLimits limits;
   private final Supplier<Places> places;
@@ -88,6 +91,7 @@ final class Changes {
       Supplier<Places> places,
       Consumer<String> refusedRules) {
     this.replica = replica;
+    this.effects = new AskedEffects(replica);
     this.headers = headers;
     this.limits = limits;
     this.places = places;
@@ -110,9 +114,18 @@ final class Changes {
   ///
   /// @param expected the type of the command's outcome if it is not refused
   <O extends Outcome> Accepted<O> make(Message message, Command command, Class<O> expected) {
-    var header = message.getDescriptorForType().findFieldByName("header");
-    return begin(request(message, (RequestHeader) message.getField(header), command), expected)
-        .get();
+    var header =
+        (RequestHeader) message.getField(message.getDescriptorForType().findFieldByName("header"));
+    Request request = request(message, header, command);
+    if (!header.getWithEffect() || !ActionCommands.isAct(message)) {
+      return begin(request, expected).get();
+    }
+    try (AskedEffects.Pending pending = effects.expect(request)) {
+      Accepted<O> made = begin(request, expected).get();
+      var effect = pending.effect(made.header().getRevision(), made.outcome());
+      return new Accepted<>(
+          made.outcome(), made.header().toBuilder().setEffect(effect).build(), made.after());
+    }
   }
 
   /// Puts `command`, made from `message`, through the log, and sends a response that has nothing
@@ -149,8 +162,10 @@ final class Changes {
     Optional<Request.Key> key = RequestKeys.of(message, header, caller);
     State now = replica.applied().state();
     return key.flatMap(own -> new VisibleRequests(now, caller, false).find(own.id()))
-        .map(_ -> RequestKeys.withoutCaller(message, header))
-        .filter(older -> older.body().equals(now.requests().find(older.id()).orElseThrow().body()))
+        .flatMap(stored ->
+            RequestKeys.otherForms(message, header, caller)
+                .filter(form -> form.body().equals(stored.body()))
+                .findFirst())
         .or(() -> key);
   }
 
@@ -222,7 +237,7 @@ final class Changes {
         : owner;
   }
 
-  /// Submits `request`, and later sends the result of `response` to the caller. It returns without
+  /// Submits `command`, and later sends the result of `response` to the caller. It returns without
   /// waiting, because small changes come in great numbers, and a waiting thread for each would cost
   /// as much as all other work for them.
   ///
@@ -230,9 +245,18 @@ final class Changes {
   <R, O extends Outcome> void answer(
       MethodDescriptor<?, R> method,
       StreamObserver<R> caller,
-      Request request,
+      Message message,
+      RequestHeader header,
+      Command command,
       Class<O> expected,
       Function<Accepted<O>, R> response) {
+    if (header.getWithEffect()) {
+      // Computing an effect must not hold up the responses to other callers.
+      caller.onNext(response.apply(make(message, command, expected)));
+      caller.onCompleted();
+      return;
+    }
+    Request request = request(message, header, command);
     judge(request);
     AsyncResponse<R> answer = new AsyncResponse<>(method, caller, request.caller(), id(request));
     WaitLimit timeout = WaitLimit.ofThisCall();
@@ -284,10 +308,15 @@ final class Changes {
       throw Refusals.failure(refused, request.command(), after, header).toException();
     }
     return new Accepted<>(expected.cast(outcome), header, after)
-        .withWarnings(limits.warnings(request.command(), after))
-        .withWarnings(
-            ProvinceWarnings.of(places.get(), () -> WrittenSet.of(request.command(), after)))
-        .withWarnings(IgnoredRecords.warnings(request.command(), after));
+        .withWarnings(warnings(request.command(), after));
+  }
+
+  /// What an accepted command may break elsewhere.
+  List<String> warnings(Command command, State after) {
+    List<String> all = new ArrayList<>(limits.warnings(command, after));
+    all.addAll(ProvinceWarnings.of(places.get(), () -> WrittenSet.of(command, after)));
+    all.addAll(IgnoredRecords.warnings(command, after));
+    return all;
   }
 
   /// Checks the caller's roles before the request enters the log, so that callers without a role

@@ -1,7 +1,6 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.access.Access;
-import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.contract.Failure;
@@ -9,24 +8,20 @@ import dev.holdfast.contract.Limits;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.Drains;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.protocol.controls.Permissions;
-import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.drift.DrainScopes;
 import dev.holdfast.server.drift.DrainSurvey;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.server.translation.DrainMessages;
 import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.server.watch.AuditSignal;
-import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.DrainResponse;
@@ -82,18 +77,9 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
     if (request.getHeader().getReason().isBlank()) {
       throw Field.of("header.reason").invalid("is missing; the list of drains shows it");
     }
-    List<Network> networks = DrainMessages.networks(request.getNetworksList());
-    Optional<Duration> validFor =
-        Optional.of(request.getValidFor())
-            .filter(_ -> request.hasValidFor())
-            .map(time ->
-                Times.duration(Field.of("valid_for"), time, Duration.ofSeconds(1), Drain.LONGEST));
-    List<Scope> scopes = requestedScopes(request.getScopesList(), changes.state());
     var drained =
         changes.make(
-            request,
-            new Command.Drain(networks, scopes, validFor, request.getForce()),
-            Outcome.Drained.class);
+            request, ActionCommands.drain(request, changes.state()), Outcome.Drained.class);
     long id = drained.outcome().drain();
     observer.onNext(
         DrainResponse.newBuilder()
@@ -107,33 +93,6 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
                     .orElseGet(() -> DrainInForce.newBuilder().setId(id).build()))
             .build());
     observer.onCompleted();
-  }
-
-  /// The scopes of a request or, without any, those of which the caller is an operator.
-  private static List<Scope> requestedScopes(List<AccessScope> messages, State state) {
-    if (messages.isEmpty()) {
-      List<Scope> own = DrainScopes.scopesOf(state, CallerInterceptor.name(), Role.OPERATOR);
-      if (own.size() > Drain.MAX_SCOPES) {
-        throw Field.of("scopes")
-            .invalid(
-                "is empty, and you are an operator of %d scopes; a drain may have %d, so name them in several drains"
-                    .formatted(own.size(), Drain.MAX_SCOPES));
-      }
-      return own.isEmpty() ? List.of(Scope.STORE) : own;
-    }
-    List<Scope> scopes = DrainMessages.scopes(messages);
-    for (Scope scope : scopes) {
-      // A misspelt zone must not look like one that is drained.
-      if (scope instanceof Scope.OneZone(DomainName apex)
-          && state.zones().find(apex).isEmpty()
-          && Permissions.mayRead(state, CallerInterceptor.name(), Area.zone(apex))) {
-        throw new Failure.NotFound(
-                Rule.NO_SUCH_ZONE,
-                "There is no zone %s; list the zones to see which exist".formatted(apex))
-            .toException();
-      }
-    }
-    return scopes;
   }
 
   @Override
@@ -209,7 +168,7 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
     return new Drain(
         0,
         DrainMessages.networks(request.getNetworksList()),
-        requestedScopes(request.getScopesList(), moment.state()),
+        ActionCommands.requestedScopes(request.getScopesList(), moment.state()),
         Optional.empty(),
         new Change(CallerInterceptor.name(), "", moment.now(), moment.state().revision()),
         request.getForce());

@@ -3,10 +3,10 @@ package dev.holdfast.server.service;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.freeze.ZoneFreeze;
-import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.FreezeMessages;
 import dev.holdfast.server.translation.Names;
@@ -46,7 +46,10 @@ final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase {
 
   @Override
   public void freeze(FreezeRequest request, StreamObserver<FreezeResponse> observer) {
-    var frozen = changes.make(request, command(request), Outcome.Frozen.class);
+    if (request.getHeader().getReason().isBlank()) {
+      throw Field.of("header.reason").invalid("is missing; refusals of frozen changes show it");
+    }
+    var frozen = changes.make(request, ActionCommands.freeze(request), Outcome.Frozen.class);
     observer.onNext(
         FreezeResponse.newBuilder()
             .setHeader(frozen.header())
@@ -57,7 +60,7 @@ final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase {
 
   @Override
   public void unfreeze(UnfreezeRequest request, StreamObserver<UnfreezeResponse> observer) {
-    var unfrozen = changes.make(request, command(request), Outcome.Unfrozen.class);
+    var unfrozen = changes.make(request, ActionCommands.unfreeze(request), Outcome.Unfrozen.class);
     observer.onNext(
         UnfreezeResponse.newBuilder()
             .setHeader(unfrozen.header())
@@ -96,38 +99,6 @@ final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase {
       State state, DomainName owner, ListFreezesResponse.Builder response) {
     Optional<DomainName> apex = state.zones().enclosing(owner).map(Zone::name);
     FreezeMessages.holding(state.freezes(), apex, owner).forEach(response::addFreezes);
-  }
-
-  private static Command.Freeze command(FreezeRequest request) {
-    if (request.getHeader().getReason().isBlank()) {
-      throw Field.of("header.reason").invalid("is missing; refusals of frozen changes show it");
-    }
-    return new Command.Freeze(
-        held(request.getStore(), request.getZone(), request.getEndpointsList()),
-        FreezeMessages.purpose(request.getPurpose()));
-  }
-
-  private static Command.Unfreeze command(UnfreezeRequest request) {
-    return new Command.Unfreeze(
-        held(request.getStore(), request.getZone(), request.getEndpointsList()));
-  }
-
-  private static Command.Held held(boolean store, String zone, List<String> endpoints) {
-    Field field = Field.of("endpoints");
-    int given = (store ? 1 : 0) + (zone.isEmpty() ? 0 : 1) + (endpoints.isEmpty() ? 0 : 1);
-    if (given != 1) {
-      throw field.invalid(
-          given == 0
-              ? "is empty, and so are store and zone; give one of them"
-              : "is one of %d subjects given; give one of store, zone and endpoints"
-                  .formatted(given));
-    }
-    if (store) {
-      return new Command.Held.WholeStore();
-    }
-    return endpoints.isEmpty()
-        ? new Command.Held.WholeZone(Names.read(Field.of("zone"), zone))
-        : new Command.Held.Endpoints(Names.readDistinct(field, endpoints, 1));
   }
 
   /// Lists all freezes in a fixed order: that of the store, then those of zones, then those of

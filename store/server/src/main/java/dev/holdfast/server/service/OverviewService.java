@@ -6,7 +6,6 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.SerialExecutor;
-import dev.holdfast.server.overview.ActionPreview;
 import dev.holdfast.server.overview.Overview;
 import dev.holdfast.server.overview.Viewer;
 import dev.holdfast.server.signing.MemberReports;
@@ -40,12 +39,18 @@ final class OverviewService extends OverviewServiceGrpc.OverviewServiceImplBase 
       ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL).build();
 
   private final Reads reads;
+  private final ActionPreviews previews;
   private final ResponseHeaders headers;
   private final Services.Dependencies node;
   private final ClusterService cluster;
 
   OverviewService(
-      Reads reads, ResponseHeaders headers, Services.Dependencies node, ClusterService cluster) {
+      Reads reads,
+      ResponseHeaders headers,
+      Services.Dependencies node,
+      ClusterService cluster,
+      ActionPreviews previews) {
+    this.previews = previews;
     this.cluster = cluster;
     this.reads = reads;
     this.headers = headers;
@@ -79,12 +84,7 @@ final class OverviewService extends OverviewServiceGrpc.OverviewServiceImplBase 
   @Override
   public void previewAction(
       PreviewActionRequest request, StreamObserver<PreviewActionResponse> observer) {
-    ReadState moment = reads.at(ReadOptions.getDefaultInstance());
-    SerialExecutor.pass();
-    observer.onNext(
-        ActionPreview.of(viewer(moment), request.getAction(), node.refresher().currentConditions())
-            .mergeHeader(headers.of(moment))
-            .build());
+    observer.onNext(previews.of(request.getAction()));
     observer.onCompleted();
   }
 

@@ -12,6 +12,7 @@ import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.server.translation.DefinitionMessages;
+import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.v1.EndpointDiff;
@@ -66,6 +67,7 @@ record PlanDiff(
                 DefinitionMessages.planned(
                     owner, change.after().contents(), Intent.of(change.after().definition())))
             .setOutcome(outcome(verdict))
+            .setRejected(rejected(owner))
             .setChangesContent(change.changesRecords())
             .setChangesPools(
                 change.widensPools() && !(verdict instanceof PlanPreview.Verdict.Overtaken));
@@ -74,6 +76,14 @@ record PlanDiff(
       diff.addRefusals(Refusals.previewed(refusal, command, state));
     }
     return diff.build();
+  }
+
+  /// A plan that follows files is not refused for such values, so its verdict does not show them.
+  private String rejected(DomainName owner) {
+    return !state.rejections().at(owner).isEmpty()
+            && state.plans().find(command.generation()).orElse(null) instanceof Plan.Sealed plan
+        ? DriftMessages.rejected(state.rejections().against(owner, plan.contents().wanted(owner)))
+        : "";
   }
 
   /// A name that no plan of the previewed files could have.

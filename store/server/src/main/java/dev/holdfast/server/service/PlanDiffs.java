@@ -82,6 +82,7 @@ final class PlanDiffs {
   private static boolean changesOrIsRefused(EndpointDiff diff) {
     return diff.getChangesContent()
         || diff.getChangesPools()
+        || !diff.getRejected().isEmpty()
         || diff.getOutcome() == Verdict.Outcome.OUTCOME_REFUSED;
   }
 

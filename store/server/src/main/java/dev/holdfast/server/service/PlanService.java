@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.effect.RollBackScope;
 import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.PlanMessages;
@@ -61,7 +62,7 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
   private final Changes changes;
   private final PlanReads reads;
   private final PlanDiffs diffs;
-  private final RollBackPreviews rollBacks;
+  private final ActionPreviews previews;
   private final WatchStarter watches;
   private final Collection<String> enactors;
 
@@ -77,7 +78,7 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
     this.changes = changes;
     this.reads = new PlanReads(states, headers);
     this.diffs = new PlanDiffs(states, headers, changes.limits());
-    this.rollBacks = new RollBackPreviews(states, headers);
+    this.previews = new ActionPreviews(changes, states, headers);
     this.watches = watches;
   }
 
@@ -165,8 +166,9 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
     Command.RollBack command = PlanRequests.rollBack(request);
     var back = changes.make(request, command, Outcome.RolledBack.class);
     RollBackResponse.Builder response = RollBackResponse.newBuilder();
-    RollBackPreviews.scope(command, back.outcome().generation(), back.after())
-        .ifPresent(response::setScope);
+    RollBackScope.of(command, back.outcome(), back.after())
+        .ifPresent(
+            scope -> response.setScope(scope.message(back.after(), CallerInterceptor.name())));
     observer.onNext(
         response
             .setHeader(
@@ -184,7 +186,7 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
   @Override
   public void previewRollBack(
       RollBackRequest request, StreamObserver<PreviewRollBackResponse> observer) {
-    observer.onNext(rollBacks.preview(request));
+    observer.onNext(previews.of(request));
     observer.onCompleted();
   }
 

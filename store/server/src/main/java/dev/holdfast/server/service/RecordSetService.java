@@ -17,6 +17,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.server.translation.ClientViews;
 import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.server.translation.EndpointMessages;
@@ -51,7 +52,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -197,7 +197,9 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
     changes.answer(
         RecordSetServiceGrpc.getPutRecordSetsMethod(),
         observer,
-        changes.request(request, request.getHeader(), RecordSetRequests.put(request)),
+        request,
+        request.getHeader(),
+        RecordSetRequests.put(request),
         Outcome.RecordSetsPut.class,
         put ->
             PutRecordSetsResponse.newBuilder()
@@ -213,7 +215,9 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
     changes.answer(
         RecordSetServiceGrpc.getDeleteRecordSetsMethod(),
         observer,
-        changes.request(request, request.getHeader(), RecordSetRequests.delete(request)),
+        request,
+        request.getHeader(),
+        RecordSetRequests.delete(request),
         Outcome.RecordSetsDeleted.class,
         deleted ->
             DeleteRecordSetsResponse.newBuilder()
@@ -228,7 +232,9 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
     changes.answer(
         RecordSetServiceGrpc.getTransactMethod(),
         observer,
-        changes.request(request, request.getHeader(), TransactRequests.transact(request)),
+        request,
+        request.getHeader(),
+        TransactRequests.transact(request),
         Outcome.Transacted.class,
         made ->
             TransactResponse.newBuilder()
@@ -242,23 +248,23 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
                 .build());
   }
 
-  private static TransactBranch executed(TransactRequest request, Outcome.Transacted outcome) {
+  static TransactBranch executed(TransactRequest request, Outcome.Transacted outcome) {
     return outcome.held() ? request.getThen() : request.getOtherwise();
   }
 
   @Override
   public void giveBack(GiveBackRequest request, StreamObserver<GiveBackResponse> observer) {
-    List<DomainName> names = Names.readDistinct(Field.of("names"), request.getNamesList(), 1);
-    var given = changes.make(request, new Command.GiveBack(names), Outcome.GivenBack.class);
-    Set<DomainName> marked = Set.copyOf(given.outcome().names());
-    var response = GiveBackResponse.newBuilder().setHeader(given.header());
-    for (DomainName owner : names) {
-      if (marked.contains(owner)) {
-        response.addNames(owner.toString());
-      } else {
-        response.addUnchanged(owner.toString());
-      }
-    }
+    Command.GiveBack command = ActionCommands.giveBack(request);
+    var given = changes.make(request, command, Outcome.GivenBack.class);
+    List<DomainName> names = given.outcome().names();
+    var response =
+        GiveBackResponse.newBuilder().setHeader(given.header()).setGivenCount(names.size());
+    names.stream()
+        .limit(Limits.NAMES_PER_CALL)
+        .forEach(owner -> response.addNames(owner.toString()));
+    command.names().stream()
+        .filter(owner -> !names.contains(owner))
+        .forEach(owner -> response.addUnchanged(owner.toString()));
     observer.onNext(response.build());
     observer.onCompleted();
   }

@@ -124,7 +124,8 @@ public final class Services {
                 changes, reads, headers, encryption, new OutsideParents(node.resolver())),
             new RecordSetService(changes, reads, headers, watches, node.places()),
             new PlanService(changes, reads, headers, watches, enactors),
-            new OverviewService(reads, headers, node, cluster),
+            new OverviewService(
+                reads, headers, node, cluster, new ActionPreviews(changes, reads, headers)),
             new CleanUpService(changes),
             new OverrideService(changes, reads, headers),
             new FreezeService(changes, reads, headers),

@@ -101,6 +101,9 @@ public final class ConditionMessages {
     if (condition.values().stream().anyMatch(it -> it.fact().isUnchecked())) {
       return "Start a planner for the zone, or read the log of the one that runs. Nobody checks some of the backends.";
     }
+    if (condition.kind() == Kind.STATIC) {
+      return "A change by hand has replaced the pools or the ALIAS. To let the name fail over again, run 'holdfast records give-back NAME'.";
+    }
     if (condition.kind() == Kind.UNCHECKED) {
       return "Check that the target of the ALIAS has addresses. For a target outside the store, 'holdfast health' shows the planners' lookups.";
     }

@@ -1,12 +1,16 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.rejection.Rejection;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.PlannerState;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Drift and planners as messages.
@@ -26,6 +30,14 @@ public final class DriftMessages {
       case NOT_PROPOSED -> DriftCause.DRIFT_CAUSE_NOT_PROPOSED;
       case LOOKUP_FAILED -> DriftCause.DRIFT_CAUSE_LOOKUP_FAILED;
     };
+  }
+
+  /// The rejected record sets of one name, such as `A of plan 8`.
+  public static String rejected(List<Rejection> rejections) {
+    return Drift.line(
+        rejections.stream()
+            .map(it -> "%s of plan %d".formatted(TypeText.print(it.type()), it.plan()))
+            .collect(Collectors.joining(", ")));
   }
 
   /// The cause in a few words.
@@ -48,6 +60,7 @@ public final class DriftMessages {
       case DRIFT_CAUSE_FILES_CONTESTED -> "files are contested";
       case DRIFT_CAUSE_FILES_NOT_LIVE -> "files not wholly live";
       case DRIFT_CAUSE_FROZEN -> "frozen";
+      case DRIFT_CAUSE_ROLLED_BACK -> "rolled back";
       case DRIFT_CAUSE_WAITING_FOR_STAGE -> "waiting for a stage";
       case DRIFT_CAUSE_ROLLOUT_ABORTED -> "roll-out aborted";
       case DRIFT_CAUSE_REFUSED_BY_GUARD -> "refused by a guard";
@@ -96,8 +109,10 @@ public final class DriftMessages {
           "If this lasts, check that an enactor runs, and read its log. An enactor with --atomic"
               + " waits until all names of the plan are allowed. 'holdfast plan enact PLAN' enacts"
               + " the plan by hand.";
+      case DRIFT_CAUSE_ROLLED_BACK ->
+          "Correct the plan or its file, and end the roll-back's freeze if 'holdfast freezes' lists one. If the plan was right, run 'holdfast records give-back --plan PLAN'.";
       case DRIFT_CAUSE_FROZEN ->
-          "Plans and fail-overs go on when the freeze ends. 'holdfast freezes NAME' shows the freeze, and"
+          "The change goes on when the freeze ends. 'holdfast freezes NAME' shows the freeze, and"
               + " 'holdfast unfreeze' ends it.";
       case DRIFT_CAUSE_REFUSED_BY_GUARD ->
           "If the change is a mistake, correct the plan file. If it is intended, 'holdfast plan"

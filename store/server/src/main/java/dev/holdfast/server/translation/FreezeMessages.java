@@ -1,6 +1,8 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.access.Area;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.record.DomainName;
@@ -43,7 +45,11 @@ public final class FreezeMessages {
   }
 
   public static FreezeInForce endpoint(DomainName owner, Change by) {
-    return by(FreezeInForce.newBuilder().setEndpoint(owner.toString()), by);
+    return by(
+        FreezeInForce.newBuilder()
+            .setEndpoint(owner.toString())
+            .setOnlyPlans(new Freeze(new Area.Name(owner), by).isOfRollBack()),
+        by);
   }
 
   private static FreezeInForce by(FreezeInForce.Builder message, Change by) {

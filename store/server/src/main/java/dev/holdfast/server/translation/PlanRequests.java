@@ -165,7 +165,10 @@ public final class PlanRequests {
                 Field.of("to_generation").generation(request.getToGeneration()))
             : new Command.Destination.Previous(),
         Field.overrides(request.getOverrideIdsList()),
-        !request.getLeaveUnfrozen());
+        !request.getLeaveUnfrozen(),
+        Optional.of(request.getType())
+            .filter(type -> !type.isEmpty())
+            .map(type -> RecordSetReader.type(Field.of("type"), type)));
   }
 
   private static Command.Selection selection(RollBackRequest request) {

@@ -248,6 +248,7 @@ public final class PlannerMessages {
           DRIFT_CAUSE_NOT_EXAMINED,
           DRIFT_CAUSE_WAITING_FOR_STAGE,
           DRIFT_CAUSE_ROLLOUT_ABORTED,
+          DRIFT_CAUSE_ROLLED_BACK,
           DRIFT_CAUSE_UNSPECIFIED,
           UNRECOGNIZED ->
           throw field.invalid("is no cause that a planner reports");

@@ -25,7 +25,7 @@ public final class RecordSetRequests {
 
   public static Command.PutRecordSets put(PutRecordSetsRequest request) {
     return new Command.PutRecordSets(
-        puts(Field.of("record_sets"), request.getRecordSetsList(), 1),
+        puts(Field.of("record_sets"), request.getRecordSetsList(), 1, request.getMakeStatic()),
         expectations(request.getPreconditionsList()),
         Field.overrides(request.getOverrideIdsList()));
   }
@@ -37,7 +37,8 @@ public final class RecordSetRequests {
         Field.overrides(request.getOverrideIdsList()));
   }
 
-  static List<Command.Put> puts(Field field, List<RecordSet> messages, int least) {
+  static List<Command.Put> puts(
+      Field field, List<RecordSet> messages, int least, boolean isStatic) {
     field.count(messages.size(), least, Limits.NAMES_PER_CALL, "record sets");
     Map<Slot, Integer> seen = new HashMap<>();
     List<Command.Put> puts = new ArrayList<>();
@@ -45,7 +46,7 @@ public final class RecordSetRequests {
       DomainName owner = Names.endpoint(field.at(i).child("name"), messages.get(i).getName());
       var set = RecordSetReader.recordSet(field.at(i), messages.get(i));
       unique(seen, new Slot(owner, Optional.of(set.type())), field, i);
-      puts.add(new Command.Put(owner, set));
+      puts.add(new Command.Put(owner, set, isStatic));
     }
     return puts;
   }

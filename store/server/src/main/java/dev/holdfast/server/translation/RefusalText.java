@@ -311,6 +311,11 @@ public final class RefusalText {
               .then("Run 'holdfast rollout resume %s' first".formatted(it.zone()));
 
       // Freezes.
+      case Refusal.Frozen it when it.freeze().isOfRollBack() ->
+          text("%s is %s", it.freeze().area(), frozenBy(it.freeze()))
+              .withoutRule()
+              .then(
+                  "Fail-over and changes by hand go on. When the plan is corrected, end the freeze with 'holdfast unfreeze'");
       case Refusal.Frozen it when isOfExactly(it.freeze(), it.name()) ->
           text("%s is %s", it.name(), frozenBy(it.freeze())).withoutRule().then(ASK_AUTHOR);
       case Refusal.Frozen it ->

@@ -15,6 +15,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The key that makes a request exactly-once: its id, and a digest that detects another request
 /// with the same id.
@@ -30,6 +31,17 @@ public final class RequestKeys {
         ? Optional.empty()
         : Optional.of(
             new Request.Key(id("header.request_id", id), body(withoutId(message, header), caller)));
+  }
+
+  /// The other keys under which the same request may be stored. A caller may repeat it with a
+  /// command of another release, which differs in whether it asks for the effect.
+  public static Stream<Request.Key> otherForms(
+      Message message, RequestHeader header, String caller) {
+    RequestHeader other = header.toBuilder().setWithEffect(!header.getWithEffect()).build();
+    return Stream.of(
+        withoutCaller(message, header),
+        withoutCaller(message, other),
+        of(message, other, caller).orElseThrow());
   }
 
   /// The key that older releases gave the request. It does not depend on the caller.

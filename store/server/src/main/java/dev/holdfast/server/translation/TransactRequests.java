@@ -17,8 +17,9 @@ public final class TransactRequests {
   private TransactRequests() {}
 
   public static Command.Transact transact(TransactRequest request) {
-    Command.Branch then = branch(Field.of("then"), request.getThen());
-    Command.Branch otherwise = branch(Field.of("otherwise"), request.getOtherwise());
+    Command.Branch then = branch(Field.of("then"), request.getThen(), request.getMakeStatic());
+    Command.Branch otherwise =
+        branch(Field.of("otherwise"), request.getOtherwise(), request.getMakeStatic());
     if (isEmpty(then) && isEmpty(otherwise)) {
       throw Field.of("then").invalid("changes nothing, and neither does otherwise");
     }
@@ -33,9 +34,9 @@ public final class TransactRequests {
     return branch.puts().isEmpty() && branch.deletions().isEmpty();
   }
 
-  private static Command.Branch branch(Field field, TransactBranch branch) {
+  private static Command.Branch branch(Field field, TransactBranch branch, boolean isStatic) {
     return new Command.Branch(
-        RecordSetRequests.puts(field.child("put"), branch.getPutList(), 0),
+        RecordSetRequests.puts(field.child("put"), branch.getPutList(), 0, isStatic),
         RecordSetRequests.deletions(field.child("delete"), branch.getDeleteList(), 0));
   }
 

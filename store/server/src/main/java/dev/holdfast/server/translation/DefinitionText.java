@@ -1,6 +1,5 @@
-package dev.holdfast.cli.plan;
+package dev.holdfast.server.translation;
 
-import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.Clients;
@@ -27,8 +26,7 @@ public final class DefinitionText {
 
   public record Line(int ttlSeconds, String type, String text) {}
 
-  public static List<Line> lines(dev.holdfast.v1.Definition message) {
-    Definition definition = DefinitionMessages.definition(message);
+  public static List<Line> lines(Definition definition) {
     List<Line> lines = new ArrayList<>();
     for (Alias alias : definition.aliases()) {
       lines.add(

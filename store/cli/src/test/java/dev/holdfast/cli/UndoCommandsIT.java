@@ -1,0 +1,316 @@
+package dev.holdfast.cli;
+
+import static dev.holdfast.cli.PlanRepository.hosts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.TestCluster;
+import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.TestTimeouts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
+
+/// Goal: the commands of an incident do what they print, with a real node, planner, enactor and
+/// backends.
+@Tag("thorough")
+class UndoCommandsIT {
+  private static final String ZONE = "eu.example.";
+  private static final String WWW = "www.eu.example.";
+  private static final String RIGHT = "192.0.2.1";
+  private static final String WRONG = "192.0.2.66";
+  private static final String TEN = "n0 n1 n2 n3 n4 n5 n6 n7 n8 n9";
+
+  private final ExecutorService agents = Executors.newVirtualThreadPerTaskExecutor();
+  private final Map<Integer, ServerSocket> backends = new HashMap<>();
+  private final int backendPort = FreePorts.next();
+  private TestCluster cluster;
+  private PlanRepository files;
+
+  @BeforeEach
+  void createTheZone(@TempDir Path folder) throws IOException {
+    cluster = TestCluster.start();
+    Files.createDirectories(folder.resolve("zones"));
+    files = new PlanRepository(folder);
+    done("zone", "create", ZONE, "--name-server", "ns1.example.net.");
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    for (ServerSocket backend : backends.values()) {
+      backend.close();
+    }
+    agents.shutdownNow();
+    agents.close();
+    cluster.close();
+  }
+
+  @Test
+  void aFreezeOfAZonesNameShowsThatItCoversOnlyTheApex() {
+    assertThat(act("freeze", ZONE, "--reason", "an incident"))
+        .contains("Warning: The freeze covers only the apex", "--zone");
+    assertThat(act("freeze", WWW, "--reason", "an incident"))
+        .contains("Warning: No record exists at " + WWW);
+    assertThat(act("freeze", "--zone", ZONE, "--reason", "an incident")).doesNotContain("Warning");
+    Cli refused = run("records", "put", WWW, "5", "A", RIGHT, "--dry-run");
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.err()).contains("is frozen by ada");
+  }
+
+  @Test
+  void aPutOfALowerTtlKeepsTheFailOver() throws IOException {
+    startWithPool();
+    assertThat(act("records", "put", WWW, "2", "A", "127.0.0.2", "127.0.0.3"))
+        .contains("TTL 5 -> 2", "fail-over goes on");
+    backends.get(2).close();
+    awaitAnswer(WWW, "127.0.0.3");
+  }
+
+  @Test
+  void aStaticPutIsAConditionUntilThePoolIsBackOrHasLeftTheFiles() throws IOException {
+    startWithPool();
+    assertThat(act("records", "put", WWW, "5", "A", "127.0.0.2", "127.0.0.3", "--static"))
+        .contains("Warning: Fail-over ends at " + WWW);
+    awaitOutput("static, without fail-over", "conditions");
+    assertThat(act("records", "give-back", WWW)).contains("The plan files decide again");
+    backends.get(2).close();
+    awaitAnswer(WWW, "127.0.0.3");
+
+    done("records", "put", WWW, "5", "A", RIGHT);
+    awaitOutput("static, without fail-over", "conditions");
+    files.write(ZONE, hosts(1, "www"));
+    awaitOutput("All names are normal.", "conditions");
+  }
+
+  @Test
+  void theRepeatOfAPlanCanBeRolledBackAndItsValueStaysRejected() throws IOException {
+    submit(hosts(1, "www")).succeeded();
+    submit(hosts(66, "www")).succeeded();
+    submit(hosts(66, "www")).succeeded();
+    String plan = generation(WWW);
+
+    assertThat(act("plan", "rollback", "--plan", plan))
+        .contains("  - " + WRONG, "  + " + RIGHT, "are rejected at");
+    awaitAnswer(WWW, RIGHT);
+    assertThat(done("freezes")).containsPattern("ada +plans +rolled back");
+    assertThat(act("unfreeze", WWW)).contains("Values stay rejected");
+    Cli again = submit(hosts(66, "www"));
+    assertThat(again.exitCode()).isOne();
+    assertThat(again.out() + again.err()).contains("which ada has rolled back");
+    assertThat(done("drift")).containsPattern(WWW + " +\\S+ +rolled back +" + plan);
+    assertThat(done("status")).contains("rolled back");
+
+    assertThat(act("records", "give-back", "--plan", plan)).contains("The rejection ends");
+    submit(hosts(66, "www")).succeeded();
+    awaitAnswer(WWW, WRONG);
+    assertThat(run("records", "give-back", "--plan", plan).exitCode()).isOne();
+  }
+
+  @Test
+  void theFreezeOfARollBackKeepsNoDeadBackendInTheAnswer() throws IOException {
+    startWithPool();
+    startBackend(4);
+    startBackend(5);
+    files.write(ZONE, pool(4, 5));
+    awaitAnswer(WWW, "127.0.0.4", "127.0.0.5");
+    backends.get(2).close();
+
+    assertThat(done("plan", "rollback", WWW))
+        .contains("+ pool main: 127.0.0.2, 127.0.0.3", "A freeze keeps all plans");
+    awaitAnswer(WWW, "127.0.0.3");
+    startBackend(2);
+    awaitAnswer(WWW, "127.0.0.2", "127.0.0.3");
+  }
+
+  @Test
+  void aRollBackToAFailOverChangesAndFreezesNothing() throws IOException {
+    startWithPool();
+    backends.get(2).close();
+    awaitAnswer(WWW, "127.0.0.3");
+    String failOver = generation(WWW);
+    startBackend(2);
+    awaitAnswer(WWW, "127.0.0.2", "127.0.0.3");
+
+    assertThat(act("plan", "rollback", WWW, "--to", failOver))
+        .contains("Nothing changes", "holdfast drain")
+        .doesNotContain("are live as");
+    assertThat(done("freezes")).contains("Nothing is frozen.");
+    backends.get(2).close();
+    awaitAnswer(WWW, "127.0.0.3");
+  }
+
+  @Test
+  void aPlanThatIsRolledBackInItsFirstStageReachesNoOtherName() throws IOException {
+    files.write(ZONE, hosts(1, TEN + " www"));
+    startAgents();
+    await().atMost(TestTimeouts.WAIT).until(() -> answering(RIGHT).size() == 10);
+    awaitAnswer(WWW, RIGHT);
+    done("rollout", "set", ZONE, "--stages", "5,100", "--wait", "1h", "--approval");
+    files.write(ZONE, hosts(66, TEN) + hosts(1, "www"));
+    String plan =
+        generation(
+            await()
+                .atMost(TestTimeouts.WAIT)
+                .until(() -> answering(WRONG), it -> it.size() == 1)
+                .getFirst());
+
+    assertThat(act("plan", "rollback", "--plan", plan))
+        .containsPattern("are rejected at .* and 5 more")
+        .contains("returns to its first stage");
+    assertThat(run("plan", "diff", files.zones()).out())
+        .contains("A of plan %s was rolled back".formatted(plan));
+
+    // Without stages, nothing but the rejection holds the value back. The later edit shows that the
+    // agents have had their turn.
+    done("rollout", "set", ZONE, "--off");
+    files.write(ZONE, hosts(66, TEN) + hosts(2, "www"));
+    awaitAnswer(WWW, "192.0.2.2");
+    assertThat(answering(RIGHT)).hasSize(10);
+
+    assertThat(done("records", "give-back", "--plan", plan)).contains("Gave 10 names back.");
+    await().atMost(TestTimeouts.WAIT).until(() -> answering(WRONG).size() == 10);
+  }
+
+  @Test
+  void aRollBackOfOneTypeKeepsTheLaterEditOfAnother() {
+    done("records", "put", WWW, "5", "A", RIGHT);
+    done("records", "put", WWW, "5", "A", WRONG);
+    done("records", "put", WWW, "5", "TXT", "token");
+
+    assertThat(act("plan", "rollback", WWW, "--type", "A")).doesNotContain("TXT");
+    awaitAnswer(WWW, RIGHT);
+    assertThat(act("records", "delete", WWW, "TXT")).contains("  - \"token\"");
+    assertThat(act("records", "put", WWW, "5", "CNAME", "www.example.net."))
+        .contains("  - " + RIGHT, "  + www.example.net.");
+    assertThat(run("plan", "rollback", WWW, "--type", "AAA").exitCode()).isEqualTo(2);
+  }
+
+  /// Runs a command after its dry run, and checks that both print the same effect.
+  private String act(String... arguments) {
+    List<String> preview = done(Cli.with(arguments, "--dry-run")).lines().toList();
+    String out = done(arguments);
+    assertThat(out.lines().skip(1))
+        .containsExactlyElementsOf(preview.subList(0, preview.size() - 1));
+    return out;
+  }
+
+  private Cli submit(String entries) throws IOException {
+    return run("plan", "submit", files.write(ZONE, entries).zones(), "--enact");
+  }
+
+  private String generation(String name) {
+    try (HoldfastClient client = cluster.client("ada")) {
+      return String.valueOf(client.recordSets().find(name).orElseThrow().getGeneration());
+    }
+  }
+
+  private String pool(int first, int second) {
+    return """
+    www:
+      type: A
+      ttl: 5
+      value: 127.0.0.%d
+      dynamic: {pools: {main: {values: [{value: 127.0.0.%d}, {value: 127.0.0.%d}]}}, rules: [{pool: main}]}
+      octodns: {healthcheck: {protocol: TCP, port: %d}}
+      holdfast: {interval: 500ms, rise: 1}
+    """
+        .formatted(first, first, second, backendPort);
+  }
+
+  private void startWithPool() throws IOException {
+    startBackend(2);
+    startBackend(3);
+    files.write(ZONE, pool(2, 3));
+    startAgents();
+    awaitAnswer(WWW, "127.0.0.2", "127.0.0.3");
+  }
+
+  private void startBackend(int last) throws IOException {
+    ServerSocket backend = new ServerSocket();
+    backends.put(last, backend);
+    backend.setReuseAddress(true);
+    backend.bind(new InetSocketAddress("127.0.0." + last, backendPort));
+    agents.execute(() -> {
+      try {
+        while (true) {
+          backend.accept().close();
+        }
+      } catch (IOException _) {
+        // The test has switched the backend off.
+      }
+    });
+  }
+
+  private void startAgents() {
+    agents.execute(TestAgents.enactor(cluster));
+    agents.execute(TestAgents.planner(cluster, files));
+  }
+
+  private List<String> answering(String address) {
+    return Stream.of(TEN.split(" "))
+        .map(label -> label + "." + ZONE)
+        .filter(name -> answer(name).contains(address))
+        .toList();
+  }
+
+  private List<String> answer(String name) {
+    SimpleResolver node =
+        new SimpleResolver(
+            new InetSocketAddress("127.0.0.1", cluster.leader().config().self().dns().port()));
+    node.setTCP(true);
+    node.setTimeout(TestTimeouts.WAIT);
+    try {
+      return node
+          .send(
+              Message.newQuery(Record.newRecord(Name.fromConstantString(name), Type.A, DClass.IN)))
+          .getSection(Section.ANSWER)
+          .stream()
+          .map(Record::rdataToString)
+          .toList();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  private void awaitAnswer(String name, String... addresses) {
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .untilAsserted(() -> assertThat(answer(name)).containsExactlyInAnyOrder(addresses));
+  }
+
+  private void awaitOutput(String text, String... arguments) {
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .untilAsserted(() -> assertThat(done(arguments)).contains(text));
+  }
+
+  private Cli run(String... arguments) {
+    return Cli.at(cluster.grpcAddresses(), Cli.with(arguments, "--timeout", "2m"));
+  }
+
+  private String done(String... arguments) {
+    return run(arguments).succeeded().out();
+  }
+}

@@ -1,0 +1,228 @@
+package dev.holdfast.server.effect;
+
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.freeze.Freeze;
+import dev.holdfast.freeze.Freezes;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rejection.Rejection;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// The notes on what may change names after an act: marks of changes by hand, rejections, freezes,
+/// roll-outs and waiting plans.
+final class HoldNotes {
+  private final Act act;
+  private final State before;
+  private final State after;
+  private final Notes notes;
+  private final WaitingPlans waitedBefore;
+  private final WaitingPlans waitingAfter;
+
+  /// The names that the act has named or written, or whose plans it holds or lets go on.
+  private final SortedSet<DomainName> concerned = new TreeSet<>();
+
+  HoldNotes(Act act, Notes notes) {
+    this.act = act;
+    this.before = act.before();
+    this.after = act.after();
+    this.notes = notes;
+    this.waitedBefore = new WaitingPlans(before);
+    this.waitingAfter = new WaitingPlans(after);
+  }
+
+  void add() {
+    concerned.addAll(act.named());
+    for (EndpointUpdate update : act.writtenUntil(after)) {
+      // An ALIAS that only follows its target keeps its fence.
+      if (update.after().live().fence() != update.before().generation()) {
+        concerned.add(
+            after
+                .zones()
+                .nameIn(update.before().zone().orElseThrow().name(), update.before().owner()));
+      }
+    }
+    before
+        .rejections()
+        .byName()
+        .differences(after.rejections().byName(), (owner, _, _) -> concerned.add(owner));
+    before
+        .zones()
+        .byName()
+        .differences(
+            after.zones().byName(),
+            (apex, was, is) ->
+                was.flatMap(Zone::rollOut)
+                    .ifPresent(earlier ->
+                        addRollOut(apex, earlier, is.flatMap(Zone::rollOut).orElseThrow())));
+    if (act.command() instanceof Command.Freeze freeze) {
+      addFreeze(freeze.held());
+    } else if (act.command() instanceof Command.Unfreeze(Command.Held held)) {
+      addUnfreeze(held);
+    }
+    RollBackScope.of(act.command(), act.outcome(), after).ifPresent(this::addScope);
+
+    NameLookup namesBefore = new NameLookup(before.zones());
+    NameLookup namesAfter = new NameLookup(after.zones());
+    for (DomainName owner : concerned) {
+      NameState was = namesBefore.at(owner);
+      NameState is = namesAfter.at(owner);
+      List<Rejection> rejected = addRejections(owner);
+      addMark(was, is, rejected);
+      addFreezeAt(is);
+      addPlan(was, is, rejected);
+    }
+  }
+
+  private void addScope(RollBackScope scope) {
+    scope.added().forEach(owner -> notes.add(Note.ADDED_BY_PLAN, owner));
+    scope.changedAgain().forEach(owner -> notes.add(Note.CHANGED_AGAIN, owner));
+    scope.unknown().forEach(owner -> notes.add(Note.AUTHOR_UNKNOWN, owner));
+  }
+
+  private void addRollOut(DomainName apex, RollOut was, RollOut is) {
+    if (act.outcome() instanceof Outcome.RollOutMoved moved && was != is) {
+      if (is.isAborted()) {
+        notes.addForZone(Note.ZONE_HELD, apex, "");
+        is.copies().keySet().forEach(owner -> notes.add(Note.ABORT_REFUSED, owner));
+      } else if (was.isAborted() || moved.hasPassed()) {
+        notes.addForZone(was.isAborted() ? Note.RESUMED : Note.STAGE_PASSED, apex, "");
+      }
+      waitingAfter.namesIn(apex).forEach(concerned::add);
+    } else if (is.isRunning() && is.stage().step() != was.stage().step()) {
+      notes.addForZone(Note.ROLL_OUT_RESTARTS, apex, "");
+      waitingAfter.namesIn(apex).forEach(concerned::add);
+    } else if (is.isAborted() && act.command() instanceof Command.GiveBack) {
+      notes.addForZone(Note.ZONE_HELD, apex, "");
+    }
+  }
+
+  private void addFreeze(Command.Held held) {
+    switch (held) {
+      case Command.Held.WholeStore() -> notes.addForStore(Note.FROZEN);
+      case Command.Held.WholeZone(var apex) -> {
+        notes.addForZone(Note.FROZEN, apex, "zone ");
+        if (after.zones().find(apex).isEmpty()) {
+          notes.addForZone(Note.NO_SUCH_ZONE, apex, "");
+        }
+      }
+      case Command.Held.Endpoints(var names) -> names.forEach(this::addFrozenName);
+    }
+  }
+
+  private void addFrozenName(DomainName owner) {
+    notes.add(Note.FROZEN, owner);
+    if (after.zones().find(owner).isPresent()) {
+      notes.add(Note.ONLY_APEX, owner);
+    } else if (after.zones().at(owner).wanted().isEmpty()) {
+      notes.add(Note.NO_SUCH_NAME, owner);
+    }
+  }
+
+  private void addUnfreeze(Command.Held held) {
+    Freezes left = after.freezes();
+    if (held instanceof Command.Held.WholeStore) {
+      notes.addForStore(Note.UNFROZEN);
+      left.zones().keySet().forEach(apex -> notes.addForZone(Note.STILL_FROZEN, apex, "zone "));
+      concerned.addAll(left.endpoints().keySet());
+      after.zones().apexes().stream().flatMap(waitingAfter::namesIn).forEach(concerned::add);
+    } else if (held instanceof Command.Held.WholeZone(var apex)) {
+      notes.addForZone(Note.UNFROZEN, apex, "zone ");
+      left.store().ifPresent(_ -> notes.addForStore(Note.STILL_FROZEN));
+      left.endpoints().tailMap(apex, true).keySet().stream()
+          .takeWhile(it -> it.isWithin(apex))
+          .forEach(concerned::add);
+      waitingAfter.namesIn(apex).forEach(concerned::add);
+    }
+  }
+
+  /// @return the rejections that the act has added at the name
+  private List<Rejection> addRejections(DomainName owner) {
+    List<Rejection> was = before.rejections().at(owner);
+    List<Rejection> is = after.rejections().at(owner);
+    List<Rejection> added =
+        was.isEmpty() ? is : is.stream().filter(it -> !was.contains(it)).toList();
+    addValues(Note.REJECTED, owner, added);
+    if (!was.isEmpty()) {
+      addValues(Note.REJECTION_ENDS, owner, was.stream().filter(it -> !is.contains(it)).toList());
+      addValues(Note.STILL_REJECTED, owner, was.stream().filter(is::contains).toList());
+    }
+    return added;
+  }
+
+  private void addValues(Note note, DomainName owner, List<Rejection> rejections) {
+    if (!rejections.isEmpty()) {
+      notes.add(note, owner, () -> DriftMessages.rejected(rejections));
+    }
+  }
+
+  /// The note on a rejection covers its mark.
+  private void addMark(NameState was, NameState is, List<Rejection> rejected) {
+    if (is.provenance() instanceof Provenance.ByHand edit) {
+      List<RecordType> marked =
+          was.provenance() instanceof Provenance.ByHand earlier ? earlier.types() : List.of();
+      notes.add(
+          Note.HELD_BY_HAND,
+          is.owner(),
+          edit.types().stream()
+              .filter(type ->
+                  rejected.stream().noneMatch(it -> it.type().equals(type))
+                      && !edit.wanted().isSameAt(type, is.wanted())
+                      && !(marked.contains(type) && was.wanted().isSameAt(type, is.wanted())))
+              .toList());
+    } else if (is.provenance() instanceof Provenance.Planned
+        && !(was.provenance() instanceof Provenance.Planned
+            || was.provenance() instanceof Provenance.Unknown)) {
+      notes.add(Note.FOLLOWS_FILES, is.owner());
+    }
+  }
+
+  private void addFreezeAt(NameState name) {
+    DomainName owner = name.owner();
+    Optional<Freeze> was = before.freezes().ofEndpoint(owner);
+    Optional<Freeze> is = after.freezes().ofEndpoint(owner);
+    if (was.isPresent() && is.isEmpty()) {
+      notes.add(Note.UNFROZEN, owner);
+    }
+    if (is.isPresent() && !is.equals(was)) {
+      notes.add(is.get().isOfRollBack() ? Note.FROZEN_FOR_PLANS : Note.FROZEN, owner);
+      return;
+    }
+    name.zone()
+        .map(Zone::name)
+        .filter(apex -> after.freezes().holding(apex, owner).isPresent())
+        .ifPresent(apex ->
+            notes.add(
+                Note.STILL_FROZEN,
+                owner,
+                () ->
+                    after.freezes().stoppingAll(apex, owner).isPresent()
+                        ? "against all changes"
+                        : "against plans"));
+  }
+
+  /// The note on a rejection covers the plan that it stops.
+  private void addPlan(NameState was, NameState is, List<Rejection> rejected) {
+    if (is.generation() == was.generation()) {
+      waitingAfter
+          .at(is)
+          .ifPresent(plan -> notes.add(Note.PLAN_WAITS, is.owner(), () -> "plan " + plan));
+    } else {
+      waitedBefore
+          .at(was)
+          .filter(plan -> rejected.stream().noneMatch(it -> it.plan() == plan))
+          .ifPresent(plan -> notes.add(Note.PLAN_OVERTAKEN, is.owner(), () -> "plan " + plan));
+    }
+  }
+}
