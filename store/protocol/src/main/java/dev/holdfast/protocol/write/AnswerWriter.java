@@ -5,6 +5,8 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.endpoint.SetEdit;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.selection.Answer;
@@ -87,7 +89,7 @@ public final class AnswerWriter {
     return !name.definition().isEmpty() || liveDefinition.isMissing(name) || isStaticByHand(name);
   }
 
-  /// Pools that were rolled back are not missed.
+  /// Pools that were rolled back are not missed, unless a put has replaced the restored ones.
   private boolean isStaticByHand(NameState name) {
     return name.provenance() instanceof Provenance.ByHand edit
         && edit.types().stream()
@@ -95,9 +97,11 @@ public final class AnswerWriter {
                 edit.definition().has(type)
                     && !name.definition().has(type)
                     && name.contents().has(type)
-                    && state.rejections().against(name.owner(), edit.wanted()).stream()
-                        .noneMatch(it -> it.type().equals(type)));
-  }
+                    && (hasLostPoolsToPut(name, type) || state.rejections().against(name.owner(), edit.wanted()).stream().noneMatch(it -> it.type().equals(type)))); }
+
+private boolean hasLostPoolsToPut(NameState name, RecordType type) {
+return SetEdit.all(name.endpoint().orElseThrow(), type).stream().filter(it -> it.before().definition().has(type)).findFirst()
+.filter(it -> !it.after().change().isUndo() && state.plans().find(it.generation()).isEmpty()).isPresent(); }
 
   /// The condition of a name that [has one][#hasCondition]. This writes nothing.
   public NameCondition condition(NameState name) {
