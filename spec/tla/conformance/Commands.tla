@@ -60,11 +60,12 @@ ImportZone(g, override) ==
     /\ EnactLifting(g, Covers(g), "atomic", Lifted(override))
     /\ UNCHANGED overrides
 
-(* Makes contents live at all of es, under a new generation.               *)
-MakeDrawnLive(es, ContentAt(_)) ==
+(* Makes contents live at all of es, under a new generation.  `rejected`   *)
+(* are the rejections before that write.                                   *)
+MakeDrawnLive(es, ContentAt(_), rejected) ==
     /\ CanDraw
-    /\ es # {}
     /\ MakeLive(es, Drawn, ContentAt)
+    /\ rejections' = Unwritten(rejected, es, ContentAt)
     /\ lastGeneration' = Drawn
     /\ UNCHANGED <<plans, zone, limitVars, leaveVars, outerVars>>
 
@@ -72,34 +73,54 @@ MakeDrawnLive(es, ContentAt(_)) ==
 (* else changes nothing.                                                   *)
 BackAll(es, to, lifted) ==
     /\ \A e \in es : WhyNotBack(e, to, lifted) = {}
-    /\ MakeDrawnLive(es, LAMBDA e : Before(e, to))
+    /\ \E changing \in {Changing(es, to)} \ {{}} :
+          MakeDrawnLive(changing, LAMBDA e : Before(e, to), Rejecting(RejectionsOfLive(changing)))
 
 RollBackAll(es, to, override) ==
     /\ BackAll(es, to, Lifted(override))
-    /\ UNCHANGED frozen
+    /\ UNCHANGED freezeVars
 
 RollBackAllAndFreeze(es, to) ==
     /\ BackAll(es, to, {})
-    /\ frozen' = frozen \cup es
+    /\ FreezeAgainstPlans(Changing(es, to))
 
 (* The store can find what a plan has changed even after the plan was      *)
-(* deleted.                                                                *)
+(* deleted.  It also rejects the contents that still wait.  Their          *)
+(* endpoints take the new generation, unless they are frozen or a          *)
+(* correction waits there.                                                 *)
+BackPlan(g, to, override) ==
+    /\ CanDraw
+    /\ WhyNotRollBackPlan(g, to, override) = {}
+    /\ \E es \in {Changing(Restored(g, to), to)} :
+        LET rejected == Rejecting(
+                {[at |-> e, content |-> Answer(e), plan |-> g] : e \in es}
+                \cup {[at |-> e, content |-> plans[g].content[e], plan |-> g] : e \in Unreached(g)})
+            restated == {e \in Unreached(g) :
+                /\ ~IsFrozenForAll(e)
+                /\ \E h \in Sealed : WantedAt(h, e) /\ IsAmong(rejected, e, plans[h].content[e])}
+        IN  MakeDrawnLive(es \cup restated, LAMBDA e : IF e \in es THEN Before(e, to) ELSE Answer(e),
+                          rejected)
+
 RollBackPlan(g, to, override) ==
-    WhyNotFrom(g) = {} /\ RollBackAll(Restored(g, to), to, override)
+    /\ BackPlan(g, to, override)
+    /\ UNCHANGED freezeVars
 
 RollBackPlanAndFreeze(g, to) ==
-    WhyNotFrom(g) = {} /\ RollBackAllAndFreeze(Restored(g, to), to)
+    /\ BackPlan(g, to, FALSE)
+    /\ FreezeAgainstPlans(Changing(Restored(g, to), to))
 
 PutAll(es) ==
+    /\ es # {}
     /\ WhyNotPutAll(es) = {}
-    /\ MakeDrawnLive(es, LAMBDA e : Drawn)
-    /\ UNCHANGED frozen
+    /\ MakeDrawnLive(es, LAMBDA e : Drawn, rejections)
+    /\ UNCHANGED freezeVars
 
 (* An endpoint without an address has nothing to lose, and stays as it is. *)
 DeleteAll(es, override) ==
     /\ WhyNotDeleteAll(es, override) = {}
-    /\ MakeDrawnLive({e \in es : Answer(e) # NoAddress}, LAMBDA e : NoAddress)
-    /\ UNCHANGED frozen
+    /\ \E answering \in {{e \in es : Answer(e) # NoAddress}} \ {{}} :
+          MakeDrawnLive(answering, LAMBDA e : NoAddress, rejections)
+    /\ UNCHANGED freezeVars
 
 (* A transaction checks a condition and then runs one of two branches, all *)
 (* in one step.  Here it puts at all of es if generation g is still live   *)
@@ -114,7 +135,7 @@ CleanUpDeleted(keep) ==
     /\ Deleted(cleaned)
     /\ endpoints' = EndpointsWithout(Forgettable(cleaned))
     /\ overrides' = [o \in DOMAIN overrides \ RunOut |-> overrides[o]]
-    /\ UNCHANGED <<lastGeneration, zone, frozen, limitVars, lastOverride, outerVars>>
+    /\ UNCHANGED <<lastGeneration, zone, stopVars, limitVars, lastOverride, outerVars>>
 
 WhyNotCleanUpDeleted(keep) == {}
 
@@ -124,7 +145,7 @@ SetHistoryLimitToZero ==
     /\ zone.exists
     /\ historyLimit' = 0
     /\ endpoints' = IF historyLimit = 0 THEN endpoints ELSE EndpointsWithout(Forgettable({}))
-    /\ UNCHANGED <<lastGeneration, plans, zone, frozen, guards, leaveVars, outerVars>>
+    /\ UNCHANGED <<lastGeneration, plans, zone, stopVars, guards, leaveVars, outerVars>>
 
 WhyNotSetHistoryLimitToZero == WhyNotSetHistoryLimit(0)
 

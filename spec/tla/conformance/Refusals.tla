@@ -57,7 +57,7 @@ Lifted(override) == IF override THEN EndpointsAndZone ELSE {}
 (* No override lifts a freeze.  The refusal names every guard that         *)
 (* refuses.                                                                *)
 WhyNotGuarded(e, content, lifted) ==
-    IF IsFrozen(e) THEN BecauseAt("frozen", e)
+    IF IsFrozenForAll(e) THEN BecauseAt("frozen", e)
     ELSE IF e \in lifted THEN {}
     ELSE UNION {IF KeepsAnswering(e, content) THEN {} ELSE BecauseAt("never-empty", e),
                 IF HoldsEnough(e, content) THEN {} ELSE BecauseAt("min-addresses", e)}
@@ -69,6 +69,8 @@ WhyNotAt(g, e, lifted) ==
     ELSE IF ~zone.exists THEN BecauseAt("no-such-zone", e)
     ELSE IF AlreadyLive(g, e) THEN {}
     ELSE IF g <= LiveGeneration(e) THEN BecauseAt("stale-generation", e)
+    ELSE IF IsFrozen(e) THEN BecauseAt("frozen", e)
+    ELSE IF IsAmong(rejections, e, plans[g].content[e]) THEN BecauseAt("rolled-back", e)
     ELSE WhyNotGuarded(e, plans[g].content[e], lifted)
 
 (* The refusal names every endpoint that is refused, not only the first.   *)
@@ -108,28 +110,43 @@ Before(e, to) == Recall(Kept(e)[CHOOSE i \in Places(e, to) : TRUE], e)
 
 WhyNotBack(e, to, lifted) ==
     IF Places(e, to) = {} THEN BecauseAt("not-in-history", e)
-    ELSE WhyNotGuarded(e, Before(e, to), lifted)
+    ELSE IF Holds(e, Before(e, to)) THEN {}
+    ELSE WhyNotGuarded(e, Before(e, to), lifted) \ BecauseAt("min-addresses", e)
+
+(* Those of es at which a roll-back to `to` would change something.        *)
+Changing(es, to) == {e \in es : ~Holds(e, Before(e, to))}
+
+(* Whether a later plan has brought the content of plan g to e while g     *)
+(* waited there.                                                           *)
+IsCarried(g, e) ==
+    /\ e \in Covers(g) /\ Holds(e, plans[g].content[e])
+    /\ endpoints[e].changedBy > g /\ endpoints[e].changedBy \in DOMAIN plans
+    /\ endpoints[e].history # <<>> /\ endpoints[e].history[1].generation < g
 
 (* The endpoints that g has changed, and that nothing has changed since.   *)
+(* Undo.tla adds the plans that g repeats, and the contents that an undo   *)
+(* has brought back.                                                       *)
 LiveFrom(g) ==
     {e \in DOMAIN endpoints :
-        endpoints[e].changedBy = g \/ (~RestatedStay /\ LiveGeneration(e) = g)}
+        endpoints[e].changedBy = g \/ IsCarried(g, e) \/ (~RestatedStay /\ LiveGeneration(e) = g)}
+
+(* The endpoints that g has yet to change.                                 *)
+Unreached(g) ==
+    {e \in Covers(g) : zone.exists /\ g > LiveGeneration(e) /\ plans[g].content[e] # Answer(e)}
 
 (* Whether e had no address before its last change, as far as its history  *)
 (* shows.                                                                  *)
 IsAdded(e) ==
     IF endpoints[e].history = <<>> THEN historyLimit > 0 ELSE endpoints[e].history[1].content = NoAddress
 
-(* The endpoints that the roll-back of plan g writes.  The names that the  *)
-(* plan has added stay, because never-empty would refuse the whole command *)
-(* for them.                                                               *)
-Restored(g, to) ==
-    LET old == {e \in LiveFrom(g) : ~IsAdded(e)}
-    IN  IF AddedNamesStay /\ to = Previous /\ old # {} THEN old ELSE LiveFrom(g)
+(* The endpoints that the roll-back of plan g restores.  The names that    *)
+(* the plan has added stay, because never-empty would refuse the whole     *)
+(* command for them.                                                       *)
+Restored(g, to) == {e \in LiveFrom(g) : ~(AddedNamesStay /\ to = Previous /\ IsAdded(e))}
 
 WhyNotRollBackAll(es, to, override) ==
-    IF es = {} THEN Because("not-live")
-    ELSE UNION {WhyNotBack(e, to, Lifted(override)) : e \in es}
+    LET missing == {e \in es : Places(e, to) = {}}
+    IN  UNION {WhyNotBack(e, to, Lifted(override)) : e \in IF missing = {} THEN es ELSE missing}
 
 WhyNotRollBackAllAndFreeze(es, to) == WhyNotRollBackAll(es, to, FALSE)
 
@@ -140,8 +157,13 @@ WhyNotFrom(g) ==
     IF HasStatus(g, "cleaned") THEN {} ELSE WrongStatus(g, "sealed")
 
 WhyNotRollBackPlan(g, to, override) ==
-    IF WhyNotFrom(g) # {} THEN WhyNotFrom(g)
-    ELSE WhyNotRollBackAll(Restored(g, to), to, override)
+    LET es      == Restored(g, to)
+        ofNames == WhyNotRollBackAll(es, to, override)
+    IN  IF WhyNotFrom(g) # {} THEN WhyNotFrom(g)
+        ELSE IF ofNames # {} \/ Changing(es, to) # {} THEN ofNames
+        ELSE IF \E e \in Unreached(g) : ~IsAmong(rejections, e, plans[g].content[e]) THEN {}
+        ELSE IF LiveFrom(g) = es THEN Because("not-live")
+        ELSE UNION {BecauseAt("not-in-history", e) : e \in LiveFrom(g) \ es}
 
 WhyNotRollBackPlanAndFreeze(g, to) == WhyNotRollBackPlan(g, to, FALSE)
 
@@ -185,7 +207,7 @@ WhyNotForgetTarget(t) == IF t \in DOMAIN held THEN {} ELSE Because("no-such-targ
 WhyNotAbout(rule, subjects) ==
     UNION {IF s \in Endpoints THEN BecauseAt(rule, s) ELSE Because(rule) : s \in subjects}
 
-WhyNotFreeze(subjects)   == WhyNotAbout("already-frozen", subjects \cap frozen)
+WhyNotFreeze(subjects)   == WhyNotAbout("already-frozen", subjects \cap (frozen \ frozenByUndo))
 WhyNotUnfreeze(subjects) == WhyNotAbout("not-frozen", subjects \ frozen)
 
 WhyNotInZone == IF zone.exists THEN {} ELSE Because("no-such-zone")

@@ -62,7 +62,7 @@ Focus(zs) ==
                        \cup ({ZoneItself} \cap DOMAIN here.guards) |->
                      IF s = ZoneItself THEN here.guards[s] ELSE all[ZoneOf[s]].guards[s]]
     /\ historyLimit' = here.limit
-    /\ UNCHANGED <<lastGeneration, plans, leaveVars, outerVars>>
+    /\ UNCHANGED <<lastGeneration, plans, frozenByUndo, rejections, leaveVars, outerVars>>
 
 Unmade == [exists |-> FALSE, floor |-> 0, endpoints |-> <<>>, frozen |-> {}, whole |-> FALSE,
            guards |-> <<>>, limit |-> HistoryLength]
@@ -76,6 +76,8 @@ TraceInit ==
     /\ endpoints = <<>>
     /\ zone = [exists |-> FALSE, floor |-> 0]
     /\ frozen = {}
+    /\ frozenByUndo = {}
+    /\ rejections = {}
     /\ guards = <<>>
     /\ historyLimit = HistoryLength
     /\ lastOverride = 0
@@ -91,10 +93,12 @@ Begun(row) ==
            /\ lastGeneration' = row.last
            /\ lastOverride' = row.lastOverride
            /\ frozen' = IF row.storeFrozen THEN {StoreItself} ELSE {}
-           /\ UNCHANGED <<plans, endpoints, zone, limitVars, overrides, outerVars, focus, views>>
+           /\ frozenByUndo' = row.byUndo
+           /\ UNCHANGED <<plans, endpoints, zone, rejections, limitVars, overrides, outerVars,
+                          focus, views>>
       [] row.do = "KnownPlan" ->
            /\ plans' = (row.g :> [status |-> row.status, content |-> row.content]) @@ plans
-           /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, leaveVars, outerVars,
+           /\ UNCHANGED <<lastGeneration, endpoints, zone, stopVars, limitVars, leaveVars, outerVars,
                           focus, views>>
       [] row.do = "KnownZone" ->
            /\ views' = [views EXCEPT ![row.z] =
@@ -114,12 +118,12 @@ Begun(row) ==
                                       expired |-> row.expired,
                                       forEnactors |-> row.forEnactors,
                                       usedBy  |-> row.usedBy]) @@ overrides
-           /\ UNCHANGED <<liveVars, frozen, limitVars, lastOverride, outerVars,
+           /\ UNCHANGED <<liveVars, stopVars, limitVars, lastOverride, outerVars,
                           focus, views>>
       [] row.do = "KnownTarget" ->
            /\ held' = (row.t :> row.holds) @@ held
            /\ claims' = claims \cup {<<row.t, g>> : g \in row.claimed}
-           /\ UNCHANGED <<liveVars, frozen, limitVars, leaveVars, focus, views>>
+           /\ UNCHANGED <<liveVars, stopVars, limitVars, leaveVars, focus, views>>
 
 -----------------------------------------------------------------------------
 (* What contents hold.  Here a content is a number too: 0 holds nothing,   *)
@@ -162,6 +166,11 @@ TraceHoldsEnough(e, content) ==
         \/ after >= LeastAddresses(e)
         \/ before > 0 /\ after >= before
 
+(* The store rejects single record sets, which the digests of a trace do   *)
+(* not show.  So a refusal by the rule rolled-back is taken from the       *)
+(* record.                                                                 *)
+TraceRejecting(more) == {}
+
 (* A zone that holds its apex only, and no address there, is empty.        *)
 TraceNothingAnswers ==
     \A e \in DOMAIN endpoints :
@@ -198,6 +207,7 @@ Act(row) ==
       [] row.do = "ForgetTarget"     -> ForgetTarget(row.t)
       [] row.do = "Freeze"           -> Freeze(row.subjects)
       [] row.do = "Unfreeze"         -> Unfreeze(row.subjects)
+      [] row.do = "EndFreezeOfRollBack" -> row.es \subseteq frozenByUndo /\ Unfreeze(row.es)
       [] row.do = "SetGuards"        -> SetGuards(row.s, row.least)
       [] row.do = "SetHistoryLimit"  -> SetHistoryLimit(row.limit)
       [] row.do = "GrantOverride"    -> GrantOverride(row.lifts, row.uses)
@@ -233,6 +243,7 @@ WhyNot(row) ==
       [] row.do = "ForgetTarget"     -> WhyNotForgetTarget(row.t)
       [] row.do = "Freeze"           -> WhyNotFreeze(row.subjects)
       [] row.do = "Unfreeze"         -> WhyNotUnfreeze(row.subjects)
+      [] row.do = "EndFreezeOfRollBack" -> {}
       [] row.do = "SetGuards"        -> WhyNotSetGuards(row.s, row.least)
       [] row.do = "SetHistoryLimit"  -> WhyNotSetHistoryLimit(row.limit)
       [] row.do = "GrantOverride"    -> {}
@@ -311,6 +322,7 @@ Misfits(row) ==
 
 RestAsLogged(row) ==
     /\ frozen' = frozen \cup row.freezes
+    /\ frozenByUndo' = IF row.byUndo THEN frozenByUndo \cup (row.freezes \ frozen) ELSE frozenByUndo
     /\ overrides' = [o \in DOMAIN overrides |->
           IF o \in DOMAIN row.left
           THEN [overrides[o] EXCEPT
@@ -318,12 +330,16 @@ RestAsLogged(row) ==
                    !.usedBy = IF overrides[o].forEnactors /\ row.gen \in Sealed
                               THEN @ \cup {row.gen} ELSE @]
           ELSE overrides[o]]
-    /\ UNCHANGED <<plans, zone, limitVars, lastOverride, outerVars>>
+    /\ UNCHANGED <<plans, zone, rejections, limitVars, lastOverride, outerVars>>
+
+(* Only a roll-back, an abort and a direct write pass the freeze of a      *)
+(* roll-back.                                                              *)
+IsStopped(e, row) == IF row.repairs THEN IsFrozenForAll(e) ELSE IsFrozen(e)
 
 AsLogged(row) ==
     /\ zone.exists
     /\ row.gen = Drawn \/ HasStatus(row.gen, "sealed")
-    /\ \A e \in DOMAIN row.becomes : row.gen > LiveGeneration(e) /\ ~IsFrozen(e)
+    /\ \A e \in DOMAIN row.becomes : row.gen > LiveGeneration(e) /\ ~IsStopped(e, row)
     /\ MakeLive(DOMAIN row.becomes, row.gen, LAMBDA e : row.becomes[e])
     /\ lastGeneration' = IF row.gen = Drawn THEN Drawn ELSE lastGeneration
     /\ RestAsLogged(row)
@@ -344,7 +360,8 @@ MayBecome(e, told, row) ==
     /\ told.g >= told.fence
     /\ IF told.g = Answered(e) THEN Holds(e, told.c)
        ELSE told.g > Answered(e) /\ told.g \in {row.gen} \cup Drawn..row.last
-    /\ IsFrozen(e) => told.fence = LiveGeneration(e) /\ told.g = Answered(e)
+    /\ IsStopped(e, row) => told.fence = LiveGeneration(e)
+    /\ IsFrozenForAll(e) => told.g = Answered(e)
     /\ told.fence = LiveGeneration(e) /\ DOMAIN overrides = {} => KeepsAnswering(e, told.c)
 
 (* The entry of e's history for generation g.  The trace lacks the         *)
@@ -373,14 +390,14 @@ ApexGoesLive(row) ==
     /\ row.e \notin DOMAIN endpoints
     /\ lastGeneration > LiveGeneration(row.e)
     /\ MakeLive({row.e}, lastGeneration, LAMBDA e : lastGeneration)
-    /\ UNCHANGED <<lastGeneration, plans, zone, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<lastGeneration, plans, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 (* A zone that an import makes.                                            *)
 ZoneIsMade ==
     /\ ~zone.exists
     /\ ~ZoneIsFrozen
     /\ zone' = [zone EXCEPT !.exists = TRUE]
-    /\ UNCHANGED <<lastGeneration, plans, endpoints, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<lastGeneration, plans, endpoints, stopVars, limitVars, leaveVars, outerVars>>
 
 -----------------------------------------------------------------------------
 (* `beside`: a rule refused that the specification does not have.  Then    *)
@@ -401,14 +418,14 @@ Explained(row) ==
       [] row.do = "CleanedAsLogged" ->
              /\ Deleted(row.cleaned)
              /\ overrides' = [o \in DOMAIN overrides \ row.forgotten |-> overrides[o]]
-             /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, lastOverride,
+             /\ UNCHANGED <<lastGeneration, endpoints, zone, stopVars, limitVars, lastOverride,
                             outerVars>>
              /\ Misfits(row) = {} /\ UNCHANGED <<focus, views>>
       [] row.do = "UsedAsLogged" ->
              /\ overrides' = [o \in DOMAIN overrides |->
                    IF o \in DOMAIN row.left THEN [overrides[o] EXCEPT !.uses = row.left[o]]
                    ELSE overrides[o]]
-             /\ UNCHANGED <<liveVars, frozen, limitVars, lastOverride, outerVars, focus, views>>
+             /\ UNCHANGED <<liveVars, stopVars, limitVars, lastOverride, outerVars, focus, views>>
              /\ Misfits(row) = {}
       [] row.do = "ZoneIsMade"   -> ZoneIsMade /\ UNCHANGED <<focus, views>>
       [] row.do \in Beginnings   -> Begun(row)

@@ -11,7 +11,7 @@ SameContents == <<>>
 Plenty == [addresses |-> 1000, servers |-> 1000, answers |-> 1000, alias |-> FALSE]
 
 Rows == <<
-[do |-> "KnownStore", why |-> {}, last |-> 0, lastOverride |-> 0, storeFrozen |-> FALSE],
+[do |-> "KnownStore", why |-> {}, last |-> 0, lastOverride |-> 0, storeFrozen |-> FALSE, byUndo |-> {}],
 [do |-> "KnownZone", why |-> {}, z |-> "", whole |-> FALSE, exists |-> FALSE, floor |-> 0, limit |-> 10, least |-> 0, cold |-> {}],
 [do |-> "KnownZone", why |-> {}, z |-> "eu.example.", whole |-> FALSE, exists |-> FALSE, floor |-> 0, limit |-> 10, least |-> 0, cold |-> {}],
 [do |-> "Focus", why |-> {}, zones |-> {"eu.example."}],

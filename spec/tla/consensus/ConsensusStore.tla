@@ -35,6 +35,8 @@ At(copy) == INSTANCE Commands WITH
     MaxGeneration  <- Cardinality(Generations),
     zone           <- [exists |-> TRUE, floor |-> 0],
     frozen         <- {},
+    frozenByUndo   <- {},
+    rejections     <- {},
     guards         <- <<>>,
     historyLimit   <- 0,
     lastOverride   <- 0,

@@ -48,6 +48,10 @@ Nothing    == [lifts |-> {}, at |-> {}, granted |-> 0, left |-> 0, over |-> FALS
 Lifts(e)   == IF e \in override.at /\ override.left > 0 /\ ~override.over
               THEN override.lifts ELSE {}
 
+(* Those of them that judge this step.  A write that draws a generation is *)
+(* a roll-back, and only never-empty judges that.                          *)
+Refusing(old, new) == IF lastGeneration' = Drawn THEN Breaks(old, new) \cap {"never-empty"} ELSE Breaks(old, new)
+
 (* What the guards compare a plan with.                                    *)
 JudgedBy(plan) == IF GuardsSeeLive THEN Now(plan.at) ELSE plan.saw
 
@@ -55,12 +59,12 @@ JudgedBy(plan) == IF GuardsSeeLive THEN Now(plan.at) ELSE plan.saw
 (* override lifts the guards that do not.  In that case the override loses *)
 (* a use.                                                                  *)
 Write(e, g, addresses, old) ==
-    /\ Breaks(old, addresses) \subseteq Lifts(e)
-    /\ override' = IF Breaks(old, addresses) # {} /\ OverrideConsumed
+    /\ Refusing(old, addresses) \subseteq Lifts(e)
+    /\ override' = IF Refusing(old, addresses) # {} /\ OverrideConsumed
                    THEN [override EXCEPT !.left = @ - 1] ELSE override
     /\ live' = [live EXCEPT ![e] =
           [generation |-> g, addresses |-> addresses, before |-> Now(e)]]
-    /\ broken' = IF Breaks(Now(e), addresses) = {} THEN broken ELSE broken + 1
+    /\ broken' = IF Refusing(Now(e), addresses) = {} THEN broken ELSE broken + 1
 
 (* The model drops plans that can never go live.                           *)
 StillToCome(ps, e, g) == {p \in ps : Fence /\ p.at = e => p.generation > g}
@@ -77,6 +81,7 @@ Plan(e, addresses) ==
 
 (* An enactor makes a plan live.                                           *)
 EnactPlan(g) ==
+    /\ UNCHANGED <<lastGeneration, frozen>>
     /\ \E p \in plans :
         /\ p.generation = g
         /\ Fence => g > live[p.at].generation
@@ -84,7 +89,6 @@ EnactPlan(g) ==
         /\ Write(p.at, g, p.addresses, JudgedBy(p))
         /\ plans' = StillToCome(plans, p.at, g)
         /\ asked' = StillToCome(asked, p.at, g)
-    /\ UNCHANGED <<lastGeneration, frozen>>
 
 (* An enactor finds that the endpoint is not frozen, and will write later. *)
 AskIfFrozen(g) ==
@@ -94,9 +98,9 @@ AskIfFrozen(g) ==
         /\ asked' = asked \cup {p}
     /\ UNCHANGED <<lastGeneration, plans, live, frozen, override, broken>>
 
-(* An operator rolls an endpoint back and freezes it.  The guards judge a  *)
-(* roll-back like any other change, and the freeze keeps a plan from       *)
-(* undoing it unnoticed.                                                   *)
+(* An operator rolls an endpoint back and freezes it, so that no plan      *)
+(* undoes that unnoticed.  Repairs.tla has the writes that pass such a     *)
+(* freeze.                                                                 *)
 RollBack(e) ==
     /\ CanDraw
     /\ live[e].generation # 0
@@ -192,7 +196,7 @@ NoMoreThanGranted == broken <= override.granted
 (* at that endpoint, and the override must then lose a use.                *)
 GuardsHold ==
     [][\A e \in Endpoints :
-          LET breaks == Breaks(live[e].addresses, live'[e].addresses) IN
+          LET breaks == Refusing(live[e].addresses, live'[e].addresses) IN
           breaks # {} => /\ breaks \subseteq Lifts(e)
                          /\ override'.left = override.left - 1]_vars
 

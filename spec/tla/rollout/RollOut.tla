@@ -35,10 +35,11 @@ VARIABLES
     disturbances,
     sinceGate,       \* version -> its changes since the gate last passed: a witness
     proven,          \* version -> the full stages that it has passed alone: a witness
+    repaired,        \* whether a put has hidden a change from the next gate: a witness
     before           \* name -> what an abort must leave there: a witness
 
 rollOutVars == <<phase, stage, copies>>
-witnessVars == <<sinceGate, proven, before>>
+witnessVars == <<sinceGate, proven, repaired, before>>
 vars == <<gate, lastGeneration, live, plans, newest, rollOutVars, files, asked, disturbances, witnessVars>>
 
 Versions  == 1..(2 + MaxDisturbances)
@@ -102,7 +103,7 @@ Write(n, g, v, address, pool, isHealth) ==
                          ELSE (n :> Held(n)) @@ copies
             /\ sinceGate' = [sinceGate EXCEPT ![v] = @ + 1]
             /\ before' = before @@ (n :> Held(n))
-            /\ UNCHANGED proven
+            /\ UNCHANGED <<proven, repaired>>
        ELSE UNCHANGED <<rollOutVars, witnessVars>>
 
 (* An enactor makes a plan live at one name.                               *)
@@ -124,14 +125,19 @@ FailOver(n, fromFiles) ==
 
 Except(f, n) == [m \in DOMAIN f \ {n} |-> f[m]]
 
-(* An operator changes a name by hand.  No abort undoes that.              *)
+(* An operator changes a name by hand.  No abort undoes that.  If the put  *)
+(* replaces a change of the roll-out, the gate no longer sees that change, *)
+(* so the roll-out returns to its first stage.                             *)
 Put(n) ==
     /\ Disturb /\ live[n].address # ByHand
     /\ lastGeneration' = lastGeneration + 1
     /\ live' = [live EXCEPT ![n].generation = lastGeneration', ![n].address = ByHand]
     /\ copies' = IF HandEditsDropCopies THEN Except(copies, n) ELSE copies
+    /\ stage' = IF RepairStartsAgain /\ n \in DOMAIN copies
+                THEN [stage EXCEPT !.index = 1, !.mixed = TRUE, !.step = @ + 1] ELSE stage
     /\ before' = Except(before, n)
-    /\ UNCHANGED <<gate, plans, newest, phase, stage, files, asked, sinceGate, proven>>
+    /\ repaired' = (repaired \/ n \in DOMAIN before)
+    /\ UNCHANGED <<gate, plans, newest, phase, files, asked, sinceGate, proven>>
 
 (* The waiting time of the stage ends.                                     *)
 TimePasses ==
@@ -144,7 +150,7 @@ TimePasses ==
 Ended == [index |-> 1, source |-> 0, mixed |-> FALSE, changed |-> 0, opened |-> 0,
           step |-> stage.step, waited |-> FALSE]
 
-Forget == copies' = <<>> /\ before' = <<>> /\ sinceGate' = Zeros /\ proven' = Zeros
+Forget == copies' = <<>> /\ before' = <<>> /\ sinceGate' = Zeros /\ proven' = Zeros /\ repaired' = FALSE
 
 (* Whether the newest plan of version v would still change a name.         *)
 HasMore(v) ==
@@ -167,9 +173,9 @@ Pass ==
                          step    |-> stage.step + 1,
                          waited  |-> FALSE]
             /\ proven' = [v \in Versions |->
-                             IF \A w \in Versions : w = v <=> sinceGate[w] > 0
+                             IF ~repaired /\ \A w \in Versions : w = v <=> sinceGate[w] > 0
                              THEN proven[v] + 1 ELSE 0]
-            /\ sinceGate' = Zeros
+            /\ sinceGate' = Zeros /\ repaired' = FALSE
             /\ UNCHANGED <<phase, copies, before>>
     /\ UNCHANGED <<gate, lastGeneration, live, plans, newest, files, asked, disturbances>>
 
@@ -252,7 +258,7 @@ Init ==
     /\ files = 2
     /\ asked = Never
     /\ disturbances = 0
-    /\ sinceGate = Zeros /\ proven = Zeros /\ before = <<>>
+    /\ sinceGate = Zeros /\ proven = Zeros /\ repaired = FALSE /\ before = <<>>
 
 Next ==
     \/ \E g \in 1..MaxGeneration, n \in Names : EnactPlan(g, n)
@@ -275,7 +281,7 @@ TypeOK == lastGeneration <= MaxGeneration
 
 (* Between two passes of the gate, plans change at most one stage's names. *)
 (* That is the first stage, unless all changes are of one version, which   *)
-(* has passed the earlier stages alone.                                    *)
+(* has passed the earlier stages alone and without a repair by hand.       *)
 OneStageBetweenGates ==
     LET changers == {v \in Versions : sinceGate[v] > 0} IN
     /\ \A v \in changers : sinceGate[v] <= Room(proven[v] + 1)

@@ -150,6 +150,15 @@ Overriding ==
 (* name.                                                                   *)
 OverridesSpec == Init /\ [][Planning \/ Enacting \/ CreateZone \/ Overriding]_vars
 
+(* A roll-back needs three generations.  This specification has no plans,  *)
+(* so its model can afford four.                                           *)
+Repairing(e) ==
+    \/ PutRecordSets(e) \/ DeleteRecordSets(e)
+    \/ Freeze({e}) \/ Unfreeze({e}) \/ SetGuards(e, 2) \/ GrantOverride({e}, 1)
+    \/ \E to \in Generations : RollBack(e, to) \/ RollBackAndFreeze(e, to) \/ RollBackBringing(e, to, 1)
+
+RollBackSpec == Init /\ [][\E e \in Endpoints : Repairing(e)]_vars
+
 (* Enactors name no override here.  Some overrides are granted for         *)
 (* enactors, and some are not.                                             *)
 Granting ==
@@ -167,7 +176,7 @@ CleanUpWithHistory(keep) ==
     /\ Store!Deleted(doomed)
     /\ endpoints' = [e \in DOMAIN endpoints |->
           [endpoints[e] EXCEPT !.history = SelectSeq(@, LAMBDA old : old.generation \notin doomed)]]
-    /\ UNCHANGED <<lastGeneration, zone, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<lastGeneration, zone, stopVars, limitVars, leaveVars, outerVars>>
     /\ Witness({})
 
 TrimmingSpec == Init /\ [][Planning \/ Enacting \/ \E keep \in Keeps : CleanUpWithHistory(keep)]_vars
@@ -177,18 +186,18 @@ Symmetry == Permutations(Endpoints)
 -----------------------------------------------------------------------------
 (* Promise 4 is that the store never gets stuck.  A plan can be opened     *)
 (* while generations are left, an open plan can be sealed, a sealed plan   *)
-(* can be enacted where it is the newest, an entry of a history can be     *)
-(* restored, and a freeze can be ended.                                    *)
+(* can be enacted where it is the newest and was not rolled back, an entry *)
+(* of a history can be restored, and a freeze can be ended.                *)
 NoWedge ==
     /\ Store!CanDraw => ENABLED Store!OpenPlan
     /\ \A g \in Open : Covers(g) # {} => ENABLED Store!SealPlan(g)
     /\ zone.exists => \A g \in Sealed, e \in Endpoints :
           (WantedAt(g, e) /\ Store!GuardsPass(e, plans[g].content[e]) /\ ~IsFrozen(e))
-          => ENABLED Store!EnactPlan(g, {e}, "atomic")
+          => IsAmong(rejections, e, plans[g].content[e]) \/ ENABLED Store!EnactPlan(g, {e}, "atomic")
     /\ Store!CanDraw => \A e \in DOMAIN endpoints : \A i \in DOMAIN endpoints[e].history :
           LET old == endpoints[e].history[i] IN
-          (Store!GuardsPass(e, old.content) /\ ~IsFrozen(e))
-          => ENABLED Store!RollBack(e, old.generation)
+          (Store!KeepsAnswering(e, old.content) /\ ~IsFrozenForAll(e))
+          => Store!Holds(e, old.content) \/ ENABLED Store!RollBack(e, old.generation)
     /\ \A s \in frozen : ENABLED Store!Unfreeze({s})
 
 (* Promise 5 is that an atomic enactment makes the plan live at every      *)
@@ -210,11 +219,14 @@ ReportsForward ==
     [][\A t \in DOMAIN held \cap DOMAIN held' : \A e \in Endpoints :
           HeldBy(t, e)' >= HeldBy(t, e)]_storeVars
 
-(* A frozen endpoint must not change, whoever sends the command and        *)
-(* whichever override it names.                                            *)
+(* An endpoint that an operator has frozen must not change, whoever sends  *)
+(* the command and whichever override it names.  If a roll-back has frozen *)
+(* it, only a roll-back or a direct write may change it.                   *)
 FrozenStay ==
     [][\A e \in DOMAIN endpoints : IsFrozen(e) =>
-          (e \in DOMAIN endpoints' /\ endpoints'[e] = endpoints[e])]_storeVars
+          /\ e \in DOMAIN endpoints'
+          /\ \/ endpoints'[e] = endpoints[e]
+             \/ ~IsFrozenForAll(e) /\ LiveGeneration(e)' = Store!Drawn]_storeVars
 
 (* A roll-back with a freeze must leave the endpoint frozen, so that the   *)
 (* next plan cannot undo it.                                               *)
@@ -224,8 +236,8 @@ RollBackHolds ==
 
 (* A new content must have as many addresses as the endpoint's setting     *)
 (* requires, or else the zone's setting.  The exceptions are an endpoint   *)
-(* that is retired on purpose, and one that had too few addresses before   *)
-(* and loses none.                                                         *)
+(* that is retired on purpose, one that had too few addresses before and   *)
+(* loses none, and a roll-back.                                            *)
 EnoughAddresses ==
     [][\A e \in DOMAIN endpoints' :
           (/\ e \in owed'
@@ -234,7 +246,8 @@ EnoughAddresses ==
                         ELSE IF ZoneItself \in DOMAIN guards THEN guards[ZoneItself] ELSE 0
               before == AddressesIn(Answer(e))
               after  == AddressesIn(endpoints'[e].live.content)
-          IN  after >= least \/ (before > 0 /\ after >= before)]_storeVars
+          IN  \/ after >= least \/ (before > 0 /\ after >= before)
+              \/ LiveGeneration(e)' = Store!Drawn /\ Answer(e)' < Store!Drawn]_storeVars
 
 (* A name may go empty only by taking one use of an override that is in    *)
 (* force and covers that name.                                             *)

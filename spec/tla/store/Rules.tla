@@ -24,6 +24,7 @@ ASSUME Without \subseteq
       "override consumed", "override uses", "override expires", "override scope",
       "only needed uses",
       "enactments bring", "only marked", "one use a plan",
+      "repair starts again",
       "restated stay", "change outlives restating", "added names stay",
       "min addresses", "nearer wins", "history limit" }
     \cup
@@ -704,6 +705,9 @@ FirstCopyStays == "first copy stays" \notin Without
 
 \* A change by hand deletes the copy of its name.
 HandEditsDropCopies == "hand edits drop copies" \notin Without
+
+\* A repair by hand sends a roll-out back to its first stage.
+RepairStartsAgain == "repair starts again" \notin Without
 
 \* An abort restores the copies under a new generation.
 AbortDraws == "abort draws" \notin Without

@@ -21,6 +21,8 @@ VARIABLES
     endpoints,        \* endpoint -> [live, history, changedBy], once something is live
     zone,             \* [exists, floor]: the one zone that contains all endpoints
     frozen,           \* what is frozen: endpoints, ZoneItself, StoreItself
+    frozenByUndo,     \* those of these endpoints that a roll-back has frozen
+    rejections,       \* the contents that no plan may bring: [at, content, plan]
     guards,           \* where min-addresses is set -> the least number
     historyLimit,     \* how many earlier contents the zone's endpoints keep now
     lastOverride,     \* how many overrides were granted
@@ -30,11 +32,14 @@ VARIABLES
     held              \* target -> endpoint -> the generation reported to be there;
                       \* a target appears with its first claim or report
 
+freezeVars == <<frozen, frozenByUndo>>
+stopVars   == <<freezeVars, rejections>>
+
 liveVars  == <<lastGeneration, plans, endpoints, zone>>
 limitVars == <<guards, historyLimit>>
 leaveVars == <<lastOverride, overrides>>
 outerVars == <<claims, held>>
-storeVars == <<liveVars, frozen, limitVars, leaveVars, outerVars>>
+storeVars == <<liveVars, stopVars, limitVars, leaveVars, outerVars>>
 
 Generations == 1..MaxGeneration
 
@@ -61,6 +66,8 @@ StoreInit ==
     /\ endpoints = <<>>
     /\ zone = [exists |-> TRUE, floor |-> 0]
     /\ frozen = {}
+    /\ frozenByUndo = {}
+    /\ rejections = {}
     /\ guards = <<>>
     /\ historyLimit = HistoryLength
     /\ lastOverride = 0
@@ -85,6 +92,8 @@ StoreTypeOK ==
     /\ zone.floor \in 0..lastGeneration
     /\ ~zone.exists => endpoints = <<>>
     /\ frozen \subseteq EndpointsAndZone \cup {StoreItself}
+    /\ frozenByUndo \subseteq frozen \cap Endpoints
+    /\ rejections \subseteq [at : Endpoints, content : Contents, plan : Generations]
     /\ DOMAIN guards \subseteq EndpointsAndZone
     /\ \A s \in DOMAIN guards : guards[s] \in Nat \ {0}
     /\ historyLimit \in 0..HistoryLength
@@ -148,6 +157,12 @@ NothingAnswers == \A e \in Endpoints : Answer(e) = NoAddress
 (* includes its endpoints.                                                 *)
 ZoneIsFrozen == {ZoneItself, StoreItself} \cap frozen # {}
 IsFrozen(e)  == e \in frozen \/ ZoneIsFrozen
+
+(* The freeze of a roll-back stops only plans.  An operator's own freeze   *)
+(* stops every change.                                                     *)
+IsFrozenForAll(e) == e \in frozen \ frozenByUndo \/ ZoneIsFrozen
+
+IsAmong(rejected, e, content) == \E r \in rejected : r.at = e /\ r.content = content
 
 (* The value of min-addresses at e.  The endpoint's own setting takes      *)
 (* precedence over that of the zone.                                       *)

@@ -84,7 +84,7 @@ OpenPlan ==
     /\ lastGeneration' = Drawn
     /\ plans' = PlansWithout(GivenUp \cup Surplus)
                 @@ (Drawn :> [status |-> "open", content |-> <<>>])
-    /\ UNCHANGED <<endpoints, zone, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<endpoints, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 (* A planner adds record sets to an open plan.  A chunk is a function from *)
 (* some endpoints to their contents.  A plan names each endpoint only      *)
@@ -94,20 +94,20 @@ StageRecordSets(g, chunk) ==
     /\ SealIsFinal => Covers(g) \cap DOMAIN chunk = {}
     /\ plans' = [plans EXCEPT ![g].content = chunk @@ @,
                               ![g].status = IF @ = "idle" THEN "open" ELSE @]
-    /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<lastGeneration, endpoints, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 (* An open plan becomes idle, because nothing was added to it for a while. *)
 PlanGoesIdle(g) ==
     /\ g \in Open \ IdlePlans
     /\ plans' = [plans EXCEPT ![g].status = "idle"]
-    /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<lastGeneration, endpoints, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 (* A planner seals its plan, which can then be enacted.                    *)
 SealPlan(g) ==
     /\ g \in Open
     /\ Covers(g) # {}
     /\ plans' = [plans EXCEPT ![g].status = "sealed"]
-    /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<lastGeneration, endpoints, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 -----------------------------------------------------------------------------
 (* Making contents live *)
@@ -129,8 +129,10 @@ HoldsEnough(e, content) ==
 
 GuardsPass(e, content) == KeepsAnswering(e, content) /\ HoldsEnough(e, content)
 
-(* Whether a freeze prevents a change of e.                                *)
-IsHeldUp(e) == FrozenInWrite /\ IsFrozen(e)
+(* Whether a freeze prevents a plan at e, and whether it prevents even a   *)
+(* roll-back or a direct write.                                            *)
+IsHeldUp(e)       == FrozenInWrite /\ IsFrozen(e)
+IsRepairHeldUp(e) == FrozenInWrite /\ IsFrozenForAll(e)
 
 (* The live entry of e and then its history, newest first.                 *)
 Kept(e) ==
@@ -167,14 +169,15 @@ MakeLive(es, g, ContentAt(_)) ==
 
 AlreadyLive(g, e) == e \in DOMAIN endpoints /\ LiveGeneration(e) = g
 
-(* Whether plan g may go live at e: it must pass the fence, the freezes    *)
-(* and the guards.  An override lifts the guards at the endpoints          *)
-(* `lifted`.                                                               *)
+(* Whether plan g may go live at e: it must pass the fence, the freezes,   *)
+(* the rejections and the guards.  An override lifts the guards at the     *)
+(* endpoints `lifted`.                                                     *)
 AcceptsLifting(g, e, lifted) ==
     /\ zone.exists
     /\ e \in Covers(g)
     /\ IF Fence /\ OneStep THEN g > LiveGeneration(e) ELSE ~AlreadyLive(g, e)
     /\ ~IsHeldUp(e)
+    /\ ~IsAmong(rejections, e, plans[g].content[e])
     /\ e \in lifted \/ GuardsPass(e, plans[g].content[e])
     /\ NoPredecessor \/ e \notin DOMAIN endpoints \/ LiveGeneration(e) \in Sealed
 
@@ -192,7 +195,8 @@ EnactLifting(g, es, mode, lifted) ==
         /\ (mode = "atomic" /\ WholePlans) =>
               \A e \in es \ accepted : AlreadyLive(g, e)
         /\ MakeLive(accepted, g, LAMBDA e : plans[g].content[e])
-    /\ UNCHANGED <<lastGeneration, plans, zone, frozen, limitVars, lastOverride, outerVars>>
+        /\ rejections' = {r \in rejections : r.at \in accepted => r.plan >= g}
+    /\ UNCHANGED <<lastGeneration, plans, zone, freezeVars, limitVars, lastOverride, outerVars>>
 
 (* The endpoints at which override o lifts the guards.                     *)
 LiftedBy(o) == IF OverrideScope THEN overrides[o].at ELSE EndpointsAndZone
@@ -248,14 +252,32 @@ EnactPlan(g, es, mode) ==
 (* The entries of e, live or in its history, that have generation g.       *)
 KeptOf(e, g) == {Kept(e)[i] : i \in {i \in DOMAIN Kept(e) : Kept(e)[i].generation = g}}
 
+(* The rejections of the live contents of es, as far as plans have brought *)
+(* these contents.                                                         *)
+RejectionsOfLive(es) ==
+    {[at |-> e, content |-> Answer(e), plan |-> endpoints[e].changedBy]
+     : e \in {e \in es : endpoints[e].changedBy \in DOMAIN plans}}
+
+(* A rejection ends when a person writes its content.                      *)
+Unwritten(rejected, es, ContentAt(_)) == {r \in rejected : r.at \in es => r.content # ContentAt(r.at)}
+
+(* The rejections after a roll-back has added `more`.                      *)
+Rejecting(more) == rejections \cup {r \in more : ~IsAmong(rejections, r.at, r.content)}
+
+FreezeAgainstPlans(es) == frozen' = frozen \cup es /\ frozenByUndo' = frozenByUndo \cup es
+
 (* A roll-back makes an old content live under a new generation, in a      *)
-(* single step.  It needs neither the old plan nor an enactor.             *)
+(* single step, and rejects the content that it replaces.  It needs        *)
+(* neither the old plan nor an enactor, and never-empty is its only guard. *)
+(* If the old content is live already, nothing happens.                    *)
 RollBackLifting(e, to, lifted) ==
     /\ CanDraw
-    /\ ~IsHeldUp(e)
+    /\ ~IsRepairHeldUp(e)
     /\ \E old \in KeptOf(e, to) :
-        /\ e \in lifted \/ GuardsPass(e, Recall(old, e))
+        /\ ~Holds(e, Recall(old, e))
+        /\ e \in lifted \/ KeepsAnswering(e, Recall(old, e))
         /\ MakeLive({e}, IF RollBackDraws THEN Drawn ELSE to, LAMBDA x : Recall(old, x))
+        /\ rejections' = Unwritten(Rejecting(RejectionsOfLive({e})), {e}, LAMBDA x : Recall(old, x))
     /\ lastGeneration' = IF RollBackDraws THEN Drawn ELSE lastGeneration
     /\ UNCHANGED <<plans, zone, limitVars, lastOverride, outerVars>>
 
@@ -263,13 +285,13 @@ RollBackLifting(e, to, lifted) ==
 (* generation.                                                             *)
 RollBack(e, to) ==
     /\ RollBackLifting(e, to, {})
-    /\ UNCHANGED <<frozen, overrides>>
+    /\ UNCHANGED <<freezeVars, overrides>>
 
 (* An operator rolls an endpoint back and freezes it.  The freeze keeps a  *)
 (* later plan from undoing the roll-back unnoticed.                        *)
 RollBackAndFreeze(e, to) ==
     /\ RollBackLifting(e, to, {})
-    /\ frozen' = IF RollBackFreezes THEN frozen \cup {e} ELSE frozen
+    /\ FreezeAgainstPlans(IF RollBackFreezes THEN {e} ELSE {})
     /\ UNCHANGED overrides
 
 (* A caller writes an endpoint directly, under a new generation.  This has *)
@@ -277,11 +299,11 @@ RollBackAndFreeze(e, to) ==
 PutRecordSets(e) ==
     /\ CanDraw
     /\ zone.exists
-    /\ ~IsHeldUp(e)
+    /\ ~IsRepairHeldUp(e)
     /\ GuardsPass(e, Drawn)
     /\ MakeLive({e}, Drawn, LAMBDA x : Drawn)
     /\ lastGeneration' = Drawn
-    /\ UNCHANGED <<plans, zone, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<plans, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 (* Removes the addresses of an endpoint at which the guards are lifted.    *)
 (* The endpoint itself stays, because its generation must outlive its      *)
@@ -289,12 +311,13 @@ PutRecordSets(e) ==
 MakeEmpty(e) ==
     /\ CanDraw
     /\ Answer(e) # NoAddress
-    /\ ~IsHeldUp(e)
+    /\ ~IsRepairHeldUp(e)
     /\ IF RetiredStay
        THEN MakeLive({e}, Drawn, LAMBDA x : NoAddress)
        ELSE endpoints' = [x \in DOMAIN endpoints \ {e} |-> endpoints[x]]
     /\ lastGeneration' = Drawn
-    /\ UNCHANGED <<plans, zone, frozen, limitVars, lastOverride, outerVars>>
+    /\ rejections' = Unwritten(rejections, {e}, LAMBDA x : NoAddress)
+    /\ UNCHANGED <<plans, zone, freezeVars, limitVars, lastOverride, outerVars>>
 
 (* An operator retires an endpoint on purpose.  This action assumes that   *)
 (* the necessary override was granted.                                     *)
@@ -308,7 +331,7 @@ DeleteRecordSets(e) ==
 Clean(generations) ==
     /\ generations # {}
     /\ Deleted(generations)
-    /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<lastGeneration, endpoints, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 (* The overrides that have expired.                                        *)
 RunOut == {o \in DOMAIN overrides : overrides[o].expired}
@@ -320,7 +343,7 @@ CleanUp(keep, expired) ==
     /\ Deletable(keep, expired) # {} \/ RunOut # {}
     /\ Deleted(Deletable(keep, expired))
     /\ overrides' = [o \in DOMAIN overrides \ RunOut |-> overrides[o]]
-    /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, lastOverride, outerVars>>
+    /\ UNCHANGED <<lastGeneration, endpoints, zone, stopVars, limitVars, lastOverride, outerVars>>
 
 (* The deleted names that the store may forget once the plans `cleaned`    *)
 (* are gone.  The fence of a forgotten name falls back to the floor of its *)
@@ -344,7 +367,7 @@ ForgetDeleted(es) ==
     /\ es # {}
     /\ es \subseteq Forgettable({})
     /\ endpoints' = EndpointsWithout(es)
-    /\ UNCHANGED <<lastGeneration, plans, zone, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<lastGeneration, plans, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 (* A caller gives up one plan, which may be open or sealed.                *)
 AbandonPlan(g) ==
@@ -366,13 +389,13 @@ ClaimEnactment(t, g) ==
     /\ HasStatus(g, "sealed")
     /\ claims' = claims \cup {<<t, g>>}
     /\ held' = (t :> Known(t)) @@ held
-    /\ UNCHANGED <<liveVars, frozen, limitVars, leaveVars>>
+    /\ UNCHANGED <<liveVars, stopVars, limitVars, leaveVars>>
 
 (* A claim expires.                                                        *)
 ClaimExpires(t, g) ==
     /\ <<t, g>> \in claims
     /\ claims' = claims \ {<<t, g>>}
-    /\ UNCHANGED <<liveVars, frozen, limitVars, leaveVars, held>>
+    /\ UNCHANGED <<liveVars, stopVars, limitVars, leaveVars, held>>
 
 (* An enactor reports which plan an outside target holds.  The store       *)
 (* ignores a report that is older than the one it has.                     *)
@@ -382,7 +405,7 @@ ReportEnactment(t, g, es) ==
                         IF ReportForward THEN g > HeldBy(t, e) ELSE g # HeldBy(t, e)} IN
         /\ newer # {}
         /\ held' = (t :> ([e \in newer |-> g] @@ Known(t))) @@ held
-    /\ UNCHANGED <<liveVars, frozen, limitVars, leaveVars, claims>>
+    /\ UNCHANGED <<liveVars, stopVars, limitVars, leaveVars, claims>>
 
 (* An operator makes the store forget a target, with its claims and        *)
 (* reports.                                                                *)
@@ -390,23 +413,26 @@ ForgetTarget(t) ==
     /\ t \in DOMAIN held
     /\ claims' = {claim \in claims : claim[1] # t}
     /\ held' = [x \in DOMAIN held \ {t} |-> held[x]]
-    /\ UNCHANGED <<liveVars, frozen, limitVars, leaveVars>>
+    /\ UNCHANGED <<liveVars, stopVars, limitVars, leaveVars>>
 
 -----------------------------------------------------------------------------
 (* Freezes.  The subject of a freeze is the store, the zone, or some       *)
 (* endpoints.  An endpoint can be frozen even if nothing is live there.    *)
 
-(* An operator freezes endpoints, the zone or the store.                   *)
+(* An operator freezes endpoints, the zone or the store.  That replaces    *)
+(* the freeze of a roll-back.                                              *)
 Freeze(subjects) ==
-    /\ subjects \cap frozen = {}
+    /\ subjects \cap frozen \subseteq frozenByUndo
     /\ frozen' = frozen \cup subjects
-    /\ UNCHANGED <<liveVars, limitVars, leaveVars, outerVars>>
+    /\ frozenByUndo' = frozenByUndo \ subjects
+    /\ UNCHANGED <<liveVars, rejections, limitVars, leaveVars, outerVars>>
 
 (* An operator ends a freeze.                                              *)
 Unfreeze(subjects) ==
     /\ subjects \subseteq frozen
     /\ frozen' = frozen \ subjects
-    /\ UNCHANGED <<liveVars, limitVars, leaveVars, outerVars>>
+    /\ frozenByUndo' = frozenByUndo \ subjects
+    /\ UNCHANGED <<liveVars, rejections, limitVars, leaveVars, outerVars>>
 
 -----------------------------------------------------------------------------
 (* Guards and limits *)
@@ -417,14 +443,14 @@ SetGuards(s, least) ==
     /\ zone.exists
     /\ guards' = IF least = 0 THEN [x \in DOMAIN guards \ {s} |-> guards[x]]
                  ELSE (s :> least) @@ guards
-    /\ UNCHANGED <<liveVars, frozen, historyLimit, leaveVars, outerVars>>
+    /\ UNCHANGED <<liveVars, stopVars, historyLimit, leaveVars, outerVars>>
 
 (* An operator sets the length of the history.  Each endpoint drops the    *)
 (* entries beyond that limit at its next change.                           *)
 SetHistoryLimit(limit) ==
     /\ zone.exists
     /\ historyLimit' = limit
-    /\ UNCHANGED <<liveVars, frozen, guards, leaveVars, outerVars>>
+    /\ UNCHANGED <<liveVars, stopVars, guards, leaveVars, outerVars>>
 
 -----------------------------------------------------------------------------
 (* Overrides.  An override lifts the guards at the endpoints that it       *)
@@ -436,7 +462,7 @@ Grant(at, uses, forEnactors) ==
     /\ overrides' = overrides @@
           (lastOverride' :> [at |-> at, uses |-> uses, expired |-> FALSE,
                              forEnactors |-> forEnactors, usedBy |-> {}])
-    /\ UNCHANGED <<liveVars, frozen, limitVars, outerVars>>
+    /\ UNCHANGED <<liveVars, stopVars, limitVars, outerVars>>
 
 (* An operator grants an override, which a change has to name in order to  *)
 (* use it.                                                                 *)
@@ -450,14 +476,14 @@ GrantForEnactors(at, uses) == Grant(at, uses, TRUE)
 RevokeOverride(o) ==
     /\ o \in DOMAIN overrides
     /\ overrides' = [x \in DOMAIN overrides \ {o} |-> overrides[x]]
-    /\ UNCHANGED <<liveVars, frozen, limitVars, lastOverride, outerVars>>
+    /\ UNCHANGED <<liveVars, stopVars, limitVars, lastOverride, outerVars>>
 
 (* An override expires.                                                    *)
 OverrideRunsOut(o) ==
     /\ o \in DOMAIN overrides
     /\ ~overrides[o].expired
     /\ overrides' = [overrides EXCEPT ![o].expired = TRUE]
-    /\ UNCHANGED <<liveVars, frozen, limitVars, lastOverride, outerVars>>
+    /\ UNCHANGED <<liveVars, stopVars, limitVars, lastOverride, outerVars>>
 
 (* Whether a change may use override o.                                    *)
 InForce(o) ==
@@ -481,8 +507,8 @@ EnactPlanBringing(g, es, mode, o) ==
 RollBackBringing(e, to, o) ==
     /\ InForce(o)
     /\ RollBackLifting(e, to, LiftedBy(o))
-    /\ Use(o, \E old \in KeptOf(e, to) : ~GuardsPass(e, Recall(old, e)))
-    /\ UNCHANGED frozen
+    /\ Use(o, \E old \in KeptOf(e, to) : ~KeepsAnswering(e, Recall(old, e)))
+    /\ UNCHANGED freezeVars
 
 (* An operator retires an endpoint, and names an override.                 *)
 DeleteRecordSetsBringing(e, o) ==
@@ -501,7 +527,7 @@ CreateZone ==
     /\ CanDraw
     /\ lastGeneration' = Drawn
     /\ zone' = [zone EXCEPT !.exists = TRUE]
-    /\ UNCHANGED <<plans, endpoints, frozen, limitVars, leaveVars, outerVars>>
+    /\ UNCHANGED <<plans, endpoints, stopVars, limitVars, leaveVars, outerVars>>
 
 (* Deleting a zone removes its endpoints, and their generations with them. *)
 (* The floor takes their place: no plan up to that generation can go live  *)
@@ -514,7 +540,8 @@ RemoveZone ==
     /\ endpoints' = <<>>
     /\ guards' = <<>>
     /\ historyLimit' = HistoryLength
-    /\ UNCHANGED <<lastGeneration, plans, frozen, lastOverride, outerVars>>
+    /\ rejections' = {}
+    /\ UNCHANGED <<lastGeneration, plans, freezeVars, lastOverride, outerVars>>
 
 (* An operator deletes the zone.  This action assumes that the necessary   *)
 (* override was granted.                                                   *)

@@ -11,9 +11,10 @@
 (***************************************************************************)
 EXTENDS AnyCaller
 
-(* The variables that these models never change.                           *)
+(* The variables that these models never change.  Rejections only forbid   *)
+(* steps, so the states without any have all steps.                        *)
 Quiet ==
-    /\ frozen = {}
+    /\ frozen = {} /\ frozenByUndo = {} /\ rejections = {}
     /\ guards = <<>>
     /\ historyLimit = HistoryLength
     /\ lastOverride = 0 /\ overrides = <<>>

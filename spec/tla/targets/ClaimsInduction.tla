@@ -14,7 +14,8 @@ AnyStore ==
     /\ plans \in [1..lastGeneration -> Pushed!AnyPlan({"open", "sealed", "cleaned"})]
     /\ endpoints = <<>>
     /\ zone = [exists |-> TRUE, floor |-> 0]
-    /\ frozen = {} /\ guards = <<>> /\ historyLimit = HistoryLength
+    /\ frozen = {} /\ frozenByUndo = {} /\ rejections = {}
+    /\ guards = <<>> /\ historyLimit = HistoryLength
     /\ lastOverride = 0 /\ overrides = <<>>
 
 -----------------------------------------------------------------------------

@@ -17,7 +17,8 @@ AnyStore ==
     /\ plans \in [1..lastGeneration -> AnyPlan({"open", "sealed"})]
     /\ endpoints = <<>>
     /\ zone = [exists |-> TRUE, floor |-> 0]
-    /\ frozen = {} /\ guards = <<>> /\ historyLimit = HistoryLength
+    /\ frozen = {} /\ frozenByUndo = {} /\ rejections = {}
+    /\ guards = <<>> /\ historyLimit = HistoryLength
     /\ lastOverride = 0 /\ overrides = <<>>
     /\ claims = {}
 

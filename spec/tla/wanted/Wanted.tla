@@ -50,7 +50,7 @@ VARIABLES
     plans,            \* the sequence of all plans; see Plan
     live,             \* name -> what the store has; see Init
     spent,            \* the changes of this hour that count for the budget
-    rollOut,          \* [phase, version, isFirstStage, changed, copies]
+    rollOut,          \* [phase, version, isFirstStage, isRepaired, changed, copies]
     witness           \* see "The witness"
 
 worldVars == <<files, facts, now, frozen>>
@@ -151,19 +151,18 @@ Ahead(p)   == {n \in DOMAIN plans[p].entries : plans[p].generation > live[n].fen
 Waiting(n) == {p \in DOMAIN plans : n \in Ahead(p)}
 Coming(n)  == plans[Max(Waiting(n))].entries[n]
 
-(* The mark of a roll-back also covers what a waiting plan would change.   *)
-MarkAfterHand(n, wanted, isRollBack) ==
+MarkAfterHand(n, wanted) ==
     LET name    == live[n]
         planned == IF Waiting(n) # {} THEN Completed(Coming(n), Nothing)
                    ELSE IF name.mark # NoMark THEN name.mark.planned ELSE name.wanted
         earlier == IF Waiting(n) # {} THEN Outlasting(Coming(n), name.mark) ELSE name.mark.types
-    IN  Mark(planned,
-             earlier \cup Differing(name.wanted, wanted)
-                     \cup If(isRollBack, Differing(name.wanted, planned)),
-             wanted)
+    IN  Mark(planned, earlier \cup Differing(name.wanted, wanted), wanted)
+
+(* The pairs <<type, value>> that `wanted` has at these types.             *)
+Pairs(wanted, types) == {<<t, wanted[t]>> : t \in types}
 
 -----------------------------------------------------------------------------
-(* Edits.  An edit of a name is [wanted, mark, isUndo]. *)
+(* Edits.  An edit of a name is [wanted, mark, rejected, isUndo].          *)
 
 (* The name with the answer that it gets when it begins to want `wanted`.  *)
 Reselected(name, wanted) ==
@@ -194,9 +193,11 @@ IsReturn(p, n) ==
     /\ live[n].history[1].was = Merged(plans[p].entries[n], n)
 
 EditOf(p, n) ==
-    [wanted |-> Merged(plans[p].entries[n], n),
-     mark   |-> MarkAfterPlan(plans[p].entries[n], n),
-     isUndo |-> ReturnIsFree /\ IsReturn(p, n)]
+    LET mark == MarkAfterPlan(plans[p].entries[n], n) IN
+    [wanted   |-> Merged(plans[p].entries[n], n),
+     mark     |-> mark,
+     rejected |-> {pair \in live[n].rejected : pair[1] \in mark.types},
+     isUndo   |-> ReturnIsFree /\ IsReturn(p, n)]
 
 (* The names that plan p would still change, and that count for the guard, *)
 (* the budget and the stages.                                              *)
@@ -211,7 +212,7 @@ Counting(p) ==
 (* other writers.  A plan may pass the fence and yet be older than a       *)
 (* fail-over.  The answer then needs a fresh generation.                   *)
 Edited(n, edit, g, p) ==
-    LET name == [live[n] EXCEPT !.fence = g, !.mark = edit.mark]
+    LET name == [live[n] EXCEPT !.fence = g, !.mark = edit.mark, !.rejected = edit.rejected]
         next == Reselected(name, edit.wanted)
         back == If(UndoRefunds, AllIn(next.answer) \ AllIn(name.answer))
     IN  IF edit.wanted = name.wanted THEN [name EXCEPT !.generation = Max({@, g})]
@@ -253,7 +254,8 @@ IsDead(n, wanted) ==
 -----------------------------------------------------------------------------
 (* Roll-outs.  A copy is what a name wanted before the roll-out. *)
 
-NoRollOut == [phase |-> "idle", version |-> <<>>, isFirstStage |-> TRUE, changed |-> 0, copies |-> <<>>]
+NoRollOut == [phase |-> "idle", version |-> <<>>, isFirstStage |-> TRUE, isRepaired |-> FALSE,
+              changed |-> 0, copies |-> <<>>]
 
 IsInFirstStage(p) == rollOut.isFirstStage \/ rollOut.version # plans[p].version
 
@@ -269,18 +271,22 @@ WithinStage(p, names) ==
 Needed(copies, edits, names) ==
     Only(copies, {n \in DOMAIN copies : n \in names => copies[n] # edits[n].wanted})
 
-(* A person gives names the contents `wanted`.  An abort must not undo     *)
-(* that, so the changed record sets also enter the copies.                 *)
-WriteByHand(wanted, isRollBack) ==
-    LET names    == DOMAIN wanted
-        edits    == [n \in names |-> [wanted |-> wanted[n], isUndo |-> isRollBack,
-                                      mark   |-> MarkAfterHand(n, wanted[n], isRollBack)]]
-        Taken(n) == IF UndoByRecordSet THEN Differing(live[n].wanted, wanted[n]) ELSE Types
-        revised  == [n \in names \cap DOMAIN rollOut.copies |->
-                        Taking(rollOut.copies[n], Taken(n), wanted[n])]
+(* A person edits names.  An abort must not undo that, so the changed      *)
+(* record sets also enter the copies.  The roll-out returns to its first   *)
+(* stage if it had changed one of them.                                    *)
+WriteByHand(edits) ==
+    LET names      == DOMAIN edits
+        Changed(n) == Differing(live[n].wanted, edits[n].wanted)
+        Taken(n)   == IF UndoByRecordSet THEN Changed(n) ELSE Types
+        revised    == [n \in names \cap DOMAIN rollOut.copies |->
+                          Taking(rollOut.copies[n], Taken(n), edits[n].wanted)]
+        repairs    == /\ rollOut.phase = "running"
+                      /\ \E n \in DOMAIN revised : Changed(n) \cap Differing(rollOut.copies[n], live[n].wanted) # {}
     IN  /\ names # {} /\ names \cap frozen = {}
-        /\ Write(edits, Drawn, 0, If(~isRollBack, names))
-        /\ rollOut' = [rollOut EXCEPT !.copies = Needed(revised @@ @, edits, names)]
+        /\ Write(edits, Drawn, 0, {n \in names : ~edits[n].isUndo})
+        /\ rollOut' = [rollOut EXCEPT !.copies       = Needed(revised @@ @, edits, names),
+                                      !.isFirstStage = @ \/ repairs,
+                                      !.isRepaired   = @ \/ repairs]
 
 -----------------------------------------------------------------------------
 (* The witness.  No rule of the store reads it.                            *)
@@ -327,6 +333,7 @@ HasLostItsPlan(n) == \E p \in DOMAIN plans : plans[p].generation = live[n].fence
 Accepted(p, slice) ==
     LET open == {n \in (slice \cap IF Fence THEN Ahead(p) ELSE DOMAIN plans[p].entries) \ frozen :
                     \E edit \in {EditOf(p, n)} :
+                        /\ Pairs(edit.wanted, Types) \cap live[n].rejected = {}
                         /\ ~IsUnchecked(n, edit.wanted) /\ ~IsDead(n, edit.wanted)
                         /\ edit.isUndo \/ ~IsTooFast(live[n], edit.wanted)
                         /\ NoPredecessor \/ ~HasLostItsPlan(n)}
@@ -347,6 +354,7 @@ EnactPlan(p, slice) ==
                           ELSE [phase        |-> "running",
                                 version      |-> plans[p].version,
                                 isFirstStage |-> IsInFirstStage(p),
+                                isRepaired   |-> rollOut.isRepaired,
                                 changed      |-> rollOut.changed + Cardinality(counted),
                                 copies       |-> copies @@ [n \in counted |-> live[n].wanted]]
             /\ witness' = [Stale EXCEPT !.tried = If(Staged, (@ \cup Redefined) \ returned)]
@@ -382,10 +390,11 @@ IsStageUntried ==
 CanPass == rollOut.phase = "running" /\ (EmptyStageWaits => ~IsStageUntried)
 
 (* The gate passes, which opens the second stage or ends the roll-out.     *)
+(* After a repair by hand, it opens the first stage again.                 *)
 PassGate ==
     /\ CanPass
-    /\ IF rollOut.isFirstStage
-       THEN /\ rollOut' = [rollOut EXCEPT !.isFirstStage = FALSE, !.changed = 0]
+    /\ IF rollOut.isFirstStage /\ rollOut.changed > 0
+       THEN /\ rollOut' = [rollOut EXCEPT !.isFirstStage = rollOut.isRepaired, !.isRepaired = FALSE, !.changed = 0]
             /\ witness' = [witness EXCEPT !.passed = TRUE]
        ELSE /\ rollOut' = NoRollOut
             /\ witness' = [witness EXCEPT !.passed = FALSE, !.tried = {}]
@@ -456,17 +465,22 @@ SetDrain(a, strength) ==
 Put(n, type) ==
     /\ Disturb /\ live[n].wanted[type] # "static" /\ Fits(1)
     /\ \E wanted \in {[live[n].wanted EXCEPT ![type] = "static"]} :
-          ~IsTooFast(live[n], wanted) /\ WriteByHand(n :> wanted, FALSE)
+          /\ ~IsTooFast(live[n], wanted)
+          /\ WriteByHand(n :> [wanted |-> wanted, mark |-> MarkAfterHand(n, wanted),
+                               rejected |-> live[n].rejected, isUndo |-> FALSE])
     /\ witness' = [Stale EXCEPT !.byHand = @ \cup {<<n, type>>}, !.tried = @ \ Redefined,
                                 !.banned = If(type = "TXT", @)]
     /\ UNCHANGED worldVars
 
-(* An operator gives a name back to the planner.                           *)
+(* An operator gives a name back to the planner.  A value that was         *)
+(* rejected begins at the first stage.                                     *)
 GiveBack(n) ==
     /\ Disturb /\ live[n].mark # NoMark
-    /\ live' = IF GiveBackEndsMark THEN [live EXCEPT ![n].mark = NoMark] ELSE live
+    /\ live' = IF GiveBackEndsMark THEN [live EXCEPT ![n].mark = NoMark, ![n].rejected = {}] ELSE live
     /\ witness' = [witness EXCEPT !.byHand = @ \ ({n} \X Types), !.banned = {}]
-    /\ UNCHANGED <<worldVars, lastGeneration, plans, spent, rollOut>>
+    /\ rollOut' = IF live[n].rejected # {} /\ (~rollOut.isFirstStage \/ rollOut.changed > 0)
+                  THEN [rollOut EXCEPT !.isFirstStage = TRUE, !.isRepaired = TRUE] ELSE rollOut
+    /\ UNCHANGED <<worldVars, lastGeneration, plans, spent>>
 
 (* What n wants without those changes of plan p that no later edit has     *)
 (* replaced.                                                               *)
@@ -475,15 +489,38 @@ Undone(p, n) ==
         LET edits == SelectSeq(live[n].history, LAMBDA edit : t \in edit.types)
         IN  IF edits # <<>> /\ edits[1].plan = p THEN edits[1].was[t] ELSE live[n].wanted[t]]
 
+(* Whether plan p is the only one that waits, and no plan was repeated,    *)
+(* overtaken or undone.  Undo.tla has the other roll-backs.                *)
+IsPlain(p) ==
+    \A q \in DOMAIN plans :
+        /\ q = p \/ plans[q].version # plans[p].version
+        /\ \A n \in DOMAIN plans[q].entries :
+              LET edits == {live[n].history[i] : i \in DOMAIN live[n].history} IN
+              /\ (q = p /\ n \in Ahead(p) \ frozen) \/ \E edit \in edits : edit.plan = q
+              /\ \A edit \in edits : edit.isUndo => edit.plan # 0
+
+(* What n wants with plan p, whether that has reached n or still waits.    *)
+Done(p, n) == IF n \in Ahead(p) THEN Merged(plans[p].entries[n], n) ELSE live[n].wanted
+
+(* The roll-back marks and rejects the values of the plan in both cases.   *)
+UndoOf(p, n) ==
+    LET types   == Differing(Done(p, n), Undone(p, n))
+        known   == IF live[n].mark = NoMark THEN live[n].wanted ELSE live[n].mark.planned
+        planned == Taking(known, types, Done(p, n))
+    IN  [wanted   |-> Undone(p, n),
+         mark     |-> Mark(planned, live[n].mark.types \cup types, Undone(p, n)),
+         rejected |-> live[n].rejected \cup Pairs(Done(p, n), types),
+         isUndo   |-> TRUE]
+
 (* An operator rolls a plan back.                                          *)
 RollBack(p) ==
-    /\ Disturb /\ p \in DOMAIN plans
-    /\ \E changed \in {{n \in Own : Undone(p, n) # live[n].wanted}} :
+    /\ Disturb /\ p \in DOMAIN plans /\ IsPlain(p) = TRUE
+    /\ \E changed \in {{n \in Own : Undone(p, n) # Done(p, n)}} :
         LET names == {n \in changed : RollBackOutlivesRefresh \/ live[n].generation = live[n].fence}
-            wrong == {n \in changed : Undone(p, n).A # live[n].wanted.A /\ files = plans[p].version}
-        IN  /\ WriteByHand([n \in names |-> Undone(p, n)], TRUE)
+            wrong == {n \in changed : Undone(p, n).A # Done(p, n).A /\ files = plans[p].version}
+        IN  /\ WriteByHand(TLCEval([n \in names |-> UndoOf(p, n)]))
             /\ witness' = [Stale EXCEPT !.byHand = @ \cup (names \X Types), !.tried = @ \ Redefined,
-                                        !.banned = Bans(wrong)]
+                                        !.banned = {<<n, Done(p, n).A>> : n \in wrong} \ (Own \X {Start})]
     /\ UNCHANGED worldVars
 
 (* The gate fails, or an operator aborts the roll-out.  The names want     *)
@@ -491,7 +528,8 @@ RollBack(p) ==
 AbortRollOut ==
     /\ "abort" \in Disturbances /\ Disturb /\ rollOut.phase = "running"
     /\ Write([n \in {n \in DOMAIN rollOut.copies \ frozen : UndoNeverWaits \/ ~IsDead(n, rollOut.copies[n])} |->
-                 [wanted |-> rollOut.copies[n], mark |-> live[n].mark, isUndo |-> TRUE]], Drawn, 0, {})
+                 [wanted |-> rollOut.copies[n], mark |-> live[n].mark,
+                  rejected |-> live[n].rejected, isUndo |-> TRUE]], Drawn, 0, {})
     /\ rollOut' = [NoRollOut EXCEPT !.phase = "aborted",
                                     !.copies = Only(rollOut.copies, DOMAIN rollOut.copies \cap frozen)]
     /\ witness' = [Stale EXCEPT !.banned = Bans(witness.tried \ frozen), !.tried = {}, !.passed = FALSE]
@@ -527,6 +565,7 @@ Init ==
            drained    |-> {},        \* the addresses that only a drain keeps out
            removed    |-> 0,         \* what velocity has counted in this hour
            mark       |-> NoMark,
+           rejected   |-> {},        \* the pairs <<type, value>> that were rolled back
            history    |-> <<>>]]     \* the edits, newest first
     /\ now = 0 /\ frozen = {} /\ disturbed = 0 /\ lastGeneration = 0 /\ plans = <<>> /\ spent = 0
     /\ rollOut = NoRollOut /\ witness = Unseen
@@ -677,7 +716,12 @@ Condition(n) ==
         answered == AllIn(name.answer)
         members  == IF n = "alias" THEN AllIn(live["a"].answer) ELSE Members(name.wanted.A)
         checked  == Members(live[IF n = "alias" THEN "a" ELSE n].wanted.A)
-    IN  IF name.wanted.A \in {"static", "none"} THEN "normal"
+    IN  IF /\ name.wanted.A = "static" /\ "A" \in name.mark.types
+           /\ name.mark.planned.A # "none"
+           /\ \/ <<"A", name.mark.planned.A>> \notin name.rejected
+              \/ ~SelectSeq(name.history, LAMBDA edit : "A" \in edit.types)[1].isUndo
+        THEN "static"
+        ELSE IF name.wanted.A \in {"static", "none"} THEN "normal"
         ELSE IF answered \cap checked \cap With(facts, "down") # {} THEN "answers dead"
         ELSE IF answered \cap Drained(facts, Gentle) # {} THEN "answers drained"
         ELSE IF n \in Own /\ members \cap Unchecked(facts) # {} THEN "unchecked"
@@ -780,6 +824,6 @@ SendsEnactPlan(p, slice) == p \in DOMAIN plans /\ slice \cap DOMAIN plans[p].ent
 SendsRefresh(n)          == TRUE
 SendsPassGate            == rollOut.phase = "running"
 SendsPut(n, type)        == MayDisturb /\ live[n].wanted[type] # "static"
-SendsRollBack(p)         == MayDisturb /\ p \in DOMAIN plans
+SendsRollBack(p)         == MayDisturb /\ p \in DOMAIN plans /\ IsPlain(p)
 SendsGiveBack(n)         == MayDisturb
 =============================================================================

@@ -20,6 +20,7 @@ public final class Resources {
           "sources",
           "variants",
           "rollout",
+          "undo",
           "targets",
           "signing",
           "consensus",

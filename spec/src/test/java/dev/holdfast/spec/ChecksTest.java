@@ -57,7 +57,7 @@ class ChecksTest {
             .filter(check -> check.expected() instanceof Expectation.Breaks)
             .map(check -> Resources.model(check.configuration()).orElseThrow())
             .collect(Collectors.joining());
-    for (String module : List.of("Rules", "ConsensusRules", "SourceRules")) {
+    for (String module : List.of("Rules", "ConsensusRules", "SourceRules", "UndoRules")) {
       assertThat(quoted(Resources.module(module).orElseThrow().split("\n\n\\\\\\*")[0]))
           .hasSizeGreaterThan(12)
           .allSatisfy(rule -> assertThat(broken).contains("\"" + rule + "\""));
@@ -110,6 +110,8 @@ class ChecksTest {
             "Head",
             "Versions",
             "Returns",
+            "Undo",
+            "Repairs",
             "Wanted",
             "Verdicts",
             "Policies",

@@ -28,12 +28,15 @@ final class InitialRows {
   void make() {
     known.lastGeneration = start.number("last_generation");
     floors();
-    known.storeFrozen = start.fields("frozen").flag("store");
+    Fields frozen = start.fields("frozen");
+    known.storeFrozen = frozen.flag("store");
+    List<String> byUndo = frozen.has("by_roll_back") ? frozen.texts("by_roll_back") : List.of();
     rows.made.add(
         new Row(0, "KnownStore")
             .with("last", known.lastGeneration)
             .with("lastOverride", start.number("last_override"))
-            .withFlag("storeFrozen", known.storeFrozen));
+            .withFlag("storeFrozen", known.storeFrozen)
+            .withSet("byUndo", rows.numbers(byUndo)));
     start.list("plans").forEach(this::plan);
     zones();
     start.list("overrides").forEach(this::override);

@@ -129,6 +129,8 @@ final class LiveRows {
     RefusalReasons refusing = RefusalReasons.of(event, endpoints, about);
     if (refusing.unspecified().isPresent()) {
       rows.addNothing(event, Translation.refusedBy(refusing.unspecified().get()));
+    } else if (!event.rejects()) {
+      beyond(event, "a roll-back by the rules of an earlier format");
     } else if (canSee(event, about)) {
       boolean freeze = event.arguments().flag("freeze");
       boolean single = !ofPlan && !freeze && about.size() == 1 && event.arguments().has("to");
@@ -151,7 +153,7 @@ final class LiveRows {
 
   private Row rollBackRow(Event event, String action, RefusalReasons refusing) {
     Row row =
-        rows.add(event, action, event.accepted(), refusing)
+        rows.add(event, action, event.accepted() && event.changed(), refusing)
             .with("to", event.arguments().number("to", 0));
     if (event.after().has("frozen") && event.accepted()) {
       List<Integer> frozen = rows.numbers(event.after().texts("frozen"));

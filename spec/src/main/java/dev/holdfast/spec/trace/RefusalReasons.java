@@ -1,6 +1,7 @@
 package dev.holdfast.spec.trace;
 
 import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.protocol.state.Rule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -38,7 +39,10 @@ record RefusalReasons(
           at.isPresent() && asked.contains(at.getAsInt())
               ? Optional.of(at.getAsInt())
               : Optional.empty();
-      if (isBeside(refused, endpoint, !asked.isEmpty())) {
+      // No guard judges a rejected value, so the other reasons are known only if the command went
+      // on.
+      boolean isLeftOut = event.accepted() && refused.rule().equals(Rule.ROLLED_BACK);
+      if (isLeftOut || isBeside(refused, endpoint, !asked.isEmpty())) {
         endpoint.ifPresent(beside::add);
         besideRules.add(refused.rule());
       } else if (Rules.isSpecified(refused.rule())) {

@@ -116,6 +116,8 @@ final class Rows {
             .with("gen", changed.isEmpty() ? 0 : changed.getFirst().number("generation"))
             .withValues("becomes", becomes)
             .withSet("freezes", frozen)
+            .withFlag("byUndo", event.rejects())
+            .withFlag("repairs", event.repairs())
             .with("left", left(event))
             .beyond(why);
     addEndpoints(row, event);
@@ -148,6 +150,8 @@ final class Rows {
             .with("gen", fence)
             .withValues("becomes", becomes)
             .withSet("freezes", numbers(frozen))
+            .withFlag("byUndo", event.rejects())
+            .withFlag("repairs", event.repairs())
             .with("left", left(event))
             .beyond(why));
   }

@@ -75,25 +75,27 @@ final class Translation {
       rows.addNothing(event, "a repeated request, answered again");
     } else {
       addFirst(event);
-      forgetDeleted(event);
+      // The store forgets deleted names, and ends the freezes of a roll-back, within other
+      // commands.
+      addByZone(event, "forgotten", "ForgetDeleted");
+      addByZone(event, "unfrozen", "EndFreezeOfRollBack");
     }
     rows.known.lastGeneration = event.lastGeneration();
   }
 
-  /// The store forgets deleted names as a part of other commands.
-  private void forgetDeleted(Event event) {
-    if (!event.after().has("forgotten")) {
+  /// Adds an action for the endpoints that the event lists under `member`, if it has any.
+  private void addByZone(Event event, String member, String action) {
+    if (!event.after().has(member)) {
       return;
     }
-    List<Integer> forgotten = rows.numbers(event.after().texts("forgotten"));
-    for (String zone : rows.zonesOf(forgotten)) {
+    List<Integer> listed = rows.numbers(event.after().texts(member));
+    for (String zone : rows.zonesOf(listed)) {
       rows.focusOnZones(event, Set.of(zone));
       rows.made.add(
-          Rows.step(event, "ForgetDeleted")
+          Rows.step(event, action)
               .with("last", event.lastGeneration())
               .withSet(
-                  "es",
-                  forgotten.stream().filter(e -> rows.endpoints.zone(e).equals(zone)).toList()));
+                  "es", listed.stream().filter(e -> rows.endpoints.zone(e).equals(zone)).toList()));
     }
   }
 

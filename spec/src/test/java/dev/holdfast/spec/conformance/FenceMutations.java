@@ -61,12 +61,9 @@ final class FenceMutations {
                 "protocol/zones/DirectWrites.java",
                 "State drawn = state.drawingGeneration();",
                 "State drawn = state;")),
-        Mutation.of(
+        Mutation.ofHistory(
             "a roll-back under the generation drawn last",
             "RollBack",
-            edit(
-                "protocol/plans/RollBackTransition.java",
-                "State drawn = state.drawingGeneration();",
-                "State drawn = state;")));
+            edit("protocol/undo/RollBackTransition.java", ".drawingGeneration();", ";")));
   }
 }

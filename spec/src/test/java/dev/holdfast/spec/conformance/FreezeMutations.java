@@ -23,12 +23,20 @@ final class FreezeMutations {
             Mutation.FREEZE,
             "a frozen zone whose endpoints are not",
             "PutRecordSets",
-            edit("freeze/Freezes.java", ".or(() -> ofZone(apex))", "")),
+            edit("freeze/Freezes.java", "        .or(() -> ofZone(apex))\n", "")),
         Mutation.in(
             Mutation.FREEZE,
             "a frozen store whose endpoints are not",
             "PutRecordSets",
-            edit("freeze/Freezes.java", ".or(this::ofStore)", "")),
+            edit("freeze/Freezes.java", "        .or(this::ofStore)", "")),
+        Mutation.in(
+            Mutation.FREEZE,
+            "a frozen zone that stops no plan",
+            "Enact",
+            edit(
+                "freeze/Freezes.java",
+                "ofEndpoint(owner).or(() -> ofZone(apex))",
+                "ofEndpoint(owner)")),
         Mutation.in(
             Mutation.FREEZE,
             "a zone deleted with what is frozen in it",
@@ -45,22 +53,6 @@ final class FreezeMutations {
                 "protocol/zones/ZoneTransitions.java",
                 "freezes.ofZone(command.zone()).or(freezes::ofStore);",
                 "freezes.ofZone(command.zone()).filter(_ -> false);")),
-        Mutation.in(
-            Mutation.FREEZE,
-            "a roll-back that does not freeze",
-            "RollBack",
-            edit(
-                "protocol/plans/RollBackTransition.java",
-                "command.freeze() ? frozen(",
-                "command.freeze() && change == null ? frozen(")),
-        Mutation.in(
-            Mutation.FREEZE,
-            "a roll-back that freezes against the request",
-            "RollBack",
-            edit(
-                "protocol/plans/RollBackTransition.java",
-                "command.freeze() ? frozen(",
-                "change != null ? frozen(")),
         Mutation.in(
             Mutation.FREEZE,
             "what is frozen frozen again",

@@ -28,12 +28,14 @@ class GraphEqualityIT {
   private static final Path REPORT = Path.of("target", "conformance.txt");
   private static final long LEAST_STATES = 15_000;
   private static final long LEAST_STORED = 10_000;
+  private static final int ROLL_BACK_WIDTH = 60;
 
   @Test
   @Tag("thorough")
   void specAndMachineTakeTheSameSteps() throws IOException {
     StorageSample storage = new StorageSample();
     Tally total = compare(configurations(), storage, Search.COMPLETE, REPORT);
+    total.add(compareRollBacks(storage));
     assertThat(total.states()).as("states compared").isGreaterThanOrEqualTo(LEAST_STATES);
     assertThat(total.stepsByAction().keySet()).as("actions taken").isEqualTo(actions());
     assertThat(total.refusalsByRule().keySet())
@@ -43,6 +45,23 @@ class GraphEqualityIT {
         .as("rules that refused a stored request")
         .isEqualTo(RulesInReach.inReach());
     assertThat(storage.requests()).as("stored requests").isGreaterThanOrEqualTo(LEAST_STORED);
+  }
+
+  /// A roll-back restores something only from the third generation on, which most small models
+  /// lack.
+  private static Tally compareRollBacks(Stack stack) throws IOException {
+    List<String> replaced =
+        List.of(
+            "PutRecordSets(e1)",
+            "OpenPlan",
+            "StageRecordSets(2, (e1 :> 2))",
+            "SealPlan(2)",
+            "EnactPlan(2, {e1}, atomic)");
+    return compare(
+        List.of("Commands_roll_backs", "Commands_guards", "Commands_overrides"),
+        stack,
+        Search.sample(ROLL_BACK_WIDTH).after(replaced),
+        Path.of("target", "conformance-roll-backs.txt"));
   }
 
   /// Compares the graphs, and fails at a disagreement.

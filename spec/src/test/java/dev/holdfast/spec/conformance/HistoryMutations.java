@@ -23,15 +23,15 @@ final class HistoryMutations {
             "RollBackPlan",
             edit(
                 "protocol/plans/PlanChanges.java",
-                "if (author(state, endpoint) == generation",
-                "if (author(state, endpoint) == generation || endpoint.live().generation() == generation")),
+                "|| !edits.inForce(name).isEmpty()",
+                "|| !edits.inForce(name).isEmpty() || edits.standsFor(name.generation())")),
         Mutation.ofHistory(
             "a roll-back of a plan that misses what was restated later",
             "RollBackPlan",
             edit(
                 "protocol/plans/PlanChanges.java",
-                "found.current.add(owner);",
-                "if (endpoint.live().generation() == generation) { found.current.add(owner); }")),
+                "current.add(name.owner());",
+                "if (edits.standsFor(name.generation())) { current.add(name.owner()); }")),
         Mutation.of(
             "what was live is not remembered",
             "PutRecordSets",
@@ -69,21 +69,16 @@ final class HistoryMutations {
             "a roll-back that cannot find what is live",
             "RollBack",
             edit(
-                "protocol/plans/RollBackTransition.java",
-                "endpoint.flatMap(there -> there.at(generation));",
-                "endpoint.flatMap(there -> there.at(generation)"
-                    + ".filter(past -> past.generation() != there.live().generation()));")),
+                "protocol/undo/EarlierValues.java",
+                "destination(name, endpoint))",
+                "destination(name, endpoint).filter(past -> past != endpoint.live()))")),
         Mutation.of(
             "a roll-back of some endpoints and not of others",
             "RollBackAll",
             edit(
-                "protocol/plans/RollBackTransition.java",
-                "Command.Mode.ATOMIC",
-                "Command.Mode.INDEPENDENT"),
-            edit(
-                "protocol/plans/RollBackTransition.java",
-                "if (written.refused()) {",
-                "if (written.enacted() == 0) {")),
+                "protocol/undo/RollBackTransition.java",
+                "if (!earlier.refusals().isEmpty()) {",
+                "if (!earlier.refusals().isEmpty() && earlier.all().isEmpty()) {")),
         Mutation.in(
             Mutation.LIMITS,
             "the history's limit not heeded",

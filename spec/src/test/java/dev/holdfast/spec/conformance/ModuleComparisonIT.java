@@ -61,6 +61,11 @@ class ModuleComparisonIT {
     "Versions_reset,      OfferVersions",
     "Versions_outvoted,   OfferVersions",
     "Versions_outvoted_unordered, OfferVersions",
+    "Undo,                EnactPlan RollBackPlan RollBackName",
+    "Undo_other_set,      RollBackName",
+    "Undo_repeats,        EnactPlan RollBackPlan RollBackName",
+    "Undo_twice,          EnactPlan RollBackPlan RollBackName",
+    "Repairs,             Refresh EnactPlan Put RollBack",
     "Drains,              Drain Undrain"
   })
   void specAndMachineAgreeInEveryState(String configuration, String acceptedAndRefused) {

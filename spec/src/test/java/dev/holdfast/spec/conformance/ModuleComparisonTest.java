@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The state machine takes and refuses the same steps as `Retirement.tla` and the modules in
-/// `tla/wanted` and `tla/sources`. [ModuleComparisonIT] compares more states of their large models,
-/// and the other modules.
+/// `tla/wanted`, `tla/sources` and `tla/undo`. [ModuleComparisonIT] compares more states of their
+/// large models, and the other modules.
 class ModuleComparisonTest {
   private static final int SAMPLE_WIDTH = 12;
 
@@ -33,6 +33,8 @@ class ModuleComparisonTest {
     "Head_teams,          PlanAtOnce Delete",
     "Versions_unordered,  OfferVersions",
     "Returns,             GiveBack",
+    "Undo_retried,        EnactPlan RollBackPlan",
+    "Undo_overtaken,      EnactPlan RollBackPlan",
     "Retirement_together, Delete"
   })
   void specAndMachineAgreeInEveryStateOfASmallModel(
@@ -46,6 +48,7 @@ class ModuleComparisonTest {
     "Wanted,         EnactPlan Refresh PassGate",
     "Wanted_regions, Refresh",
     "Versions,       OfferVersions",
+    "Repairs,        Refresh EnactPlan Put RollBack",
     "Retirement,     Delete"
   })
   void specAndMachineAgreeInASampleOfALargeModel(String configuration, String acceptedAndRefused) {

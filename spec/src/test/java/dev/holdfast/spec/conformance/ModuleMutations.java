@@ -69,8 +69,8 @@ final class ModuleMutations {
             "RollBack",
             edit(
                 "protocol/write/Writer.java",
-                "case RollBack _ -> new Row(Counted.NO,",
-                "case RollBack _ -> new Row(Counted.YES,")),
+                "Counted.NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.WITH_REJECTED",
+                "Counted.YES, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.WITH_REJECTED")),
         Mutation.in(
             "FailBack_alias",
             "an alias that forgets earlier removals",

@@ -108,6 +108,12 @@ class MutationIT {
         .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
   }
 
+  @TestFactory
+  Stream<DynamicTest> findsEveryMutationOfUndo() {
+    return UndoMutations.all().stream()
+        .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
+  }
+
   private void findsInModule(Mutation mutation) throws IOException {
     String module = ModuleComparison.module(mutation.model());
     try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(folder, "mutant"))) {

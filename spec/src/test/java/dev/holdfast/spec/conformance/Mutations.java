@@ -16,7 +16,8 @@ final class Mutations {
             WantedMutations.all(),
             VerdictMutations.all(),
             PolicyMutations.all(),
-            SourceMutations.all())
+            SourceMutations.all(),
+            UndoMutations.all())
         .flatMap(List::stream)
         .toList();
   }

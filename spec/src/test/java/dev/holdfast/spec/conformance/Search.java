@@ -28,6 +28,14 @@ interface Search {
     return level -> level.stream().filter(node -> isOnPath(node, commands)).toList();
   }
 
+  /// Follows these commands from the start, and searches from the state that they lead to.
+  default Search after(List<String> commands) {
+    return level ->
+        level.isEmpty() || level.getFirst().path().size() > commands.size()
+            ? select(level)
+            : along(commands).select(level);
+  }
+
   private static boolean isOnPath(Node node, List<String> commands) {
     List<String> path = node.path().stream().map(SpecCommand::toString).toList();
     return Collections.indexOfSubList(commands, path) == 0;

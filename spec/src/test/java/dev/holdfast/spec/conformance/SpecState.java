@@ -3,6 +3,7 @@ package dev.holdfast.spec.conformance;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ public record SpecState(
     SortedMap<String, Endpoint> endpoints,
     Zone zone,
     SortedSet<String> frozen,
+    Undone undone,
     Settings settings,
     Overrides overrides,
     SortedMap<String, Target> targets) {
@@ -37,6 +39,13 @@ public record SpecState(
 
   /// A name that is in no plan.
   public static final String ELSEWHERE = "elsewhere";
+
+  /// What roll-backs have left behind.
+  ///
+  /// @param frozen those of the frozen endpoints that a roll-back has frozen
+  public record Undone(SortedSet<String> frozen, Set<Rejection> rejections) {}
+
+  public record Rejection(String at, int content, int plan) {}
 
   public enum Status {
     OPEN,
@@ -128,6 +137,10 @@ public record SpecState(
     if (!frozen.isEmpty()) {
       text.append("\nfrozen: ").append(String.join(", ", frozen));
     }
+    undone.frozen.forEach(endpoint -> text.append("\nfrozen by a roll-back: ").append(endpoint));
+    undone.rejections.forEach(it ->
+        text.append(
+            "\nrejected at %s: %s, of plan %d".formatted(it.at, words(it.content), it.plan)));
     settings.leastAddresses.forEach(
         (where, least) -> text.append("\nmin-addresses for %s: %d".formatted(where, least)));
     if (overrides.last > 0) {

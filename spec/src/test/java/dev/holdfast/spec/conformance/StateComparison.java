@@ -46,6 +46,10 @@ final class StateComparison {
   }
 
   private void examine(int index, SpecCommand command, Predicate<SpecState> known) {
+    if (machine.needsMorePast(node.machine(), command)) {
+      tally.leftOut();
+      return;
+    }
     Optional<TLCState> step = spec.step(node.tlc(), index);
     Expected expected =
         new Expected(

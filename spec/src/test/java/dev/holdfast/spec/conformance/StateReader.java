@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import tlc2.tool.TLCState;
 import tlc2.value.IValue;
 import tlc2.value.impl.Value;
@@ -25,6 +26,8 @@ final class StateReader {
   private static final UniqueString ENDPOINTS = UniqueString.uniqueStringOf("endpoints");
   private static final UniqueString ZONE = UniqueString.uniqueStringOf("zone");
   private static final UniqueString FROZEN = UniqueString.uniqueStringOf("frozen");
+  private static final UniqueString FROZEN_BY_UNDO = UniqueString.uniqueStringOf("frozenByUndo");
+  private static final UniqueString REJECTIONS = UniqueString.uniqueStringOf("rejections");
   private static final UniqueString GUARDS = UniqueString.uniqueStringOf("guards");
   private static final UniqueString HISTORY_LIMIT = UniqueString.uniqueStringOf("historyLimit");
   private static final UniqueString LAST_OVERRIDE = UniqueString.uniqueStringOf("lastOverride");
@@ -41,6 +44,11 @@ final class StateReader {
         function(state.lookup(ENDPOINTS), TlcValues::name, StateReader::endpoint),
         zone(state.lookup(ZONE)),
         set(state.lookup(FROZEN), TlcValues::name),
+        new SpecState.Undone(
+            set(state.lookup(FROZEN_BY_UNDO), TlcValues::name),
+            Arrays.stream(members(state.lookup(REJECTIONS)))
+                .map(StateReader::rejection)
+                .collect(Collectors.toSet())),
         new SpecState.Settings(
             function(state.lookup(GUARDS), TlcValues::name, TlcValues::number),
             number(state.lookup(HISTORY_LIMIT))),
@@ -48,6 +56,13 @@ final class StateReader {
             number(state.lookup(LAST_OVERRIDE)),
             function(state.lookup(OVERRIDES), TlcValues::number, StateReader::override)),
         targets(state.lookup(CLAIMS), state.lookup(HELD)));
+  }
+
+  private static SpecState.Rejection rejection(IValue rejection) {
+    return new SpecState.Rejection(
+        TlcValues.name(field(rejection, "at")),
+        number(field(rejection, "content")),
+        number(field(rejection, "plan")));
   }
 
   private static SpecState.Permission override(IValue override) {

@@ -141,6 +141,55 @@ final class RandomRun {
     record(recorder, new Command.CleanUp(1, Duration.ofHours(1), Optional.of(Duration.ZERO)));
   }
 
+  /// Records puts at two names that a roll-back has frozen. A repeat of the undone plan is refused,
+  /// and goes live after a give-back. A second section begins with the freeze.
+  void recordRollBack(Recorder recorder) {
+    recorder.begin(index, state);
+    List<DomainName> names = NAMES.subList(1, 3);
+    RecordSets wrong = RecordSets.of(RecordSet.of(RecordType.A, 60, BACKENDS.getFirst()));
+    Command put =
+        new Command.PutRecordSets(
+            names.stream().map(name -> new Command.Put(name, address())).toList(),
+            List.of(),
+            List.of());
+    record(
+        recorder,
+        new Command.CreateZone(ZONES.getFirst(), SOA, Serial.FIRST, RecordSets.of(NAME_SERVER)));
+    record(recorder, put);
+    long plan = recordManualPlan(recorder, names, wrong);
+    record(
+        recorder,
+        new Command.RollBack(
+            new Command.Selection.LiveFrom(plan),
+            new Command.Destination.Previous(),
+            List.of(),
+            true));
+    record(recorder, put);
+    recorder.begin(index, state);
+    record(recorder, put);
+    record(recorder, new Command.Unfreeze(new Command.Held.Endpoints(names.subList(0, 1))));
+    recordManualPlan(recorder, names, wrong);
+    record(recorder, new Command.GiveBack(List.of(), plan));
+    recordManualPlan(recorder, names, wrong);
+  }
+
+  private long recordManualPlan(Recorder recorder, List<DomainName> names, RecordSets contents) {
+    record(recorder, new Command.OpenPlan());
+    long plan = state.lastGeneration();
+    record(
+        recorder,
+        new Command.StageRecordSets(
+            plan, 0, names.stream().map(it -> new Command.Desired(it, contents)).toList()));
+    record(
+        recorder,
+        new Command.SealPlan(
+            plan, state.plans().find(plan).orElseThrow().digest(), names.size(), names.size()));
+    record(
+        recorder,
+        new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+    return plan;
+  }
+
   /// Records the retirement of `api.eu.example.`, and a refused deletion beyond the budget.
   void recordRetirement(Recorder recorder) {
     DomainName zone = ZONES.getFirst();

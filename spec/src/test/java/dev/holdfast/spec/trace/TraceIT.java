@@ -163,6 +163,26 @@ class TraceIT {
   }
 
   @Test
+  void explainsAPutOnlyUnderTheFreezeOfARollBack() throws Exception {
+    Path trace = folder.resolve("roll-back");
+    try (Recorder recorder =
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.LEAST_OCTETS << 7))) {
+      new RandomRun(SEED).recordRollBack(recorder);
+    }
+
+    TraceReport report = check(trace);
+
+    assertThat(report.accepted()).as(report.text()).isTrue();
+    assertThat(report.explained()).containsKey("RollBack");
+    String text = Files.readString(trace);
+    assertThat(text)
+        .contains("\"rule\":\"rolled-back\"", "\"rule\":\"frozen\"", "\"unfrozen\":[\"www");
+    // Before format 8, the freeze of a roll-back stops every change.
+    Files.writeString(trace, text.replace(",\"rejects\":true", ""));
+    assertThat(check(trace).unexplained().orElseThrow().action()).isEqualTo("PutRecordSets");
+  }
+
+  @Test
   void explainsARetirement() throws Exception {
     Path trace = folder.resolve("retirement");
     try (Recorder recorder =

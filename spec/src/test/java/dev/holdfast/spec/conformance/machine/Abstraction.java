@@ -36,6 +36,7 @@ record Abstraction(State state, InitialState setting) {
         endpoints(),
         zone(),
         safeguards.frozen(),
+        safeguards.undone(),
         safeguards.settings(theZone()),
         safeguards.overrides(),
         targets());

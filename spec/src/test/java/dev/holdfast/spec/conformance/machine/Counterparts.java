@@ -22,6 +22,8 @@ public final class Counterparts {
       case "Versions" -> new VersionsMachine(constants);
       case "Returns" -> new ReturnsMachine();
       case "RollOut" -> new RollOutMachine(constants);
+      case "Undo" -> new UndoMachine(constants);
+      case "Repairs" -> new RepairsMachine();
       default -> throw new IllegalArgumentException("no counterpart has the module " + module);
     };
   }

@@ -1,5 +1,7 @@
 package dev.holdfast.spec.conformance.machine;
 
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The production state machine, `dev.holdfast.protocol.Protocol`, with its states converted to
 /// those of the specification.
@@ -72,6 +75,57 @@ public final class JavaMachine implements Machine {
   @Override
   public MachineState build(SpecState state) {
     return see(new StateBuilder(state, setting).state());
+  }
+
+  @Override
+  public boolean needsMorePast(MachineState before, SpecCommand command) {
+    if (!command.action().startsWith("RollBack")) {
+      return false;
+    }
+    State state = ((Seen) before).state();
+    if (wasRestated(state, Numbers.generation(command.number(1)))) {
+      return true;
+    }
+    return command.action().startsWith("RollBackPlan")
+        && state
+            .plans()
+            .find(Numbers.generation(command.number(0)))
+            .filter(plan -> isRepeated(state, plan) || isBroughtBack(state, plan))
+            .isPresent();
+  }
+
+  private static Stream<Endpoint> endpoints(State state) {
+    return state.zones().all().stream().flatMap(zone -> zone.endpoints().values().stream());
+  }
+
+  private static boolean wasRestated(State state, long generation) {
+    return endpoints(state)
+        .flatMap(it -> it.editedIn(generation).stream())
+        .anyMatch(it -> it.generation() != generation);
+  }
+
+  private static boolean isRepeated(State state, Plan plan) {
+    return wasSealed(plan)
+        && state.plans().all().stream()
+            .anyMatch(it ->
+                it.generation() != plan.generation()
+                    && wasSealed(it)
+                    && it.digest().equals(plan.digest()));
+  }
+
+  private static boolean wasSealed(Plan plan) {
+    return plan instanceof Plan.Sealed
+        || plan instanceof Plan.Cleaned it && it.sealedAt().isPresent();
+  }
+
+  private static boolean isBroughtBack(State state, Plan plan) {
+    return endpoints(state)
+        .filter(it -> it.live().change().isUndo())
+        .anyMatch(it ->
+            it.history().stream()
+                .anyMatch(past ->
+                    past.change().generation() == plan.generation()
+                        && past.contents().equals(it.live().contents())));
   }
 
   @Override
@@ -145,6 +199,7 @@ public final class JavaMachine implements Machine {
             && after.plans() == before.state().plans()
             && after.targets() == before.state().targets()
             && after.freezes() == before.state().freezes()
+            && after.rejections() == before.state().rejections()
             && after.overrides() == before.state().overrides()
             && after.lastOverride() == before.state().lastOverride()
             && after.lastGeneration() == before.state().lastGeneration()

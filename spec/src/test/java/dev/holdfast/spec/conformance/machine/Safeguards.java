@@ -4,12 +4,15 @@ import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.rejection.Rejection;
 import dev.holdfast.spec.conformance.MachineState.Unrepresentable;
 import dev.holdfast.spec.conformance.SpecState;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -32,6 +35,26 @@ record Safeguards(State state, InitialState setting) {
       frozen.add(Numbers.endpoint(owner));
     }
     return frozen;
+  }
+
+  SpecState.Undone undone() {
+    SortedSet<String> frozen = new TreeSet<>();
+    for (DomainName owner : state.freezes().endpoints().keySet()) {
+      if (state.freezes().ofEndpoint(owner).orElseThrow().isOfRollBack()) {
+        frozen.add(Numbers.endpoint(owner));
+      }
+    }
+    Set<SpecState.Rejection> rejections = new HashSet<>();
+    for (DomainName owner : state.rejections().byName().keySet()) {
+      for (Rejection it : state.rejections().at(owner)) {
+        rejections.add(
+            new SpecState.Rejection(
+                Numbers.endpoint(owner),
+                Numbers.content(it.contents()),
+                Numbers.inSpec(it.plan())));
+      }
+    }
+    return new SpecState.Undone(frozen, rejections);
   }
 
   SpecState.Settings settings(Optional<Zone> zone) {

@@ -117,6 +117,13 @@ record Sender(State state, Instant now) {
     return trying(ROOT, new Command.PutRecordSets(puts, List.of(), List.of()));
   }
 
+  Command freezeOrUnfreeze(DomainName owner) {
+    Command.Held held = new Command.Held.Endpoints(List.of(owner));
+    return state.freezes().ofEndpoint(owner).isPresent()
+        ? new Command.Unfreeze(held)
+        : new Command.Freeze(held);
+  }
+
   Set<Integer> addressesAt(DomainName owner) {
     return numbers(
         state.zones().contents(owner).find(RecordType.A).map(RecordSet::rdata).orElse(List.of()));

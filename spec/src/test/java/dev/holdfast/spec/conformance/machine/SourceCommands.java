@@ -16,8 +16,8 @@ import dev.holdfast.source.SourceZone;
 import java.util.List;
 import java.util.Optional;
 
-/// The commands that the counterparts of `Head.tla`, `Versions.tla` and `Returns.tla` share.
-/// Version *n* of these modules has the digest *n*.
+/// The commands that the counterparts of the modules in `tla/sources` and `tla/undo` share. Version
+/// *n* of these modules has the digest *n*.
 final class SourceCommands {
   static final String SOURCE = "ours";
   static final Offer.Move SAME_NAMES =
@@ -73,17 +73,28 @@ final class SourceCommands {
     return staged.trying(
         Sender.ROOT,
         new Command.SealPlan(
-            generation, plan.digest(), edits.size(), edits.size(), Optional.of(offer)));
+            generation,
+            plan.digest(),
+            edits.size(),
+            edits.stream().mapToInt(it -> it.contents().size()).sum(),
+            Optional.of(offer)));
+  }
+
+  static Sender withSealedPlan(Sender before, int version, List<Command.Desired> edits) {
+    Sender opened = before.with(open(version));
+    return sealing(
+        opened,
+        opened.state().lastGeneration(),
+        edits,
+        offer(before.state(), SOURCE, version, SAME_NAMES));
   }
 
   /// Seals the plan of a version, and makes it live.
   static Sender withLivePlan(Sender before, int version, List<Command.Desired> edits) {
-    Sender opened = before.with(open(version));
-    long generation = opened.state().lastGeneration();
-    return sealing(opened, generation, edits, offer(before.state(), SOURCE, version, SAME_NAMES))
-        .with(
-            new Command.EnactPlan(
-                generation, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
+    Sender sealed = withSealedPlan(before, version, edits);
+    long generation = sealed.state().lastGeneration();
+    return sealed.with(
+        new Command.EnactPlan(generation, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
   }
 
   static Command rollBack(DomainName owner) {

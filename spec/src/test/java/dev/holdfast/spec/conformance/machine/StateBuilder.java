@@ -18,8 +18,13 @@ import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.Plans;
 import dev.holdfast.protocol.state.Counters;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rejection.Rejection;
+import dev.holdfast.rejection.Rejections;
 import dev.holdfast.spec.conformance.SpecState;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.FloorsBelow;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
@@ -62,7 +67,7 @@ record StateBuilder(SpecState seen, InitialState setting) {
         start.drains(),
         start.sources(),
         start.verdicts(),
-        start.rejections());
+        rejections());
   }
 
   private Zone zone() {
@@ -94,6 +99,18 @@ record StateBuilder(SpecState seen, InitialState setting) {
     return settings;
   }
 
+  private Rejections rejections() {
+    Rejections rejections = Rejections.NONE;
+    for (SpecState.Rejection it : seen.undone().rejections()) {
+      Wanted value = Wanted.of(Numbers.recordSets(it.content()));
+      rejections =
+          rejections.with(
+              Numbers.owner(it.at()),
+              Rejection.of(RecordType.A, value, Numbers.generation(it.plan()), CHANGE));
+    }
+    return rejections;
+  }
+
   private Freezes freezes() {
     Freezes freezes = Freezes.NONE;
     for (String subject : seen.frozen()) {
@@ -102,7 +119,10 @@ record StateBuilder(SpecState seen, InitialState setting) {
             case SpecState.STORE -> freezes.withStore(Optional.of(CHANGE));
             case SpecState.ZONE ->
                 freezes.withZone(Numbers.APEX, new ZoneFreeze(CHANGE, Optional.empty()));
-            default -> freezes.withEndpoint(Numbers.owner(subject), CHANGE);
+            default ->
+                freezes.withEndpoint(
+                    Numbers.owner(subject),
+                    seen.undone().frozen().contains(subject) ? CHANGE.asUndo() : CHANGE);
           };
     }
     return freezes;
@@ -182,7 +202,10 @@ record StateBuilder(SpecState seen, InitialState setting) {
     return switch (seen.status()) {
       case OPEN -> new Plan.Open(generation, opened, seen.content().size(), contents);
       case SEALED -> new Plan.Sealed(generation, opened, CHANGE, contents);
-      case CLEANED -> new Plan.Cleaned(generation, opened, CHANGE, contents.digest());
+      // Plans with equal digests would stand for each other in a roll-back.
+      case CLEANED ->
+          new Plan.Cleaned(
+              generation, opened, CHANGE, Digest.ofContent(new byte[] {(byte) number}));
     };
   }
 }

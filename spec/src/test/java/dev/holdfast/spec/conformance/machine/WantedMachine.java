@@ -181,7 +181,7 @@ final class WantedMachine implements Counterpart<WantedMachine.World> {
                   new Command.Destination.Previous(),
                   List.of(),
                   false));
-      case "SwitchFreeze" -> world.sending(switchFreeze(world, owner((String) first)));
+      case "SwitchFreeze" -> world.sending(world.sender().freezeOrUnfreeze(owner((String) first)));
       case "DeletePlan" -> world.sending(new Command.AbandonPlan(world.plan(first)));
       default -> throw new IllegalArgumentException("Wanted has no action " + action);
     };
@@ -234,13 +234,6 @@ final class WantedMachine implements Counterpart<WantedMachine.World> {
         new Command.Scope.Named(slice.stream().map(WantedValues::owner).sorted().toList());
     return world.sending(
         new Command.EnactPlan(world.plan(plan), scope, Command.Mode.INDEPENDENT, List.of()));
-  }
-
-  private static Command switchFreeze(World world, DomainName owner) {
-    Command.Held held = new Command.Held.Endpoints(List.of(owner));
-    return world.sender().state().freezes().ofEndpoint(owner).isPresent()
-        ? new Command.Unfreeze(held)
-        : new Command.Freeze(held);
   }
 
   @Override

@@ -52,11 +52,12 @@ final class WantedValues {
   private static final Pool WEIGHTED =
       new Pool("weighted", List.of(member(1, 40), member(2, 30), member(3, 30)));
 
-  /// The operator `Definitions` of `Selection.tla`.
+  /// The operator `Definitions` of `Selection.tla`, and the first pool of `Repairs.tla`.
   private static final Map<String, Definition> DEFINITIONS =
       Map.ofEntries(
           entry("usual", pooled(FAIL_OPEN, List.of(pool(1, 2), pool(3)))),
           entry("weighted", pooled(FAIL_OPEN, List.of(WEIGHTED, pool(4)))),
+          entry("pair", pooled(FAIL_OPEN, List.of(pool(1, 2)))),
           entry("wide", pooled(FAIL_OPEN, List.of(pool(1, 2, 3)))),
           entry("narrow", pooled(FAIL_OPEN, List.of(pool(2, 3)))),
           entry("moved", pooled(FAIL_OPEN, List.of(pool(4)))),

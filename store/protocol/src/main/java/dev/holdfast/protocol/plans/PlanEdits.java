@@ -180,7 +180,10 @@ public final class PlanEdits {
         && state
             .plans()
             .find(edit.generation())
-            .filter(later -> edit.before().fence() < generation || haveSameFiles(later, plan()) || wasStillWanted(name, edit, later))
+            .filter(later ->
+                edit.before().fence() < generation
+                    || haveSameFiles(later, plan())
+                    || wasStillWanted(name, edit, later))
             .filter(later ->
                 haveSameContents(later, plan())
                     || whole()
@@ -193,14 +196,18 @@ public final class PlanEdits {
             .isPresent();
   }
 
-  /// A put of another record set may have overtaken the plan, or an abort may have undone it. Its value
-/// has then stayed in the files, unless the record set has got another one in between.
-private boolean wasStillWanted(NameState name, SetEdit edit, Plan later) {
-return plan().origin().followsFiles() && haveSameMaker(plan(), later) && SetEdit.all(name.endpoint().orElseThrow(), edit.type()).stream()
-.filter(it -> it.generation() > plan().generation() && it.generation() < edit.generation())
-.allMatch(it -> isUndo(it) || it.after().wanted().isSameAt(edit.type(), name.wanted())); }
+  /// A put of another record set may have overtaken the plan, or an abort may have undone it. Its
+  /// value has then stayed in the files, unless the record set has got another one in between.
+  private boolean wasStillWanted(NameState name, SetEdit edit, Plan later) {
+    return plan().origin().followsFiles()
+        && haveSameMaker(plan(), later)
+        && SetEdit.all(name.endpoint().orElseThrow(), edit.type()).stream()
+            .filter(
+                it -> it.generation() > plan().generation() && it.generation() < edit.generation())
+            .allMatch(it -> isUndo(it) || it.after().wanted().isSameAt(edit.type(), name.wanted()));
+  }
 
-/// The values of the plan that have not reached the name. A planner repeats those that a write of
+  /// The values of the plan that have not reached the name. A planner repeats those that a write of
   /// another record set has overtaken, or that an abort has undone.
   public SortedMap<RecordType, Wanted> unreached(NameState name) {
     SortedMap<RecordType, Wanted> values =

@@ -54,8 +54,10 @@ public final class EarlierValues {
     }
     long first = plan.get().firstGeneration();
     List<SetEdit> edits = plan.get().inForce(name);
-    // Earlier contents that were restated after the plan have a newer fence, as if they had come later.
-if (PlanChanges.isAdded(name, first) && edits.stream().allMatch(it -> it.before().wanted().isEmpty())) {
+    // Earlier contents that were restated after the plan have a newer fence, as if they had come
+    // later.
+    if (PlanChanges.isAdded(name, first)
+        && edits.stream().allMatch(it -> it.before().wanted().isEmpty())) {
       added.add(name.owner());
       if (NewNames.wildcardOver(name, first).isPresent()) {
         restore(

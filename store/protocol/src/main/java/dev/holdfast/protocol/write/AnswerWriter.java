@@ -5,9 +5,8 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
-import dev.holdfast.endpoint.SetEdit;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.endpoint.Removals;
+import dev.holdfast.endpoint.SetEdit;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.selection.Answer;
 import dev.holdfast.protocol.selection.Answers;
@@ -97,11 +96,19 @@ public final class AnswerWriter {
                 edit.definition().has(type)
                     && !name.definition().has(type)
                     && name.contents().has(type)
-                    && (hasLostPoolsToPut(name, type) || state.rejections().against(name.owner(), edit.wanted()).stream().noneMatch(it -> it.type().equals(type)))); }
+                    && (hasLostPoolsToPut(name, type)
+                        || state.rejections().against(name.owner(), edit.wanted()).stream()
+                            .noneMatch(it -> it.type().equals(type))));
+  }
 
-private boolean hasLostPoolsToPut(NameState name, RecordType type) {
-return SetEdit.all(name.endpoint().orElseThrow(), type).stream().filter(it -> it.before().definition().has(type)).findFirst()
-.filter(it -> !it.after().change().isUndo() && state.plans().find(it.generation()).isEmpty()).isPresent(); }
+  private boolean hasLostPoolsToPut(NameState name, RecordType type) {
+    return SetEdit.all(name.endpoint().orElseThrow(), type).stream()
+        .filter(it -> it.before().definition().has(type))
+        .findFirst()
+        .filter(
+            it -> !it.after().change().isUndo() && state.plans().find(it.generation()).isEmpty())
+        .isPresent();
+  }
 
   /// The condition of a name that [has one][#hasCondition]. This writes nothing.
   public NameCondition condition(NameState name) {

@@ -54,6 +54,13 @@ final class AfterJson {
     if (!writer.forgotten.isEmpty()) {
       CommandJson.names(json.name("forgotten"), writer.forgotten);
     }
+    if (command instanceof Command.GiveBack) {
+      CommandJson.names(
+          json.name("unfrozen"),
+          before.freezes().endpoints().keySet().stream()
+              .filter(owner -> step.state().freezes().ofEndpoint(owner).isEmpty())
+              .toList());
+    }
     writer.overrides();
     return writer.changed.keySet();
   }

@@ -2,6 +2,7 @@ package dev.holdfast.replica.trace;
 
 import com.google.gson.stream.JsonWriter;
 import dev.holdfast.access.Grant;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.plan.Plan;
@@ -190,7 +191,11 @@ final class CommandJson {
     if (back.destination() instanceof Command.Destination.Generation(long generation)) {
       json.name("to").value(generation);
     }
+    if (back.type().isPresent()) {
+      json.name("type").value(back.type().get().toString());
+    }
     json.name("freeze").value(back.freeze());
+    json.name("rejects").value(after.has(Feature.ONE_UNDO));
     overrides(back.overrides());
   }
 

@@ -6,11 +6,14 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanChanges;
+import dev.holdfast.protocol.plans.PlanEdits;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.rollout.RollOut;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
 import java.util.Collection;
 import java.util.Map;
 
@@ -34,7 +37,13 @@ final class DerivedWrites {
       return before.plans().find(enact.generation()).orElse(null) instanceof Plan.Sealed plan
           && occurIn(before, plan, enact.scope());
     }
-    return command instanceof Command.RollBack back && occurIn(before, back.selection());
+    return command instanceof Command.RollBack back
+        && (back.type().isPresent()
+            || goesToRestated(before, back)
+            || occurIn(before, back.selection())
+            || changed.keySet().stream()
+                .map(before.zones()::at)
+                .anyMatch(DerivedWrites::isInRollOut));
   }
 
   private static boolean occurIn(State before, Plan.Sealed plan, Command.Scope scope) {
@@ -63,10 +72,40 @@ final class DerivedWrites {
       case Command.Selection.Endpoints(var endpoints) ->
           endpoints.stream().anyMatch(owner -> wasSelected(before.zones().at(owner)));
       case Command.Selection.LiveFrom(long plan) ->
-          PlanChanges.of(before, plan).current().stream()
-              .map(before.zones()::at)
-              .anyMatch(name -> wasSelected(name) || !isUndoneAsAWhole(before, name, plan));
+          before.plans().find(plan).filter(it -> mayRejectMore(before, it)).isPresent()
+              || PlanChanges.of(before, plan).current().stream()
+                  .map(before.zones()::at)
+                  .anyMatch(name -> wasSelected(name) || !isUndoneAsAWhole(before, name, plan));
     };
+  }
+
+  /// The history in a trace has only the last generation of contents that were restated.
+  private static boolean goesToRestated(State before, Command.RollBack back) {
+    if (!(back.destination() instanceof Command.Destination.Generation(long to))) {
+      return false;
+    }
+    return PlanChanges.selected(before, back).stream()
+        .flatMap(
+            owner -> before.zones().at(owner).endpoint().flatMap(it -> it.editedIn(to)).stream())
+        .anyMatch(it -> it.generation() != to);
+  }
+
+  /// During a roll-out, a roll-back also restates the other names that wait for the undone value.
+  private static boolean isInRollOut(NameState name) {
+    return name.zone().flatMap(Zone::rollOut).filter(RollOut::isRunning).isPresent();
+  }
+
+  /// Whether the roll-back of a plan concerns more than the changes that this plan has made itself.
+  private static boolean mayRejectMore(State before, Plan plan) {
+    if (plan instanceof Plan.Open) {
+      return false;
+    }
+    PlanEdits edits = PlanEdits.of(before, plan);
+    return edits.firstGeneration() != plan.generation()
+        || edits
+            .names()
+            .anyMatch(
+                name -> name.generation() < plan.generation() || !edits.unreached(name).isEmpty());
   }
 
   private static boolean isUndoneAsAWhole(State before, NameState name, long plan) {

@@ -153,6 +153,12 @@ final class StateJson {
     CommandJson.names(json, freezes.zones().keySet());
     json.name("endpoints");
     CommandJson.names(json, freezes.endpoints().keySet());
+    json.name("by_roll_back");
+    CommandJson.names(
+        json,
+        freezes.endpoints().keySet().stream()
+            .filter(owner -> freezes.ofEndpoint(owner).orElseThrow().isOfRollBack())
+            .toList());
     json.endObject();
   }
 

@@ -1,0 +1,153 @@
+package dev.holdfast.spec.conformance;
+
+import static dev.holdfast.spec.conformance.Mutation.edit;
+
+import java.util.List;
+
+/// The bugs in roll-backs and other repairs that a [ModuleComparison] must find.
+final class UndoMutations {
+
+  private UndoMutations() {}
+
+  static List<Mutation> all() {
+    return List.of(
+        Mutation.in(
+            "Undo",
+            "the rest of a plan not rejected",
+            "RollBackPlan",
+            edit("protocol/undo/Rejecting.java", ".ifPresent(this::rejectRest)", "")),
+        Mutation.in(
+            "Undo_overtaken",
+            "an overtaken value not rejected",
+            "RollBackPlan",
+            edit("protocol/plans/PlanEdits.java", "!plan().origin().followsFiles()", "true")),
+        Mutation.in(
+            "Undo",
+            "a roll-back of a name that ignores its roll-out",
+            "RollBackName",
+            edit("protocol/undo/Rejecting.java", " || undone.contains(Value.of(it))", "")),
+        Mutation.in(
+            "Undo",
+            "a rejected value enacted",
+            "EnactPlan",
+            edit("protocol/write/RejectedValues.java", "|| !isPlan()", "|| true")),
+        Mutation.in(
+            "Undo_overtaken",
+            "a plan that passes an abort",
+            "EnactPlan",
+            edit("protocol/write/StageLimit.java", "if (isAborted(zone)) {", "if (false) {")),
+        Mutation.in(
+            "Undo_repeats",
+            "a repeat that stands only for itself",
+            "RollBackPlan",
+            edit("protocol/plans/PlanEdits.java", "alike.add(earlier);", "")),
+        Mutation.in(
+            "Undo_other_set",
+            "a carried value not restored",
+            "RollBackPlan",
+            edit("protocol/plans/PlanEdits.java", "|| isCarried(name, edit)", "")),
+        Mutation.in(
+            "Undo_overtaken",
+            "a value that was carried after a put not restored",
+            "RollBackPlan",
+            edit("protocol/plans/PlanEdits.java", "|| wasStillWanted(name, edit, later)", "")),
+        Mutation.in(
+            "Undo_twice",
+            "an undo taken for the origin of a value",
+            "RollBackPlan",
+            edit("protocol/plans/PlanEdits.java", "!isUndo(it) &&", "")),
+        Mutation.in(
+            "Undo",
+            "an unreached name not marked",
+            "RollBackPlan",
+            edit("protocol/undo/Rejecting.java", "unreached.add(name.owner());", "")),
+        Mutation.in(
+            "Undo_twice",
+            "a waiting correction marked",
+            "RollBack",
+            edit(
+                "protocol/write/Provenances.java",
+                "known.taking(rejected, files).orElse(files)",
+                "files")),
+        Mutation.in(
+            "Undo_overtaken",
+            "a mark that ends with any edit of its name",
+            "EnactPlan",
+            edit("endpoint/HandEdits.java", "this == BY_NAME", "true")),
+        Mutation.in(
+            "Undo_retried",
+            "a rejection that outlasts its correction",
+            "EnactPlan",
+            edit("protocol/write/RejectedValues.java", "generation > rejection.plan()", "false")),
+        Mutation.in(
+            "Undo_twice",
+            "a rejection that an older plan ends",
+            "EnactPlan",
+            edit("protocol/write/RejectedValues.java", "generation > rejection.plan()", "true")),
+        Mutation.in(
+            "Undo_repeats",
+            "a rejection that outlasts a give-back",
+            "GiveBack",
+            edit("protocol/undo/GiveBackTransition.java", "_ -> true", "_ -> false")),
+        Mutation.in(
+            "Repairs",
+            "a roll-back that does not freeze",
+            "RollBack",
+            edit("protocol/undo/RollBackTransition.java", "command.freeze() &&", "false &&")),
+        Mutation.in(
+            "Undo_retried",
+            "a roll-back that freezes against the request",
+            "EnactPlan",
+            edit("protocol/undo/RollBackTransition.java", "command.freeze() &&", "")),
+        Mutation.in(
+            "Repairs",
+            "a plan that passes the freeze of a roll-back",
+            "EnactPlan",
+            edit("protocol/write/LiveWriter.java", "writer.repairs()", "true")),
+        Mutation.in(
+            "Repairs",
+            "a fail-over stopped by the freeze of a roll-back",
+            "Refresh",
+            edit("protocol/write/AnswerWriter.java", ".stoppingAll(", ".holding(")),
+        Mutation.in(
+            "Repairs",
+            "a put stopped by the freeze of a roll-back",
+            "Put",
+            edit("protocol/write/Writer.java", "|| this instanceof Direct", "")),
+        Mutation.in(
+            "Repairs",
+            "a rolled-back name that cannot be frozen",
+            "Freeze",
+            edit("protocol/controls/FreezeTransitions.java", "!it.isOfRollBack()", "true")),
+        Mutation.in(
+            "Repairs",
+            "a roll-back that only freezes",
+            "RollBackToLive",
+            edit("protocol/undo/EarlierValues.java", "!it.isSameAs(name.wanted())", "true")),
+        Mutation.in(
+            "Repairs",
+            "a put of the answer that drops the pool",
+            "Put",
+            edit("protocol/zones/KeptPools.java", "repeats(put, it)", "put.equals(it)")),
+        Mutation.in(
+            "Repairs",
+            "a put of the whole pool that drops it",
+            "Put",
+            edit("protocol/zones/KeptPools.java", "|| setsTtlOfPool(name, put)", "")),
+        Mutation.in(
+            "Repairs",
+            "a static put that keeps the pool",
+            "Put",
+            edit("protocol/zones/KeptPools.java", "!pinned.contains(type)", "true")),
+        Mutation.in(
+            "Repairs",
+            "a replaced pool not listed",
+            "Put",
+            edit("protocol/write/AnswerWriter.java", "|| isStaticByHand(name)", "")),
+        Mutation.in(
+            "RollOut_commands",
+            "a repaired stage that opens the next one",
+            "(Put|ReportGate)",
+            edit("protocol/write/StageLimit.java", "next = next.repaired(change);", "")));
+  }
+}

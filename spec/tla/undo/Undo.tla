@@ -1,0 +1,430 @@
+-------------------------------- MODULE Undo --------------------------------
+(***************************************************************************)
+(* Roll-backs and aborts, while a planner goes on reading the wrong files. *)
+(*                                                                         *)
+(* An undo has three parts.  It restores earlier values.  It keeps the     *)
+(* undone values out: a roll-back rejects them, and an abort holds the     *)
+(* zone.  And a roll-back marks the record sets as changed by hand, so     *)
+(* that plans leave them alone and go on with the others.                  *)
+(*                                                                         *)
+(* The properties read none of this.  They compare what the names have     *)
+(* with the repository, and with what people have asked for.               *)
+(*                                                                         *)
+(* Enactors write any plan at any name at any time, which includes every   *)
+(* order of stages.  Repairs.tla has the freeze of a roll-back, which      *)
+(* could only delay a plan here.                                           *)
+(***************************************************************************)
+EXTENDS Integers, Sequences, FiniteSets, TLC, UndoRules
+
+CONSTANTS
+    Names,
+    Story,      \* which commits people push; see Repo
+    Staged,     \* whether plans go live in roll-outs
+    Acts,       \* what operators may do in this model
+    MaxActs
+
+ASSUME Acts \subseteq
+    {"roll back plan", "roll back name", "roll back type", "abort", "put A", "put TXT",
+     "give back", "submit", "freeze"}
+
+\* A revert passes a roll-out by the rules of Returns.tla, which this model lacks.
+ASSUME Story = "retried" => ~Staged
+
+VARIABLES
+    commit,     \* the newest one that the planner has read
+    plans,      \* the sequence of all plans: [commit, names]
+    live,       \* name -> what the store has; see Init
+    rejected,   \* the rejections: [name, type, value, plan]
+    frozen,     \* the names that an operator has frozen
+    rollOut,    \* [phase, copies]; a copy is what a name had before the roll-out
+    acts,       \* what operators have done so far
+    asked       \* what they have meant by it: a witness; see Init
+
+vars == <<commit, plans, live, rejected, frozen, rollOut, acts, asked>>
+
+Types == {"A", "TXT"}
+Entry(a, txt) == [A |-> a, TXT |-> txt]
+
+(* The entry that each commit gives to all names.  The second one is       *)
+(* wrong.                                                                  *)
+Repo ==
+    <<Entry("old", "old"), Entry("wrong", "old")>> \o
+    CASE Story = "wrong"     -> <<>>
+      [] Story = "corrected" -> <<Entry("new", "old")>>
+      [] Story = "other set" -> <<Entry("wrong", "new")>>
+      [] Story = "retried"   -> <<Entry("new", "old"), Entry("wrong", "old")>>
+
+If(condition, set)        == IF condition THEN set ELSE {}
+Max(numbers)              == CHOOSE x \in numbers : \A y \in numbers : x >= y
+Min(numbers)              == CHOOSE x \in numbers : \A y \in numbers : x <= y
+Range(sequence)           == {sequence[i] : i \in DOMAIN sequence}
+Differing(one, other)     == {t \in Types : one[t] # other[t]}
+Taking(own, types, other) == [t \in Types |-> IF t \in types THEN other[t] ELSE own[t]]
+
+Has(n)     == live[n].wanted
+Stated(p)  == Repo[plans[p].commit]
+Waiting(n) == {p \in DOMAIN plans : n \in plans[p].names /\ p > live[n].fence}
+
+-----------------------------------------------------------------------------
+(* Marks and rejections.  A mark has the types that people have changed,   *)
+(* and what the files wanted at that time.                                 *)
+
+NoMark == [planned |-> Entry("none", "none"), types |-> {}]
+Mark(planned, types, wanted) == IF planned = wanted THEN NoMark ELSE [planned |-> planned, types |-> types]
+
+(* What the files wanted at n when it was last written, and what they want *)
+(* as far as the store can tell.                                           *)
+Planned(n) == IF live[n].mark = NoMark THEN Has(n) ELSE live[n].mark.planned
+Coming(n)  == IF Waiting(n) = {} THEN Planned(n) ELSE Stated(Max(Waiting(n)))
+
+(* The types at which `entry` has a value that is rejected at n.           *)
+Against(rejections, n, entry) == {r.type : r \in {r \in rejections : r.name = n /\ r.value = entry[r.type]}}
+
+(* The record sets of n that a plan with this entry leaves alone.          *)
+Kept(entry, n) ==
+    If(MarksAreBySet \/ entry = Planned(n), live[n].mark.types \ Differing(entry, Planned(n)))
+
+Merged(entry, n) == Taking(entry, Kept(entry, n), Has(n))
+
+-----------------------------------------------------------------------------
+(* Writes.  The author of an edit is a plan, or one of these.              *)
+
+ByPut  == 0
+ByUndo == -1
+
+(* The name n after a write.  Its fence is the newest plan that can no     *)
+(* longer go live there.                                                   *)
+Written(n, author, wanted, mark) ==
+    LET fence == IF author \in DOMAIN plans THEN author ELSE Len(plans)
+        edit  == [by |-> author, was |-> Has(n), is |-> wanted, from |-> live[n].fence, to |-> fence]
+    IN  [wanted  |-> wanted, mark |-> mark, fence |-> fence,
+         history |-> IF wanted = Has(n) THEN live[n].history ELSE <<edit>> \o live[n].history]
+
+(* A write without a plan ends the rejections of the values that it        *)
+(* brings.                                                                 *)
+WriteDirectly(written, rejections) ==
+    /\ live' = written @@ live
+    /\ rejected' = {r \in rejections : r.value # live'[r.name].wanted[r.type]}
+
+(* What a person writes also enters the copies, so that no abort undoes    *)
+(* it.                                                                     *)
+WriteByHand(written, rejections) ==
+    /\ DOMAIN written \cap frozen = {}
+    /\ WriteDirectly(written, rejections)
+    /\ LET Copy(n) == Taking(rollOut.copies[n], Differing(Has(n), Has(n)'), Has(n)')
+       IN  rollOut' = [rollOut EXCEPT !.copies = [n \in {n \in DOMAIN @ : Copy(n) # Has(n)'} |-> Copy(n)]]
+
+-----------------------------------------------------------------------------
+(* The planner, the enactors and the gate                                  *)
+
+Differs(entry, n) == Merged(entry, n) # Has(n) \/ Kept(entry, n) # live[n].mark.types
+NeedsPlan(entry, n) == IF Waiting(n) = {} THEN Differs(entry, n) ELSE Coming(n) # entry
+
+Seal(c, names) ==
+    /\ commit' = c
+    /\ plans' = Append(plans, [commit |-> c, names |-> names])
+    /\ UNCHANGED <<live, rejected, frozen, rollOut>>
+
+Edited(c) == Differing(Repo[c - 1], Repo[c])
+
+(* Somebody pushes the next commit, and the planner seals its plan.  By    *)
+(* committing a value anew after its correction has gone live, a person    *)
+(* lets that value go live.                                                *)
+Commit(c, entry) ==
+    /\ c = commit + 1 /\ entry = Repo[c]
+    /\ entry \in Range(SubSeq(Repo, 1, commit)) => \A n \in Names : Has(n) = Repo[commit]
+    /\ Seal(c, Names)
+    /\ asked' = [asked EXCEPT !.undone    = @ \ {<<n, t, entry[t]>> : n \in Names, t \in Edited(c)},
+                              !.overruled = @ \ (Names \X Edited(c))]
+    /\ UNCHANGED acts
+
+(* The planner plans the names again that differ from its files.           *)
+Plan(names) ==
+    /\ \E n \in names : NeedsPlan(Repo[commit], n)
+    /\ names = {n \in Names : NeedsPlan(Repo[commit], n) \/ Differs(Repo[commit], n)}
+    /\ Seal(commit, names)
+    /\ UNCHANGED <<acts, asked>>
+
+Accepts(p, n) ==
+    /\ p \in Waiting(n) /\ n \notin frozen
+    /\ RejectedIsRefused => Against(rejected, n, Merged(Stated(p), n)) = {}
+    /\ AbortHoldsZone /\ rollOut.phase = "aborted" => Merged(Stated(p), n) = Has(n)
+
+(* An enactor makes a plan live at one name.  Another value from a newer   *)
+(* plan ends a rejection.                                                  *)
+EnactPlan(p, n) ==
+    /\ Accepts(p, n) = TRUE
+    /\ \E wanted \in {Merged(Stated(p), n)} :
+        /\ live' = [live EXCEPT ![n] = Written(n, p, wanted, Mark(Stated(p), Kept(Stated(p), n), wanted))]
+        /\ rollOut' = IF Staged /\ wanted # Has(n)
+                      THEN [phase |-> "running", copies |-> rollOut.copies @@ (n :> Has(n))] ELSE rollOut
+    /\ rejected' = rejected \ If(CorrectionEndsRejection,
+          {r \in rejected : r.name = n /\ (OnlyNewerCorrects => p > r.plan) /\ r.type \notin live'[n].mark.types})
+    /\ UNCHANGED <<commit, plans, frozen, acts, asked>>
+
+NoRollOut == [phase |-> "idle", copies |-> <<>>]
+
+(* The last gate passes, which ends the roll-out.                          *)
+PassGate ==
+    /\ rollOut.phase = "running" /\ rollOut' = NoRollOut
+    /\ UNCHANGED <<commit, plans, live, rejected, frozen, acts, asked>>
+
+-----------------------------------------------------------------------------
+(* What a plan has changed.  One commit can reach the names through        *)
+(* several plans, and the operator gives only one of them.                 *)
+
+EditsOf(n, types) == SelectSeq(live[n].history, LAMBDA edit : Differing(edit.was, edit.is) \cap types # {})
+
+(* The edit that has brought the present value, if any.  An undo has only  *)
+(* returned to it.                                                         *)
+Origin(n, t) ==
+    LET edits == SelectSeq(EditsOf(n, {t}), LAMBDA edit :
+                     edit.is[t] = Has(n)[t] /\ (UndoIsNoOrigin => edit.by # ByUndo))
+    IN  If(edits # <<>>, {edits[1]})
+
+Awaited(p, n) == If(n \in plans[p].names, Differing(Merged(Stated(p), n), Has(n)))
+
+Repeats(p) == p > 1 /\ plans[p].commit = plans[p - 1].commit /\ plans[p].names \subseteq plans[p - 1].names
+
+(* The oldest plan for which p stands.  It stands for the plans that it    *)
+(* repeats, unless these had finished wherever the repeat has work to do.  *)
+First(p) ==
+    LET Fences(q) == UNION {{edit.from : edit \in {edit \in Range(live[n].history) : edit.by = q}}
+                            \cup If(q = p /\ p \in Waiting(n) /\ Awaited(p, n) # {}, {live[n].fence}) : n \in Names}
+        RECURSIVE Back(_, _)
+        Back(q, known) ==
+            LET finished == IF Fences(q) = {} THEN known ELSE Min(Fences(q))
+            IN  IF RepeatStandsForPlan /\ Repeats(q) /\ q - 1 > finished THEN Back(q - 1, finished) ELSE q
+    IN  Back(p, 0)
+
+(* Whether a later plan has brought the value for plan p: while p waited,  *)
+(* from the same commit, or with no other value in between.                *)
+IsCarried(p, n, t, edit) ==
+    /\ CarriedIsRestored /\ edit.by > p /\ edit.is[t] = Stated(p)[t]
+    /\ \/ edit.from < p \/ plans[edit.by].commit = plans[p].commit
+       \/ OvertakenIsCarried /\ \A other \in Range(EditsOf(n, {t})) :
+             other.to \in p..(edit.by - 1) => other.by = ByUndo \/ other.is[t] = edit.is[t]
+
+(* What n has without the values of the plans from `first` to p.           *)
+Restored(first, p, n) ==
+    [t \in Types |->
+        LET own == {edit \in If(n \in plans[first].names, Origin(n, t)) :
+                       edit.by \in first..p \/ IsCarried(p, n, t, edit)}
+        IN  IF own = {} THEN Has(n)[t] ELSE (CHOOSE edit \in own : TRUE).was[t]]
+
+(* The types at which their values have not reached n.  The planner        *)
+(* repeats a value that was overtaken or aborted.                          *)
+Unreached(first, p, n) ==
+    {t \in Awaited(first, n) :
+        p > live[n].fence \/ (OvertakenIsRejected /\ \A edit \in Origin(n, t) : edit.to < first)}
+
+-----------------------------------------------------------------------------
+(* The roll-back                                                           *)
+
+Rejections(n, types, entry, p) == {[name |-> n, type |-> t, value |-> entry[t], plan |-> p] : t \in types}
+
+IsSame(r, s) == r.name = s.name /\ r.type = s.type /\ r.value = s.value
+
+(* Each value is rejected only once at a name.                             *)
+Adding(rejections, more) ==
+    rejections \cup {r \in more : /\ \A s \in rejections : ~IsSame(r, s)
+                                  /\ \A s \in more : IsSame(r, s) => s.plan <= r.plan}
+
+(* Where the plans of a running roll-out would bring an undone value, or   *)
+(* any value of the commits `whole`.                                       *)
+InRollOut(undone, whole) ==
+    LET waiting == UNION {UNION {Rejections(n, Awaited(q, n), Stated(q), q) : q \in Waiting(n)} : n \in Names}
+    IN  If(RollOutIsRejected /\ rollOut.phase = "running",
+           {r \in waiting : \E s \in undone : (r.type = s.type /\ r.value = s.value) \/ plans[r.plan].commit \in whole})
+
+(* The mark takes only rejected values from a waiting plan, so that a      *)
+(* correction in it still counts as a change of the files.                 *)
+MarkAfterRollBack(n, wanted, rejections) ==
+    LET wrong   == Against(rejections, n, Coming(n))
+        planned == Taking(Planned(n), IF CorrectionIsUnmarked THEN wrong ELSE Types, Coming(n))
+        types   == Differing(Has(n), wanted) \cup live[n].mark.types \cup wrong
+    IN  Mark(planned, types \cap Differing(planned, wanted), wanted)
+
+(* Gives the names the values `earlier`, and rejects the values `undone`   *)
+(* and `unreached`.  A name that a rejected value was about to reach is    *)
+(* written too, so that it gets the mark.                                  *)
+RollBack(earlier, undone, unreached, whole) ==
+    \E others \in {InRollOut(undone, whole)} :
+    \E all \in {Adding(Adding(rejected, undone \cup unreached), others)} :
+        LET restored == {n \in Names : earlier[n] # Has(n)}
+            restated == {n \in {r.name : r \in unreached \cup others} \ frozen :
+                            UnreachedIsMarked /\ Against(all, n, Coming(n)) # {}}
+        IN  /\ (restored # {} \/ all # rejected) = TRUE
+            /\ WriteByHand([n \in restored \cup restated |->
+                               Written(n, ByUndo, earlier[n], MarkAfterRollBack(n, earlier[n], all))], all)
+            /\ UNCHANGED <<commit, plans, frozen>>
+
+-----------------------------------------------------------------------------
+(* Operators                                                               *)
+
+MayAct(kind) == kind \in Acts /\ Len(acts) < MaxActs
+Act(kind)    == MayAct(kind) /\ acts' = Append(acts, kind)
+
+(* The triples <<name, type, value>> that this step removes and brings.    *)
+Removed == UNION {{<<n, t, Has(n)[t]>> : t \in Differing(Has(n), Has(n)')} : n \in Names}
+Brought == UNION {{<<n, t, Has(n)'[t]>> : t \in Differing(Has(n), Has(n)')} : n \in Names}
+
+(* What the commit of plan p has changed, unless a later commit has asked  *)
+(* for the same again.                                                     *)
+ValuesOf(p) ==
+    LET c == plans[p].commit IN
+    {<<n, t, Repo[c][t]>> : n \in plans[p].names,
+                            t \in {t \in Edited(c) : \A d \in c + 1..commit : t \in Edited(d) => Repo[d][t] # Repo[c][t]}}
+
+(* The record sets at which the files want one of these values.            *)
+InFiles(values) == {set \in Names \X Types : <<set[1], set[2], Repo[commit][set[2]]>> \in values}
+
+(* An operator rolls a plan back.  That may also overrule the earlier      *)
+(* commits whose values the plan carries.                                  *)
+RollBackPlan(p) ==
+    /\ Act("roll back plan") /\ p \in DOMAIN plans
+    /\ \E first \in {First(p)} : \E earlier \in {TLCEval([n \in Names |-> Restored(first, p, n)])} :
+          RollBack(earlier,
+                   UNION {Rejections(n, Differing(Has(n), earlier[n]), Has(n), p) : n \in Names},
+                   If(UnreachedIsRejected, UNION {Rejections(n, Unreached(first, p, n), Stated(p), p) : n \in Names}),
+                   {plans[p].commit})
+    /\ asked' = [asked EXCEPT !.undone    = (@ \ Brought) \cup ValuesOf(p),
+                              !.overruled = @ \cup InFiles({<<n, t, Stated(p)[t]>> : n \in Names, t \in Types})]
+
+KindOf(types) == IF types = Types THEN "roll back name" ELSE "roll back type"
+
+(* An operator undoes the last edit of a name, or of one of its record     *)
+(* sets.  During a roll-out, that also means the names that wait for the   *)
+(* same value.                                                             *)
+RollBackName(n, types) ==
+    /\ Act(KindOf(types)) /\ EditsOf(n, types) # <<>>
+    /\ LET edit    == EditsOf(n, types)[1]
+           changed == Differing(edit.was, edit.is) \cap types
+           names   == {n} \cup If(rollOut.phase = "running", {m \in Names : Waiting(m) # {}})
+           meant   == If(edit.by \in DOMAIN plans, {<<m, t, Has(n)[t]>> : m \in names, t \in changed})
+       IN  /\ RollBack([m \in Names |-> Taking(Has(m), If(m = n, changed), edit.was)],
+                       If(edit.by \in DOMAIN plans, Rejections(n, changed, Has(n), edit.by)), {}, {})
+           /\ asked' = [asked EXCEPT !.undone    = (@ \ Brought) \cup meant,
+                                     !.overruled = @ \cup InFiles(meant \cup Removed)]
+
+(* The gate fails, or an operator aborts the roll-out.                     *)
+AbortRollOut ==
+    /\ Act("abort") /\ rollOut.phase = "running"
+    /\ WriteDirectly([n \in DOMAIN rollOut.copies \ frozen |-> Written(n, ByUndo, rollOut.copies[n], live[n].mark)],
+                     rejected)
+    /\ rollOut' = [phase |-> "aborted", copies |-> [n \in DOMAIN rollOut.copies \cap frozen |-> rollOut.copies[n]]]
+    /\ asked' = [asked EXCEPT !.aborted = {<<n, value[2], value[3]>> : n \in Names, value \in Removed}]
+    /\ UNCHANGED <<commit, plans, frozen>>
+
+(* An operator lets plans go on after an abort.                            *)
+ResumeRollOut ==
+    /\ rollOut.phase = "aborted" /\ rollOut' = NoRollOut
+    /\ asked' = [asked EXCEPT !.aborted = {}]
+    /\ UNCHANGED <<commit, plans, live, rejected, frozen, acts>>
+
+(* An operator gives a name back to the files.                             *)
+GiveBack(n) ==
+    /\ Act("give back") /\ \E t \in Types : <<n, t>> \in asked.overruled
+    /\ live' = [live EXCEPT ![n].mark = NoMark]
+    /\ rejected' = {r \in rejected : GiveBackEndsRejection => r.name # n}
+    /\ asked' = [asked EXCEPT !.undone = {value \in @ : value[1] # n}, !.overruled = @ \ ({n} \X Types)]
+    /\ UNCHANGED <<commit, plans, frozen, rollOut>>
+
+(* An operator takes back the only roll-back so far, at all its names.     *)
+GiveBackPlan(p) ==
+    /\ Act("give back") /\ Len(acts) = 1 /\ p \in {r.plan : r \in rejected}
+    /\ live' = [n \in Names |-> [live[n] EXCEPT !.mark = NoMark]] /\ rejected' = {}
+    /\ asked' = [asked EXCEPT !.undone = {}, !.overruled = {}]
+    /\ UNCHANGED <<commit, plans, frozen, rollOut>>
+
+(* An operator puts a record set.  Reconcile.tla has the puts that come    *)
+(* before the planner has planned its files.                               *)
+Put(n, t) ==
+    /\ Act(IF t = "A" THEN "put A" ELSE "put TXT") /\ Has(n)[t] # "put" /\ ~NeedsPlan(Repo[commit], n)
+    /\ LET wanted == [Has(n) EXCEPT ![t] = "put"]
+       IN  WriteByHand(n :> Written(n, ByPut, wanted, Mark(Coming(n), Kept(Coming(n), n) \cup {t}, wanted)), rejected)
+    /\ asked' = [asked EXCEPT !.overruled = @ \cup {<<n, t>>}]
+    /\ UNCHANGED <<commit, plans, frozen>>
+
+(* A deployment submits the same files once more.                          *)
+Submit == Act("submit") /\ commit > 1 /\ Seal(commit, Names) /\ UNCHANGED asked
+
+(* An operator freezes a name, or ends its freeze.                         *)
+SwitchFreeze(n) ==
+    /\ IF n \in frozen THEN frozen' = frozen \ {n} /\ UNCHANGED acts
+       ELSE frozen' = frozen \cup {n} /\ Act("freeze")
+    /\ UNCHANGED <<commit, plans, live, rejected, rollOut, asked>>
+
+-----------------------------------------------------------------------------
+Init ==
+    /\ live = [n \in Names |-> [wanted |-> Repo[1], mark |-> NoMark, fence |-> 0, history |-> <<>>]]
+    /\ asked = [undone    |-> {},    \* the triples <<name, type, value>> that were rolled back
+                aborted   |-> {},    \* those that an abort has undone
+                overruled |-> {}]    \* the pairs <<name, type>> where a person is later than the files
+    /\ commit = 1 /\ plans = <<>> /\ rejected = {} /\ frozen = {} /\ rollOut = NoRollOut /\ acts = <<>>
+
+PlanNumbers == 1..(Len(Repo) - 1 + MaxActs)
+
+(* The names are alike, so operators single out only the first.            *)
+Next ==
+    \/ \E c \in 2..Len(Repo) : Commit(c, Repo[c])
+    \/ \E names \in SUBSET Names : Plan(names)
+    \/ \E p \in PlanNumbers, n \in Names : EnactPlan(p, n)
+    \/ \E p \in PlanNumbers : RollBackPlan(p) \/ GiveBackPlan(p)
+    \/ \E types \in {Types, {"A"}} : RollBackName("a", types)
+    \/ \E t \in Types : Put("a", t)
+    \/ GiveBack("a") \/ SwitchFreeze("a")
+    \/ PassGate \/ AbortRollOut \/ ResumeRollOut \/ Submit
+
+Spec == Init /\ [][Next]_vars
+
+(* Each commit and each act leads to one plan at most, so the programs     *)
+(* come to rest.                                                           *)
+TypeOK == Len(plans) <= commit - 1 + Len(acts)
+
+-----------------------------------------------------------------------------
+(* The promises                                                            *)
+
+(* No plan may bring an undone value to a name until a person lets it: by  *)
+(* a give-back, by resuming the roll-out, or by committing the value anew. *)
+UndoneStaysOut == [][acts' = acts => Brought \cap (asked.undone \cup asked.aborted) = {}]_vars
+
+(* The roll-back of the first plan of a commit must leave none of that     *)
+(* commit's values, whichever plans have brought them.  The same holds for *)
+(* a deployment that has merely run twice.                                 *)
+UndoIsComplete ==
+    \A p \in If(MayAct("roll back plan"), DOMAIN plans) :
+        (acts = <<"submit">> \/ \A q \in 1..(p - 1) : Stated(q) # Stated(p)) =>
+            \A value \in ValuesOf(p) : Restored(First(p), p, value[1])[value[2]] # value[3]
+
+IsAtRest(n) ==
+    /\ rollOut.phase # "aborted" /\ n \notin frozen
+    /\ ~NeedsPlan(Repo[commit], n) /\ \A p \in Waiting(n) : ~Accepts(p, n)
+
+(* At rest, each record set must be as in the newest commit, unless a      *)
+(* person has overruled that very value.  So the corrected commit and the  *)
+(* other record sets go on.                                                *)
+OthersGoOn ==
+    \A n \in Names : \A t \in Differing(Has(n), Repo[commit]) : <<n, t>> \in asked.overruled \/ ~IsAtRest(n)
+
+(* No plan may replace a put before the files change its record set.       *)
+PutsStay ==
+    [][acts' = acts => \A value \in Removed : value[3] = "put" => <<value[1], value[2]>> \notin asked.overruled]_vars
+
+(* This property is not promised.  An abort must not return to a value     *)
+(* that was rolled back.                                                   *)
+AbortBringsNothingUndone ==
+    [][rollOut.phase = "running" /\ rollOut'.phase = "aborted" => Brought \cap asked.undone = {}]_vars
+
+-----------------------------------------------------------------------------
+(* For the comparison with the code, as in Drains.tla.                     *)
+
+Compared ==
+    [live     |-> [n \in Names |-> [wanted |-> Has(n), mark |-> live[n].mark, fence |-> live[n].fence]],
+     rejected |-> rejected,
+     rollOut  |-> rollOut]
+
+SendsEnactPlan(p, n)        == p \in Waiting(n)
+SendsRollBackPlan(p)        == MayAct("roll back plan") /\ p \in DOMAIN plans
+SendsRollBackName(n, types) == MayAct(KindOf(types))
+=============================================================================

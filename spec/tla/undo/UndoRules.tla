@@ -1,0 +1,92 @@
+------------------------------ MODULE UndoRules -----------------------------
+(***************************************************************************)
+(* The rules of Undo and Repairs, each with a switch, as in Rules.         *)
+(***************************************************************************)
+CONSTANT Without    \* the rules switched off; {} is the store as it is
+
+ASSUME Without \subseteq
+    { "unreached is rejected", "overtaken is rejected",
+      "roll-out is rejected", "rejected is refused", "abort holds zone",
+      "repeat stands for plan", "carried is restored",
+      "overtaken is carried", "undo is no origin", "unreached is marked",
+      "correction is unmarked", "marks are by set",
+      "correction ends rejection", "only newer corrects",
+      "give-back ends rejection", "freeze stops plans",
+      "fail-over passes freeze", "repair passes freeze",
+      "own freeze replaces", "no change no freeze", "ttl keeps pool",
+      "whole pool is kept", "static pins", "static is listed" }
+
+\* The roll-back of a plan also rejects its values where they still wait.
+UnreachedIsRejected == "unreached is rejected" \notin Without
+
+\* It also rejects them where a put has overtaken the plan, or an abort has
+\* undone it.
+OvertakenIsRejected == "overtaken is rejected" \notin Without
+
+\* During a roll-out, any roll-back rejects an undone value at the names that
+\* wait for it.
+RollOutIsRejected == "roll-out is rejected" \notin Without
+
+\* No plan brings a rejected value, even to a name without a mark.
+RejectedIsRefused == "rejected is refused" \notin Without
+
+\* Between an abort and the resume, no plan changes a name.
+AbortHoldsZone == "abort holds zone" \notin Without
+
+\* The roll-back of a plan includes the plans that it repeats.
+RepeatStandsForPlan == "repeat stands for plan" \notin Without
+
+\* It includes the values that a later plan has carried for it.
+CarriedIsRestored == "carried is restored" \notin Without
+
+\* That also holds where the plan was overtaken or aborted first.
+OvertakenIsCarried == "overtaken is carried" \notin Without
+
+\* It includes the values that an undo has brought back.
+UndoIsNoOrigin == "undo is no origin" \notin Without
+
+\* A name that a rejected value was about to reach gets the mark too.
+UnreachedIsMarked == "unreached is marked" \notin Without
+
+\* The mark leaves out a correction that waits.
+CorrectionIsUnmarked == "correction is unmarked" \notin Without
+
+\* A mark ends only at the record sets that the files change.
+MarksAreBySet == "marks are by set" \notin Without
+
+\* A rejection ends when a plan writes another value.
+CorrectionEndsRejection == "correction ends rejection" \notin Without
+
+\* That plan must be newer than the rejected one.
+OnlyNewerCorrects == "only newer corrects" \notin Without
+
+\* A give-back ends the rejections of its name.
+GiveBackEndsRejection == "give-back ends rejection" \notin Without
+
+\* The freeze of a roll-back stops plans.
+FreezeStopsPlans == "freeze stops plans" \notin Without
+
+\* It stops no fail-over.
+FailOverPassesFreeze == "fail-over passes freeze" \notin Without
+
+\* It stops no put and no further roll-back.
+RepairPassesFreeze == "repair passes freeze" \notin Without
+
+\* An operator's own freeze replaces it.
+OwnFreezeReplaces == "own freeze replaces" \notin Without
+
+\* A roll-back that changes nothing freezes nothing.
+NoChangeNoFreeze == "no change no freeze" \notin Without
+
+\* A put of the answered addresses with another TTL keeps the pool.
+TtlKeepsPool == "ttl keeps pool" \notin Without
+
+\* So does a put of all addresses of the pool, while one of them is out.
+WholePoolIsKept == "whole pool is kept" \notin Without
+
+\* A static put replaces the pool in any case.
+StaticPins == "static pins" \notin Without
+
+\* A name whose pool was replaced by hand has the condition `static`.
+StaticIsListed == "static is listed" \notin Without
+=============================================================================
