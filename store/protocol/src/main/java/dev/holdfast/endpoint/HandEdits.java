@@ -24,6 +24,30 @@ public enum HandEdits {
         : files.taking(intent.keptTypes().stream().filter(type -> !files.has(type)).toList(), live);
   }
 
+  /// Turns a doubt into a change by hand of the record sets that differ from the files, and returns
+  /// any other provenance as it is. An answer that the files' pools could give is taken for a
+  /// fail-over, unless a person is known to have written it.
+  ///
+  /// A planner without a source plans no name that is as its files say. Its first plan may
+  /// therefore be a later edit, and is not held back.
+  public Provenance settled(RecordSets stated, Intent intent, Provenance provenance, Wanted live) {
+    if (this == BY_NAME || !(provenance instanceof Provenance.InDoubt doubt)) {
+      return provenance;
+    }
+    Wanted files = completed(stated, intent, live).orElse(live);
+    boolean swapsCname = files.has(RecordType.CNAME) != live.has(RecordType.CNAME);
+    List<RecordType> byHand =
+        files.differing(live).stream()
+            .filter(type ->
+                swapsCname
+                    || doubt.types().contains(type)
+                    || !files.couldAnswer(type, live.contents().find(type)))
+            .toList();
+    return byHand.isEmpty()
+        ? Provenance.UNKNOWN
+        : Provenance.of(doubt.files(), files, byHand, live);
+  }
+
   /// The change by hand that outlasts the files, because they want what they wanted before it.
   public Optional<Provenance.ByHand> outlasting(
       RecordSets stated, Intent intent, Provenance provenance) {
@@ -54,7 +78,7 @@ public enum HandEdits {
       RecordSets stated, Intent intent, Provenance provenance, Wanted live) {
     return completed(stated, intent, live)
         .map(files ->
-            outlasting(stated, intent, provenance)
+            outlasting(stated, intent, settled(stated, intent, provenance, live))
                 .flatMap(edit -> files.taking(edit.types(), live))
                 .orElse(files));
   }

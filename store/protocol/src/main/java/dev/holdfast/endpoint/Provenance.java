@@ -5,6 +5,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Wanted;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Whether the live contents of an endpoint are a planner's, or were changed by hand afterwards.
 /// Planners need no memory of their own to tell the two apart.
@@ -28,6 +29,26 @@ public sealed interface Provenance {
     @Override
     public FilesVersion files() {
       return FilesVersion.UNKNOWN;
+    }
+  }
+
+  /// The endpoint may have been changed by hand before format 6, and the store does not have what
+  /// the files wanted then. The first plan of a source ends the doubt; see [HandEdits#settled].
+  ///
+  /// @param types of the record sets that were certainly changed by hand, in ascending order
+  record InDoubt(List<RecordType> types) implements Provenance {
+
+    public InDoubt {
+      types = types.stream().distinct().sorted().toList();
+    }
+
+    @Override
+    public FilesVersion files() {
+      return FilesVersion.UNKNOWN;
+    }
+
+    public InDoubt with(List<RecordType> changed) {
+      return new InDoubt(Stream.concat(types.stream(), changed.stream()).toList());
     }
   }
 

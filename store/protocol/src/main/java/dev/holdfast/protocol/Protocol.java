@@ -20,6 +20,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.verdicts.Voting;
+import dev.holdfast.protocol.write.OldHandEdits;
 import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.protocol.write.Provenances;
 import dev.holdfast.record.DomainName;
@@ -40,8 +41,12 @@ public final class Protocol {
     if (format <= state.rules().format()) {
       return state;
     }
+    State marked =
+        Feature.ONE_UNDO.isIn(format) && !state.has(Feature.ONE_UNDO)
+            ? OldHandEdits.withDoubts(state)
+            : state;
     State next =
-        (Feature.DEFINITIONS.isIn(format) ? Provenances.withStoredMarks(state) : state)
+        (Feature.DEFINITIONS.isIn(format) ? Provenances.withStoredMarks(marked) : marked)
             .reaching(format);
     if (next.has(Feature.VERDICTS) && !state.has(Feature.VERDICTS)) {
       next = Voting.begun(next);

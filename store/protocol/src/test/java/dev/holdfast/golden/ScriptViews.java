@@ -88,6 +88,7 @@ final class ScriptViews {
     facts.add(
         switch (status.provenance()) {
           case Provenance.Unknown _ -> "of no planner";
+          case Provenance.InDoubt _ -> "in doubt";
           case Provenance.Planned _ -> "as planned";
           case Provenance.ByHand it -> it.types() + " changed by hand";
         });

@@ -59,6 +59,7 @@ final class FormatEightStory {
   void run() {
     submit(new Command.Unfreeze(new Command.Held.WholeStore()));
     new VerdictsStory(story).run();
+    new UndoStory(story).run();
     firstCommit();
     retirement();
     latePlanner();

@@ -188,9 +188,14 @@ final class FormatStory {
     submit(
         new Command.RollBack(
             new Selection.LiveFrom(plan), new Destination.Previous(), NO_OVERRIDES, false));
-    submit(
+    Command rest =
         new Command.EnactPlan(
-            plan, new Command.Scope.Named(List.of(name("db"))), Command.Mode.ATOMIC, NO_OVERRIDES));
+            plan, new Command.Scope.Named(List.of(name("db"))), Command.Mode.ATOMIC, NO_OVERRIDES);
+    if (has(Feature.ONE_UNDO)) {
+      refused(rest, "stale-generation");
+    } else {
+      submit(rest);
+    }
   }
 
   private void importing() {

@@ -2,6 +2,8 @@ package dev.holdfast.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
@@ -186,6 +188,22 @@ class FormatTest {
     assertThat(again.toByteArray()).isEqualTo(stream);
   }
 
+  /// Only an upgrade brings doubts, so the data of no format has them.
+  @Test
+  void aSnapshotKeepsWhatTheUpgradeHasMarked() throws IOException {
+    State upgraded = Protocol.reaching(replayed(Long.MAX_VALUE), Formats.NEWEST);
+    ByteArrayOutputStream written = new ByteArrayOutputStream();
+    StateWriter.write(upgraded, written);
+    State read = StateReader.read(new ByteArrayInputStream(written.toByteArray()));
+
+    assertThat(read.with(upgraded.rules())).isEqualTo(upgraded);
+    assertThat(
+            read.zones().all().stream()
+                .flatMap(zone -> zone.endpoints().values().stream())
+                .anyMatch(it -> it.provenance() instanceof Provenance.InDoubt))
+        .isEqualTo(!Feature.PROVENANCE.isIn(format));
+  }
+
   @Test
   void aNodeStartsFromTheFolder() throws IOException {
     InetSocketAddress address = Cluster.freeAddress();
@@ -198,7 +216,11 @@ class FormatTest {
             .with(Cluster.TIMING)
             .with(Cluster.SMALL);
     try (RatisReplica node = RatisReplica.start(config)) {
-      assertIsRecordedState(node.applied().state());
+      State started = node.applied().state();
+      // The node raises the format as soon as it leads, which may be before this line.
+      assertThat(StateHash.of(started))
+          .isEqualTo(
+              StateHash.of(Protocol.reaching(replayed(Long.MAX_VALUE), started.rules().format())));
 
       Leaders.among(List.of(node));
       Request next = Request.of("teller", new Command.Unfreeze(new Command.Held.WholeStore()));

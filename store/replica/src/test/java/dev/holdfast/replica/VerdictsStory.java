@@ -166,7 +166,7 @@ final class VerdictsStory {
     return ((Outcome.Refreshed) submit(new Command.Refresh(List.of(names)))).changed();
   }
 
-  private static Command.Desired pooled(DomainName owner, FailurePolicy policy, int... last) {
+  static Command.Desired pooled(DomainName owner, FailurePolicy policy, int... last) {
     return new Command.Desired(
         owner, RecordSets.of(FormatStory.addresses(60, last)), Intent.of(definition(policy, last)));
   }

@@ -74,6 +74,17 @@ public final class TestCluster implements AutoCloseable {
     return start(List.of(file));
   }
 
+  /// Starts one node that knows no later format. A restart upgrades it.
+  public static TestCluster startInFormat(int format) {
+    String newestFormat = "holdfast.newest-format";
+    System.setProperty(newestFormat, String.valueOf(format));
+    try {
+      return start();
+    } finally {
+      System.clearProperty(newestFormat);
+    }
+  }
+
   public static TestCluster startThree() {
     return start(TestNodeFile.cluster(3));
   }

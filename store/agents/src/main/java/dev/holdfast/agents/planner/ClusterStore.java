@@ -163,7 +163,10 @@ public final class ClusterStore implements PlannerStore {
     FilesVersion files = files(status.getFilesVersion(), status.getPlannedBySource());
     Provenance provenance =
         status.hasFilesVersion() ? new Provenance.Planned(files) : Provenance.UNKNOWN;
-    if (status.hasByHand()) {
+    if (status.getInDoubt()) {
+      // The name gets a plan in any case, so only the store needs the types.
+      provenance = new Provenance.InDoubt(List.of());
+    } else if (status.hasByHand()) {
       RecordSets planned = EndpointMessages.contents(status.getByHand().getPlannedList());
       provenance =
           new Provenance.ByHand(

@@ -112,11 +112,14 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
   /// What a plan would state at a name of the files.
   private Command.Desired desired(EndpointStatus name) {
     Command.Desired stated = files.contents().desired(name.owner());
-    if (!(name.provenance() instanceof Provenance.ByHand edit)) {
+    if (!(name.provenance() instanceof Provenance.ByHand) && !isInDoubt(name)) {
       return stated;
     }
+    RecordSets planned =
+        name.provenance() instanceof Provenance.ByHand edit ? edit.planned() : name.live();
     boolean hasEnteredSince =
-        edit.files().since() < known.entered().getOrDefault(name.owner(), Long.MIN_VALUE)
+        name.provenance().files().since()
+                < known.entered().getOrDefault(name.owner(), Long.MIN_VALUE)
             && name.revision() <= files.version().since();
     // Record sets that the nodes own must not look like an edit of the files, which would end the
     // change by hand.
@@ -124,7 +127,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
     List<RecordType> kept = new ArrayList<>(intent(stated).keptTypes());
     for (RecordType type : name.ownedByNodes()) {
       contents = contents.without(type);
-      if (!contents.isEmpty() && edit.planned().has(type)) {
+      if (!contents.isEmpty() && planned.has(type)) {
         kept.add(type);
       }
     }
@@ -142,7 +145,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
             && HandEdits.BY_NAME
                 .outlasting(desired.contents(), intent, name.provenance())
                 .isEmpty();
-    boolean isLive = !endsEdit && isSame(name, wanted, name.wanted());
+    boolean isLive = !endsEdit && !isInDoubt(name) && isSame(name, wanted, name.wanted());
     boolean needsPlan =
         name.waiting().map(plan -> !brings(plan, name, desired, wanted)).orElse(!isLive)
             || EarlierPlanners.needsChecksOfFiles(name, intent);
@@ -170,6 +173,12 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
     return types.isEmpty()
         ? verdict
         : verdict.because(Cause.CHANGED_BY_HAND, "These types differ from the files: " + types);
+  }
+
+  /// Such a name needs a plan even if no record changes. Otherwise the store would take the next
+  /// edit of its entry for a difference that a person has made.
+  private static boolean isInDoubt(EndpointStatus name) {
+    return name.provenance() instanceof Provenance.InDoubt;
   }
 
   /// Whether the name is as wanted once the waiting plan is live.

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// A planner reports to a real node in an older format, and goes on when it is upgraded.
 class OlderFormatTest {
 
-  private static final String NEWEST_FORMAT = "holdfast.newest-format";
   private static final Duration LONG = Duration.ofMinutes(2);
 
   private final AtomicLong skippedNanos = new AtomicLong();
@@ -43,7 +42,7 @@ class OlderFormatTest {
   @Test
   void sendsWholeReportsAndHasTroubleBeyondTheirLimit() throws IOException {
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
-        TestCluster cluster = startInFormat(5);
+        TestCluster cluster = TestCluster.startInFormat(5);
         HoldfastClient client = cluster.client("planner");
         ReportedHealth health =
             new ReportedHealth(
@@ -85,7 +84,7 @@ class OlderFormatTest {
   void onlyVotesUntilTheStoreHasSources() throws Exception {
     Path plans = Files.createDirectory(folder.resolve("plans"));
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
-        TestCluster cluster = startInFormat(6);
+        TestCluster cluster = TestCluster.startInFormat(6);
         HoldfastClient client = cluster.client("planner");
         PlannerLoop planner =
             new PlannerLoop(
@@ -150,14 +149,5 @@ class OlderFormatTest {
           health.exchange();
           return condition.getAsBoolean();
         });
-  }
-
-  private static TestCluster startInFormat(int format) {
-    System.setProperty(NEWEST_FORMAT, String.valueOf(format));
-    try {
-      return TestCluster.start();
-    } finally {
-      System.clearProperty(NEWEST_FORMAT);
-    }
   }
 }

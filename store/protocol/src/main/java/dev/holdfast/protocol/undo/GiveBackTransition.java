@@ -71,6 +71,9 @@ public final class GiveBackTransition {
     if (name.provenance() instanceof Provenance.ByHand edit) {
       given.add(name.owner());
       unmark(name, edit, edit.types());
+    } else if (name.provenance() instanceof Provenance.InDoubt) {
+      given.add(name.owner());
+      mark(name, new Provenance.Planned(FilesVersion.UNKNOWN));
     }
   }
 
@@ -82,6 +85,10 @@ public final class GiveBackTransition {
         left.isEmpty()
             ? new Provenance.Planned(files)
             : new Provenance.ByHand(files, edit.planned(), left, edit.definition());
+    mark(name, next);
+  }
+
+  private void mark(NameState name, Provenance next) {
     unmarked.put(name.owner(), new EndpointUpdate(name, name.endpoint().orElseThrow().with(next)));
   }
 

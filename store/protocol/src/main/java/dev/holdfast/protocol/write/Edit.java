@@ -40,8 +40,11 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
     }
     Intent intent = plan.contents().intent(owner);
     Wanted live = name.wanted();
-    Provenance mark = plan.origin().followsFiles() ? name.provenance() : Provenance.UNKNOWN;
     HandEdits handEdits = plan.origin().handEdits();
+    Provenance mark =
+        plan.origin().followsFiles()
+            ? handEdits.settled(stated, intent, name.provenance(), live)
+            : Provenance.UNKNOWN;
     return handEdits
         .merged(stated, intent, mark, live)
         .map(wanted ->

@@ -85,7 +85,7 @@ public final class Provenances {
         .orElse(Provenance.UNKNOWN);
   }
 
-  private boolean mayBeOfPlanner(long generation) {
+  boolean mayBeOfPlanner(long generation) {
     return state
         .plans()
         .find(generation)
@@ -106,6 +106,10 @@ public final class Provenances {
     }
     if (writer instanceof Writer.ManualPlan plan && plan.origin().followsFiles()) {
       return submitted.computeIfAbsent(plan.origin().files(), Provenance.Planned::new);
+    }
+    if (stored instanceof Provenance.InDoubt doubt) {
+      // A mark would take the present contents for what the files want.
+      return doubt.with(before.wanted().differing(contents));
     }
     return switch (writer.rules().byHand()) {
       case NO -> stored;

@@ -162,6 +162,9 @@ final class ItemCodec {
     if (provenance.files().hasSource()) {
       form.flag(true);
     }
+    if (provenance instanceof Provenance.InDoubt doubt) {
+      form.flag(false).stored(doubt);
+    }
     if (provenance instanceof Provenance.ByHand(_, var planned, var types, var definition)) {
       form.contents(planned);
       types.forEach(type -> form.count(type.code()));

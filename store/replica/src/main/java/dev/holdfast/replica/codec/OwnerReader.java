@@ -47,9 +47,11 @@ final class OwnerReader {
   private static final int FILES = tag(4);
   private static final int BY_HAND = tag(5);
   private static final int POOLS = tag(6);
+  private static final int DOUBT = tag(7);
   private static final Form POOL_LIST = Forms.message(Pools.class);
   private static final Form FILES_VERSION = Forms.message(FilesVersion.class);
   private static final Form HAND_EDIT = Forms.message(StateRecord.HandEdit.class);
+  private static final Form IN_DOUBT = Forms.message(Provenance.InDoubt.class);
   private static final MessageForm BASIS = Forms.message(Basis.class);
   private static final MessageForm INTENT = Forms.message(Intent.class);
   private static final int MOST_REMEMBERED = 10_000;
@@ -63,6 +65,8 @@ final class OwnerReader {
 
   /// Shared as well: all endpoints of a plan have the same.
   private final Map<FilesVersion, Provenance> versions = new HashMap<>();
+
+  private final Map<Provenance, Provenance> doubts = new HashMap<>();
 
   /// Shared too: many names have the same balancers.
   private final Map<Pools, Pools> knownPools = new HashMap<>();
@@ -170,6 +174,11 @@ final class OwnerReader {
     Pools pools = Pools.NONE;
     if (tag == POOLS) {
       pools = pools(in);
+      tag = in.readTag();
+    }
+    if (tag == DOUBT) {
+      provenance =
+          doubts.computeIfAbsent((Provenance) IN_DOUBT.read(new WireInput(in, changes)), it -> it);
       tag = in.readTag();
     }
     requireEnd(tag);

@@ -93,7 +93,8 @@ public final class PreviousFormat {
             .map(it ->
                 new StateRecord.HandEdit(
                     newPlace.applyAsInt(it.planned()), it.types(), it.definition()));
-    return new StateRecord.InZone(in.zone(), lives, in.removals(), in.files(), byHand, in.pools());
+    return new StateRecord.InZone(
+        in.zone(), lives, in.removals(), in.files(), byHand, in.pools(), in.doubt());
   }
 
   /// `contents` with only the catch-all of each set, and with one target for a CNAME.

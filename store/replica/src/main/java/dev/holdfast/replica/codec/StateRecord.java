@@ -13,6 +13,7 @@ import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
@@ -248,7 +249,8 @@ sealed interface StateRecord {
       List<Removals.Removal> removals,
       @Since(Feature.PROVENANCE) Optional<FilesVersion> files,
       @Since(Feature.PROVENANCE) Optional<HandEdit> byHand,
-      @Since(Feature.POOLS) Optional<Pools> pools) {}
+      @Since(Feature.POOLS) Optional<Pools> pools,
+      @Since(Feature.ONE_UNDO) Optional<Provenance.InDoubt> doubt) {}
 
   /// @param planned the place of these contents among those of the owner
   record HandEdit(

@@ -103,8 +103,12 @@ public final class StateWriter {
       List<StateRecord.LiveAt> lives = new ArrayList<>(1 + endpoint.history().size());
       lives.add(live(endpoint.live(), contents));
       endpoint.history().forEach(past -> lives.add(live(past, contents)));
+      Optional<Provenance.InDoubt> doubt =
+          endpoint.provenance() instanceof Provenance.InDoubt it
+              ? Optional.of(it)
+              : Optional.empty();
       Optional<FilesVersion> version =
-          endpoint.provenance() instanceof Provenance.Unknown
+          endpoint.provenance() instanceof Provenance.Unknown || doubt.isPresent()
               ? Optional.empty()
               : Optional.of(endpoint.provenance().files());
       Optional<StateRecord.HandEdit> edit =
@@ -123,7 +127,8 @@ public final class StateWriter {
               endpoint.removals().oldestFirst(),
               version,
               edit,
-              Optional.of(endpoint.pools()).filter(it -> !it.isEmpty())));
+              Optional.of(endpoint.pools()).filter(it -> !it.isEmpty()),
+              doubt));
     }
     List<StateRecord.Wanted> wanted =
         owner.wanted().stream()

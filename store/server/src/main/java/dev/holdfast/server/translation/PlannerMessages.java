@@ -112,7 +112,9 @@ public final class PlannerMessages {
             .setPlannedBySource(status.provenance().files().hasSource())
             .setApex(status.isApex());
     status.zone().ifPresent(zone -> message.setZoneLabelCount(zone.labelCount()));
-    if (!(status.provenance() instanceof Provenance.Unknown)) {
+    if (status.provenance() instanceof Provenance.InDoubt) {
+      message.setInDoubt(true);
+    } else if (!(status.provenance() instanceof Provenance.Unknown)) {
       message.setFilesVersion(files(status.provenance().files()));
     }
     if (withDefinitions && !status.definition().isEmpty()) {
