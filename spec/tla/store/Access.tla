@@ -114,6 +114,11 @@ RevokeToken(p, t) ==
     /\ tokens' = tokens \ {t}
     /\ UNCHANGED <<enabled, grants, late>>
 
+(* An admin's change of the members is noted in the audit log.             *)
+NoteMembers(p) ==
+    /\ Takes(p, Admin, Whole)
+    /\ UNCHANGED <<enabled, grants, tokens, late>>
+
 (* A principal writes a name.  Only `kept` changes here, because Store.tla *)
 (* specifies the effect of a write.                                        *)
 Write(p, name) ==
@@ -145,6 +150,8 @@ WhyNotAddToken(p, t) ==
 WhyNotRevokeToken(p, t) ==
     IF ~May(p, Admin, Whole) THEN NotPermitted
     ELSE IF t \notin tokens THEN {"no-such-token"} ELSE {}
+
+WhyNotNoteMembers(p) == IF ~May(p, Admin, Whole) THEN NotPermitted ELSE {}
 
 WhyNotWrite(p, name) == IF ~May(p, Writer, name) THEN NotPermitted ELSE {}
 
@@ -187,6 +194,7 @@ Commands ==
         RevokeRole(p, q, role, scope)
     \/ \E p \in Principals, t \in Tokens : AddToken(p, t)
     \/ \E p \in Principals, t \in Tokens : RevokeToken(p, t)
+    \/ \E p \in Principals : NoteMembers(p)
 
 Travel ==
     \/ \E p \in Principals, name \in Names : Send(p, name)

@@ -126,6 +126,7 @@ final class AccessComparison {
     return switch (command.action()) {
       case "EnableAccess" -> new Command.EnableAccess();
       case "DisableAccess" -> new Command.DisableAccess();
+      case "NoteMembers" -> new Command.NoteMembers("remove n3", "requested");
       case "GrantRole" -> new Command.GrantRole(grant(arguments));
       case "RevokeRole" -> new Command.RevokeRole(grant(arguments));
       case "AddToken" ->

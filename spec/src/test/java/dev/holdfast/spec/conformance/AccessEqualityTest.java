@@ -21,6 +21,7 @@ class AccessEqualityTest {
             "RevokeRole",
             "AddToken",
             "RevokeToken",
+            "NoteMembers",
             "Write");
     assertThat(result.refusals().keySet())
         .containsExactlyInAnyOrder(

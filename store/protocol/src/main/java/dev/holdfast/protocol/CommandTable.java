@@ -94,6 +94,7 @@ final class CommandTable {
       case Command.RevokeRole revoke -> AccessTransitions.revokeRole(state, revoke);
       case Command.AddToken add -> AccessTransitions.addToken(state, add, change);
       case Command.RevokeToken revoke -> AccessTransitions.revokeToken(state, revoke);
+      case Command.NoteMembers note -> AccessTransitions.noteMembers(state, note);
     };
   }
 
@@ -183,6 +184,7 @@ final class CommandTable {
       case Command.RevokeRole(var grant) -> few(grant.principal(), grant);
       case Command.AddToken add -> few("token " + add.token(), add.principal());
       case Command.RevokeToken revoke -> few("token " + revoke.token());
+      case Command.NoteMembers note -> few(note.change());
     };
   }
 

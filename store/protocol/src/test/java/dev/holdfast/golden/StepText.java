@@ -104,7 +104,8 @@ final class StepText {
           "source " + o.source() + (o.isCertain() ? "" : ", only for the order");
       case Outcome.VersionsOffered o ->
           "%d refused, %d chosen, %d marked".formatted(o.refused(), o.chosen(), o.marked());
-      case Outcome.VersionsAccepted _, Outcome.SourceForgotten _ -> outcome.summary();
+      case Outcome.VersionsAccepted _, Outcome.SourceForgotten _, Outcome.MembersNoted _ ->
+          outcome.summary();
       case Outcome.Retired o -> "retired " + o.names();
       case Outcome.OrphansReported o ->
           "retired "

@@ -113,6 +113,7 @@ class PermissionsTest {
           entry(Command.ForgetTarget.class, OPERATOR),
           entry(Command.EnableAccess.class, ADMIN),
           entry(Command.DisableAccess.class, ADMIN),
+          entry(Command.NoteMembers.class, ADMIN),
           entry(Command.AddToken.class, ADMIN),
           entry(Command.RevokeToken.class, ADMIN));
 
@@ -217,6 +218,7 @@ class PermissionsTest {
         new Command.ChangeKeys(new KeyChange.UnsignZone(ZONE, false)),
         new Command.EnableAccess(),
         new Command.DisableAccess(),
+        new Command.NoteMembers("remove n3", "requested"),
         new Command.GrantRole(OF_ZONE),
         new Command.RevokeRole(OF_ZONE),
         new Command.AddToken(

@@ -158,6 +158,7 @@ final class FormatEightStory {
     submit(new Command.ForgetSource("former", Optional.of(ZONE)));
     story.refused(new Command.ForgetSource("former", Optional.of(ZONE)), Rule.NO_SUCH_SOURCE);
     submit(new Command.ForgetSource("former", Optional.empty()));
+    submit(new Command.NoteMembers("remove n3", "requested"));
   }
 
   private void callerWithoutTheRole() {

@@ -117,6 +117,7 @@ class FormatTest {
                               "OfferVersions",
                               "AcceptVersions",
                               "ForgetSource",
+                              "NoteMembers",
                               "Retire")
                           .contains(name))
               .filter(name ->

@@ -10,7 +10,9 @@ import dev.holdfast.v1.Membership;
 import dev.holdfast.v1.MembershipServiceGrpc;
 import dev.holdfast.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
 import dev.holdfast.v1.PromoteMemberRequest;
+import dev.holdfast.v1.ReadJournalRequest;
 import dev.holdfast.v1.RemoveMemberRequest;
+import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.TransferLeadershipRequest;
 import org.junit.jupiter.api.Tag;
@@ -114,5 +116,33 @@ class MembershipCallsTest {
     assertThat(removed.refusals().getFirst().getFigure()).isEqualTo("configuration 1");
     assertThat(handed.refusals().getFirst().getRule()).isEqualTo("no-such-member");
     assertThat(members().getMembersList()).hasSize(3);
+  }
+
+  @Test
+  void aFollowersJournalHasEachRequestWithItsCallerAndResult() {
+    MembershipServiceBlockingStub stub = of(cluster.follower());
+    var promotion =
+        PromoteMemberRequest.newBuilder()
+            .setHeader(RequestHeader.newBuilder().setReason("new rack"));
+
+    stub.promoteMember(promotion.setNodeId("n1").build());
+    Failures.of(Failure.Refused.class, () -> stub.promoteMember(promotion.setNodeId("n8").build()));
+
+    assertThat(
+            cluster
+                .follower()
+                .audit()
+                .readJournal(
+                    ReadJournalRequest.newBuilder()
+                        .addWords("new rack")
+                        .setOwnFilesOnly(true)
+                        .build())
+                .getEntriesList())
+        .map(it -> it.getCaller() + " " + it.getSubjects(0) + ": " + it.getResult())
+        .containsExactly(
+            "tester promote n1: requested",
+            "tester promote n1: done; configuration 1 has the voters n1, n2, n3",
+            "tester promote n8: requested",
+            "tester promote n8: refused: n8 is no member; the members are n1, n2, n3");
   }
 }

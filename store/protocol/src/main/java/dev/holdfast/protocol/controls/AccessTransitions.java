@@ -119,4 +119,9 @@ public final class AccessTransitions {
                 new Outcome.KeysChanged("encrypted with secret " + command.key().secret())))
         .orElseGet(() -> Transition.of(state, new Outcome.KeysChanged("")));
   }
+
+  /// The entry in the audit log is the only effect.
+  public static Transition noteMembers(State state, Command.NoteMembers note) {
+    return Transition.of(state, new Outcome.MembersNoted(note.result()));
+  }
 }

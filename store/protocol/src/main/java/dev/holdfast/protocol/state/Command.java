@@ -625,6 +625,12 @@ public sealed interface Command {
     }
   }
 
+  /// Adds a request to change the members, or its result, to the audit log. Raft changes the
+  /// members with entries of its own, which have no caller. Only the leader proposes this command.
+  @Stored(49)
+  @Since(Feature.ONE_UNDO)
+  record NoteMembers(String change, String result) implements Command, Bookkeeping, Urgent {}
+
   /// The complete contents that a plan gives an endpoint. Empty contents retire the endpoint.
   ///
   /// @param pools the values among which fail-overs may move the endpoint, if it has any

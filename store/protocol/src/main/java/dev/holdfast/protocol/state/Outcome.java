@@ -123,6 +123,7 @@ public sealed interface Outcome {
       case TokenAdded added ->
           "added" + added.expiresAt().map(end -> ", valid until " + end).orElse("");
       case TokenRevoked _ -> "revoked";
+      case MembersNoted noted -> noted.result();
       case Refused _ -> "refused";
     };
   }
@@ -386,6 +387,10 @@ public sealed interface Outcome {
 
   @Stored(27)
   record TokenRevoked(String token) implements Outcome {}
+
+  @Stored(48)
+  @Since(Feature.ONE_UNDO)
+  record MembersNoted(String result) implements Outcome {}
 
   /// Nothing changed, for these reasons; there is at least one.
   @Stored(14)

@@ -30,6 +30,7 @@ final class AlwaysAdmitted {
           Command.ForgetTarget _,
           Command.ForgetPlanner _,
           Command.ForgetSource _,
+          Command.NoteMembers _,
           Command.RevokeOverride _,
           Command.RevokeRole _,
           Command.RevokeToken _ ->

@@ -415,7 +415,7 @@ final class Changes {
         .toException();
   }
 
-  private static String reason(String reason) {
+  static String reason(String reason) {
     Field field = Field.of("header.reason");
     if (reason.length() > Limits.REASON_CHARACTERS) {
       throw field.invalid(

@@ -1,9 +1,13 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.Members;
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.OutcomeUnknownException;
+import dev.holdfast.replica.OverloadedException;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.MembershipChange;
@@ -125,7 +129,48 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
   private Membership make(MembershipChange change, RequestHeader header, long ifVersion) {
     logRequest(change.toString(), header);
     Optional<Long> expected = Optional.of(ifVersion).filter(version -> version != 0);
-    return membership(outcome(members -> members.change(change, expected), header));
+    Notes notes =
+        new Notes(replica, CallerInterceptor.name(), Changes.reason(header.getReason()), change);
+    // The request is noted first, so that no crash can leave a change without its caller.
+    outcome(_ -> notes.add("requested"), header);
+    return membership(
+        outcome(members -> notes.withResult(members.change(change, expected)), header));
+  }
+
+  /// Adds the entries of one change to the audit log. An earlier format refuses them, and the
+  /// change goes on.
+  private record Notes(Replica replica, String caller, String reason, MembershipChange change) {
+    CompletableFuture<Committed> add(String result) {
+      String subject =
+          switch (change) {
+            case MembershipChange.Add(var member) ->
+                "add %s at %s".formatted(member.id(), member.raft());
+            case MembershipChange.Promote(String id) -> "promote " + id;
+            case MembershipChange.Remove(String id) -> "remove " + id;
+          };
+      return replica.submit(
+          new Request(Optional.empty(), caller, reason, new Command.NoteMembers(subject, result)));
+    }
+
+    /// Ends as `made` does, after noting its result. The note is made even if the caller has left.
+    CompletableFuture<Configuration> withResult(CompletableFuture<Configuration> made) {
+      return made.thenApply(it ->
+              "done; configuration %d has the voters %s"
+                  .formatted(it.version(), String.join(", ", it.voters().keySet())))
+          .exceptionally(failed ->
+              (failed.getCause() instanceof MembershipRefusedException
+                      ? "refused: "
+                      : "not finished: ")
+                  + failed.getCause().getMessage())
+          .thenCompose(this::add)
+          .handle((_, unnoted) -> {
+            if (unnoted != null) {
+              log.info("The audit log may lack the result of {}: {}", change, unnoted.getMessage());
+            }
+            return made;
+          })
+          .thenCompose(it -> it);
+    }
   }
 
   private static void logRequest(String what, RequestHeader header) {
@@ -160,6 +205,8 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
   private RuntimeException failure(Throwable cause, String requestId) {
     return switch (cause) {
       case MembershipRefusedException refused -> refusal(refused);
+      case OverloadedException busy ->
+          new Failure.Unavailable(busy.getMessage(), RETRY_AFTER).toException();
       case NotLeaderException moved ->
           new Failure.Unavailable(
                   "Node %s cannot change the members now: %s; try again"
