@@ -75,6 +75,7 @@ final class Entries {
 
   private final Replica.Step step;
   private final JournalWriter writer;
+  private final AuditEntry.Builder head;
   private final List<Changed> changed = new ArrayList<>();
   private final Map<Alike, JournalChange.Builder> changes = new LinkedHashMap<>();
   private final Map<String, NameMention.Builder> mentions = new LinkedHashMap<>();
@@ -84,6 +85,7 @@ final class Entries {
   private Entries(Replica.Step step, JournalWriter writer) {
     this.step = step;
     this.writer = writer;
+    this.head = head(step);
   }
 
   /// @param step one that has added an entry to the audit log
@@ -93,10 +95,10 @@ final class Entries {
 
   private void writeLines() throws IOException {
     step.before().zones().byName().differences(step.after().zones().byName(), this::compareZones);
-    AuditEntry.Builder head = head();
+    head.setChangedNameCount(changed.size());
     Map<DomainName, String> mentioned = mentioned(step.answered().orElseThrow());
     for (Changed one : changed) {
-      makeRoom(head);
+      makeRoom();
       mentioned.remove(one.name(), "");
       Alike alike =
           new Alike(
@@ -108,7 +110,7 @@ final class Entries {
       changes.computeIfAbsent(alike, it -> change(it, one)).addNames(one.name().toString());
     }
     for (Map.Entry<DomainName, String> one : mentioned.entrySet()) {
-      makeRoom(head);
+      makeRoom();
       mentions
           .computeIfAbsent(one.getValue(), rule -> NameMention.newBuilder().setRefusedBy(rule))
           .addNames(one.getKey().toString());
@@ -117,7 +119,7 @@ final class Entries {
   }
 
   /// Counts one more name, for which it begins a new line if the present one is full.
-  private void makeRoom(AuditEntry.Builder head) throws IOException {
+  private void makeRoom() throws IOException {
     if (names == NAMES_PER_LINE || bytes > BYTES_PER_LINE) {
       writer.add(line(head.clone()), false);
       changes.clear();
@@ -128,10 +130,10 @@ final class Entries {
     names++;
   }
 
-  private AuditEntry line(AuditEntry.Builder head) {
-    changes.values().forEach(head::addChanges);
-    mentions.values().forEach(head::addMentions);
-    return head.build();
+  private AuditEntry line(AuditEntry.Builder line) {
+    changes.values().forEach(line::addChanges);
+    mentions.values().forEach(line::addMentions);
+    return line.build();
   }
 
   private void compareZones(DomainName apex, Optional<Zone> before, Optional<Zone> after) {
@@ -144,6 +146,11 @@ final class Entries {
               (owner, was, is) -> compare(step.after().zones().nameIn(apex, owner), was, is));
       return;
     }
+    if (after.isPresent()) {
+      head.setCreatedZone(apex.toString());
+    } else {
+      head.setDeletedZone(apex.toString());
+    }
     // A zone that comes or goes also hides or uncovers names of the zone around it.
     var own = before.or(() -> after).orElseThrow().endpoints();
     Stream<DomainName> around =
@@ -154,7 +161,9 @@ final class Entries {
             .filter(it -> !own.containsKey(it));
     NameLookup was = new NameLookup(step.before().zones());
     NameLookup is = new NameLookup(step.after().zones());
+    changed.add(new Changed(apex, was.at(apex).endpoint(), is.at(apex).endpoint()));
     Stream.concat(own.keySet().stream(), around)
+        .filter(name -> !name.equals(apex))
         .forEach(name -> compare(name, was.at(name).endpoint(), is.at(name).endpoint()));
   }
 
@@ -164,11 +173,9 @@ final class Entries {
     }
   }
 
-  private AuditEntry.Builder head() {
+  private static AuditEntry.Builder head(Replica.Step step) {
     AuditLog audit = step.after().audit();
-    AuditEntry.Builder head =
-        AuditMessages.entry(audit.entries().get(audit.last())).toBuilder()
-            .setChangedNameCount(changed.size());
+    AuditEntry.Builder head = AuditMessages.entry(audit.entries().get(audit.last())).toBuilder();
     step.before().plans().find(head.getEnactedPlan()).ifPresent(plan -> addPlan(plan, head));
     if (step.answered().orElseThrow().request().command() instanceof Command.SetRollOutPolicy set) {
       // The parameters of a gate's URL may hold a token.
