@@ -197,12 +197,10 @@ final class SeededBugs {
                 List.of(
                     edit(
                         PROTOCOL + "protocol/zones/DirectWrites.java",
-                        "wanted.put(endpoint,"
-                            + " before.with(before.stated().with(put.recordSet())));",
+                        "wanted.put(endpoint, before.with(put));",
                         """
                         boolean stray = put.owner().toString().startsWith("stray.");
-                        RecordSets after = before.stated().with(put.recordSet());
-                        wanted.put(endpoint, stray ? before : before.with(after));
+                        wanted.put(endpoint, stray ? before : before.with(put));
                         """))),
             List.of(
                 edit(

@@ -73,9 +73,9 @@ final class FoundFaults {
                     "wanted.isSameAs(name.wanted());",
                     "name.owner().isRoot();"),
                 edit(
-                    PROTOCOL + "protocol/plans/RollBackTransition.java",
-                    "state.has(Feature.ONLY_REAL_CHANGES)",
-                    "false"))
+                    PROTOCOL + "protocol/undo/EarlierValues.java",
+                    "endpoint::previousOther",
+                    "endpoint::previous"))
             .from(44),
         Mutation.of(
                 "a deleted zone leaves a floor under all others",

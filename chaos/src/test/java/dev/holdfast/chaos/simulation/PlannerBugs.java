@@ -17,7 +17,7 @@ final class PlannerBugs {
         Mutation.of(
                 "a change by hand outlasts a change of the files",
                 DRIFTS,
-                edit(HAND_EDITS, "files.isSameAs(edit.wanted())", "true"))
+                edit(HAND_EDITS, "if (changed.isEmpty()) {", "if (changed != null) {"))
             .from(4),
         Mutation.of(
             "a planner undoes a change by hand",

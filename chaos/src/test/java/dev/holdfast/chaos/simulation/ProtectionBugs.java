@@ -179,8 +179,8 @@ final class ProtectionBugs {
                 PROGRESS,
                 edit(
                     WRITE + "Writer.java",
-                    "RollBack _ -> new Row(Counted.NO",
-                    "RollBack _ -> new Row(Counted.YES"))
+                    "NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.WITH_REJECTED",
+                    "YES, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.WITH_REJECTED"))
             .from(25),
         Mutation.of(
                 "the zone guard judges each slice by itself",

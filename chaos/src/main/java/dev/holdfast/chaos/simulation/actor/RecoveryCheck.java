@@ -9,9 +9,9 @@ import dev.holdfast.record.DomainName;
 import java.util.List;
 import java.util.Optional;
 
-/// What must be possible in every state, even with all plan limits reached: lifting freezes and
-/// guards, and sealing a new plan. The remaining enactors enact it. Freezes and guards are lifted
-/// repeatedly, because an earlier request may still set new ones.
+/// What must be possible in every state, even with all plan limits reached: ending roll-backs,
+/// lifting freezes and guards, and sealing a new plan. The remaining enactors enact it. Freezes and
+/// guards are lifted repeatedly, because an earlier request may still set new ones.
 public final class RecoveryCheck implements Process.Program {
 
   private static final long PAUSE_MICROS = 10_000_000;
@@ -48,6 +48,7 @@ public final class RecoveryCheck implements Process.Program {
     }
     client.call(
         new Command.SetGuards(SimulatedNames.PLANNED, Optional.empty(), GuardSettings.NONE), "");
+    client.call(new Command.GiveBack(SimulatedNames.planned()), "");
     client.call(SimulatedNames.creation(SimulatedNames.PLANNED), "");
   }
 

@@ -10,6 +10,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
@@ -46,6 +47,8 @@ public final class AsWantedOrListed implements CommandListener {
   ///   the wish is one of them
   private record HandEdit(Optional<RecordSet> left, Set<RecordSets> wishes) {}
 
+  private record Undone(RecordType type, Optional<RecordSet> value) {}
+
   private static final class Name {
     /// Empty while the files lack the name.
     private Optional<RecordSets> wish = Optional.empty();
@@ -76,6 +79,7 @@ public final class AsWantedOrListed implements CommandListener {
   private final SortedMap<String, Integer> takenIn = new TreeMap<>();
 
   private final Set<String> refused = new HashSet<>();
+  private final Set<Undone> undone = new HashSet<>();
   private List<Rdata> out = List.of();
   private long plansOpened;
 
@@ -200,7 +204,10 @@ public final class AsWantedOrListed implements CommandListener {
     if (name.isLastWriteByHand) {
       for (RecordType type : TYPES) {
         Optional<RecordSet> left = wanted(is).find(type);
-        // A roll-back is meant for the whole name.
+        if (command instanceof Command.RollBack && !left.equals(wanted(was).find(type))) {
+          undone.add(new Undone(type, wanted(was).find(type)));
+        }
+        // A roll-back also holds back values that have not reached the name yet.
         if (command instanceof Command.RollBack || !left.equals(wanted(was).find(type))) {
           List<HandEdit> edits = name.edits.computeIfAbsent(type, _ -> new ArrayList<>());
           if (!canBeOvertaken(before, is)) {
@@ -303,7 +310,9 @@ public final class AsWantedOrListed implements CommandListener {
             .filter(type ->
                 name.edits.getOrDefault(type, List.of()).stream()
                     .anyMatch(edit ->
-                        edit.left().equals(live.find(type)) && edit.wishes().contains(wish)))
+                        edit.left().equals(live.find(type))
+                            && edit.wishes().stream()
+                                .anyMatch(it -> it.find(type).equals(wish.find(type)))))
             .toList();
     return !edited.isEmpty()
         && TYPES.stream()
@@ -321,17 +330,25 @@ public final class AsWantedOrListed implements CommandListener {
             .equals(wanted(live).find(RecordType.A).flatMap(set -> set.without(out::contains)));
   }
 
-  /// Whether a freeze or a guard keeps enactors from making the newest waiting plan live here. The
-  /// mere presence of a guard is no excuse: the store must refuse the write if it is sent.
+  /// Whether a freeze, a guard or a roll-back keeps enactors from making the newest waiting plan
+  /// live here. The mere presence of a guard is no excuse: the store must refuse the write if it is
+  /// sent.
   private boolean isHeldBack(State state, NameState live) {
     Plan.Sealed plan = waiting(state, live).findFirst().orElseThrow();
-    return isFrozenOrGuarded(state, live)
-        && !Protocol.apply(
-                state, Request.of("judge", enactment(state, plan, live.owner())), state.clock())
-            .reply()
-            .outcome()
-            .refusals()
-            .isEmpty();
+    return Protocol.apply(
+            state, Request.of("judge", enactment(state, plan, live.owner())), state.clock())
+        .reply()
+        .outcome()
+        .refusals()
+        .stream()
+        .anyMatch(it ->
+            it instanceof Refusal.Rejected
+                ? isUndone(plan.contents().endpoints().get(it.endpoint().orElseThrow()))
+                : isFrozenOrGuarded(state, live));
+  }
+
+  private boolean isUndone(RecordSets planned) {
+    return TYPES.stream().anyMatch(type -> undone.contains(new Undone(type, planned.find(type))));
   }
 
   /// The write that an enactor owes to this name. An atomic enactor writes all names together at

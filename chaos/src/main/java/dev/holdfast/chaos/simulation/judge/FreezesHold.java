@@ -1,18 +1,39 @@
 package dev.holdfast.chaos.simulation.judge;
 
+import java.util.Map;
+
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
+import java.util.HashSet;
+import java.util.Set;
 
 /// Frozen names and zones do not change. The store may forget a deleted name, which changes no
-/// answer.
+/// answer. The freeze of a roll-back stops only plans, imports and retirements.
 final class FreezesHold implements Promise {
+  private final Set<DomainName> ofRollBacks = new HashSet<>();
 
   @Override
   public void judge(State before, Request request, Step step) {
+    judgeWrites(before, request, step);
+    Map<DomainName, ?> was = before.freezes().endpoints();
+Map<DomainName, ?> is = step.state().freezes().endpoints();
+if (request.command() instanceof Command.RollBack) { is.keySet().stream().filter(owner -> !was.containsKey(owner)).forEach(ofRollBacks::add); } else { ofRollBacks.removeIf(owner -> !was.get(owner).equals(is.get(owner))); }
+  }
+
+  private boolean passesFreeze(Command command, DomainName owner) {
+    return ofRollBacks.contains(owner)
+        && !(command instanceof Command.EnactPlan
+            || command instanceof Command.ImportZone
+            || command instanceof Command.Retire
+            || command instanceof Command.ReportOrphans);
+  }
+
+  private void judgeWrites(State before, Request request, Step step) {
     Freezes freezes = before.freezes();
     boolean none =
         freezes.store().isEmpty() && freezes.zones().isEmpty() && freezes.endpoints().isEmpty();
@@ -25,7 +46,8 @@ final class FreezesHold implements Promise {
             boolean frozen =
                 freezes.store().isPresent()
                     || freezes.zones().containsKey(zone.name())
-                    || freezes.endpoints().containsKey(owner);
+                    || freezes.endpoints().containsKey(owner)
+                        && !passesFreeze(request.command(), owner);
             boolean same =
                 step.state()
                     .zones()

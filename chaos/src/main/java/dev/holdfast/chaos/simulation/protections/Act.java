@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOut;
@@ -11,7 +12,7 @@ import java.util.Optional;
 
 /// A command with its effects, as the judges see it.
 ///
-/// @param plan the one that the command enacts or rolls back
+/// @param plan the one that the command seals, enacts or rolls back
 /// @param overrides those that the store shows as used by this plan, or by another from the same
 ///   files
 record Act(
@@ -48,6 +49,24 @@ record Act(
 
   List<RecordType> editedTypes(DomainName owner) {
     return View.differences(before.at(owner).wanted(), after.at(owner).wanted());
+  }
+
+  List<Slot> editedSlots() {
+    return written().stream()
+        .flatMap(owner -> editedTypes(owner).stream().map(type -> new Slot(owner, type)))
+        .toList();
+  }
+
+  /// Whether the enacted plan goes live at this name, with or without a change.
+  boolean reaches(DomainName owner) {
+    return before.at(owner).fence() < command.enactedPlan()
+        && after.at(owner).fence() == command.enactedPlan();
+  }
+
+  /// Whether a roll-back is accepted, or is refused only because the store finds nothing to undo.
+  boolean rollsBack() {
+    return command instanceof Command.RollBack
+        && outcome.refusals().stream().allMatch(Refusal.PlanChangedNothing.class::isInstance);
   }
 
   List<DomainName> written() {

@@ -119,6 +119,7 @@ final class Agents {
   /// Replaces the files. Each planner gets them at one of its next steps.
   void publish(PlanFiles next) {
     files = next;
+    store.chronicle().published(next);
     version += version > 0 ? 1 : 0;
     parsed = folder(next.contents(), version, Optional.empty());
     areFilesBroken = false;

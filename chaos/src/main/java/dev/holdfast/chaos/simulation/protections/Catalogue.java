@@ -45,7 +45,7 @@ final class Catalogue {
   static final List<DomainName> BELOW_WILDCARD = names(SHOP, "a.w b.w c.w d.w");
 
   private static final List<DomainName> NEW = names(SHOP, "new");
-  private static final List<DomainName> SERVICES =
+  static final List<DomainName> SERVICES =
       join(List.of(names(SHOP, "n1 n2 n3 n4 n5 n6 n7 n8 n9 *.w"), names(BRAND, "b1 b2")));
   private static final List<DomainName> FRONTS =
       join(List.of(ZONES, names(SHOP, "front"), names(BRAND, "front")));

@@ -106,12 +106,18 @@ final class Commands {
   }
 
   void put(DomainName owner, RecordType type, Stated.Fixed fixed) {
+    put(owner, type, fixed, false);
+  }
+
+  void put(DomainName owner, RecordType type, Stated.Fixed fixed, boolean isStatic) {
     RecordSet set =
         new RecordSet(
             type,
             fixed.ttl(),
             fixed.values().stream().map(value -> RdataText.parse(type, value)).toList());
-    send(new Command.PutRecordSets(List.of(new Command.Put(owner, set)), List.of(), List.of()));
+    send(
+        new Command.PutRecordSets(
+            List.of(new Command.Put(owner, set, isStatic)), List.of(), List.of()));
   }
 
   void grant(List<String> rules, List<DomainName> names, int uses) {
@@ -145,7 +151,23 @@ final class Commands {
   }
 
   void rollBack(Command.Selection selection) {
-    send(new Command.RollBack(selection, new Command.Destination.Previous(), List.of(), false));
+    rollBack(selection, Optional.empty(), false);
+  }
+
+  void rollBack(Command.Selection selection, Optional<RecordType> type, boolean freezes) {
+    send(
+        new Command.RollBack(
+            selection, new Command.Destination.Previous(), List.of(), freezes, type));
+  }
+
+  /// Ends the freezes of single names, including those of roll-backs.
+  void unfreezeNames() {
+    store
+        .state()
+        .freezes()
+        .endpoints()
+        .keySet()
+        .forEach(owner -> send(new Command.Unfreeze(new Command.Held.Endpoints(List.of(owner)))));
   }
 
   void submit(PlanFiles files, Predicate<DomainName> isIncluded) {

@@ -106,7 +106,7 @@ final class DeadEditJudge {
                   fixed.values().stream()
                       .anyMatch(
                           value -> world.isFoundDown(view, view.source(owner), it.getKey(), value));
-              case Stated.Alias(String target) ->
+              case Stated.Alias(String target, _) ->
                   Stream.of(Stated.Client.values())
                       .flatMap(client -> world.resolve(view, target, it.getKey(), client).stream())
                       .anyMatch(address -> world.isFoundDownAt(view, target, it.getKey(), address));

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.protections;
 
-import dev.holdfast.guard.Guard;
+import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -8,6 +8,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,26 +17,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Each command changes only the record sets that it is meant for, and an undo restores all that it
 /// is meant for. Health, drains and lookups never change what is wanted.
 final class EditJudge {
 
-  private record Slot(DomainName owner, RecordType type) {}
-
   /// The last edit of a record set, which a plan has made.
   private record Planned(long generation, Optional<Stated> replaced) {}
 
   private final World world;
+  private final Chronicle chronicle;
+  private final Set<DomainName> aborted = new HashSet<>();
 
   /// What the running or aborted roll-outs have replaced.
   private final Map<Slot, Optional<Stated>> staged = new LinkedHashMap<>();
 
+  /// What an abort may restore instead, because a plan was rolled back that may stand for the
+  /// replaced edit.
+  private final Map<Slot, Optional<Stated>> orEarlier = new HashMap<>();
+
   private final Map<Slot, Planned> planned = new LinkedHashMap<>();
   private final Set<Slot> byHand = new HashSet<>();
 
-  EditJudge(World world) {
+  EditJudge(World world, Chronicle chronicle) {
+    this.chronicle = chronicle;
     this.world = world;
   }
 
@@ -45,22 +50,32 @@ final class EditJudge {
   }
 
   boolean isByHand(DomainName owner) {
-    return byHand.stream().anyMatch(slot -> slot.owner.equals(owner));
+    return byHand.stream().anyMatch(slot -> slot.owner().equals(owner));
   }
 
-  private static Optional<Stated> wanted(View view, Slot slot) {
-    return Optional.ofNullable(view.at(slot.owner).wanted().get(slot.type));
+  /// Whether a running roll-out has changed this record set, so that its gate sees the present
+  /// value.
+  boolean isRollingOut(Slot slot, View view) {
+    return staged.containsKey(slot)
+        && !staged.get(slot).equals(slot.in(view))
+        && !aborted.contains(Catalogue.zoneOf(slot.owner()));
   }
 
   void judge(Act act) {
+    orEarlier.keySet().retainAll(staged.keySet());
     for (DomainName owner : act.written()) {
       if (world.isFrozen(owner)
           && !act.before().at(owner).answers().equals(act.after().at(owner).answers())) {
         throw Property.CONTAINMENT.broken("a frozen name changes", act.after().at(owner));
       }
     }
-    if (act.command() instanceof Command.RollBack) {
-      act.plan().ifPresent(plan -> judgeRollBack(act, plan.generation()));
+    if (act.command() instanceof Command.RollBack back) {
+      act.plan().ifPresent(plan -> judgeRollBack(act, back, plan.generation()));
+      judgeRefusals(act);
+      act.plan().filter(_ -> act.rollsBack()).ifPresent(plan -> takeFromRollOut(act, back, plan));
+      if (act.plan().isEmpty() && !act.edited().isEmpty()) {
+        world.count(Situation.NAME_ROLLED_BACK);
+      }
     }
     for (DomainName owner : act.edited()) {
       for (RecordType type : act.editedTypes(owner)) {
@@ -77,74 +92,112 @@ final class EditJudge {
     }
     if (act.isAbort()) {
       judgeAbort(act);
+      aborted.add(act.zone());
     } else if (act.outcome() instanceof Outcome.RollOutMoved moved
         && moved.phase() != RollOut.Phase.RUNNING) {
-      staged.keySet().removeIf(slot -> slot.owner.isWithin(act.zone()));
+      aborted.remove(act.zone());
+      staged.keySet().removeIf(slot -> slot.owner().isWithin(act.zone()));
     }
   }
 
   private boolean isMeant(Act act, Slot slot) {
-    Optional<Stated> next = wanted(act.after(), slot);
+    Optional<Stated> next = slot.in(act.after());
     if (act.outcome() instanceof Outcome.Refused) {
       return false;
     }
     if (act.isEnactment()) {
       SortedMap<RecordType, Stated> entry =
-          act.plan().orElseThrow().files().entries().get(slot.owner);
+          act.plan().orElseThrow().files().entries().get(slot.owner());
       return entry != null
-          && next.equals(Optional.ofNullable(entry.get(slot.type)))
+          && next.equals(Optional.ofNullable(entry.get(slot.type())))
           && act.outcome().refusals().stream()
               .noneMatch(it ->
                   it instanceof Refusal.GuardBroken
-                      && it.endpoint().equals(Optional.of(slot.owner)));
+                      && it.endpoint().equals(Optional.of(slot.owner())));
     }
-    if (act.retired().contains(slot.owner)) {
+    if (act.retired().contains(slot.owner())) {
       return next.isEmpty();
     }
     if (act.isAbort()) {
-      return next.equals(staged.get(slot));
+      return next.equals(staged.get(slot)) || next.equals(orEarlier.get(slot));
     }
     if (act.command() instanceof Command.RollBack back) {
-      return back.selection() instanceof Command.Selection.Endpoints(var owners)
-          ? owners.contains(slot.owner)
-          : new Planned(act.plan().orElseThrow().generation(), next).equals(planned.get(slot));
+      return back.covers(slot.type())
+          && (back.selection() instanceof Command.Selection.Endpoints(var owners)
+              ? owners.contains(slot.owner())
+                  && chronicle.edits(slot).getFirst().before().equals(next)
+              : chronicle
+                  .origin(slot, slot.in(act.before()))
+                  .filter(it ->
+                      it.before().equals(next) && standsFor(act.plan().orElseThrow(), slot, it))
+                  .isPresent());
     }
     if (act.command() instanceof Command.PutRecordSets put) {
       return put.puts().stream()
           .anyMatch(it -> slot.equals(new Slot(it.owner(), it.recordSet().type())));
     }
     if (act.command() instanceof Command.DeleteRecordSets delete) {
-      return delete.deletions().contains(new Command.Deletion(slot.owner, Optional.of(slot.type)));
+      return delete
+          .deletions()
+          .contains(new Command.Deletion(slot.owner(), Optional.of(slot.type())));
     }
     return act.command() instanceof Command.CreateZone;
   }
 
+  /// Whether the edit has brought the plan's value: by the plan, by a later one, or by one that it
+  /// repeats.
+  private boolean standsFor(Act.Submitted plan, Slot slot, Chronicle.Edit edit) {
+    return slot.in(plan.files()).equals(edit.after())
+        && edit.plan()
+            .filter(it ->
+                it.generation() >= plan.generation()
+                    || chronicle.plans().get(plan.generation()).names().stream()
+                        .allMatch(owner ->
+                            plan.files()
+                                .entries()
+                                .get(owner)
+                                .equals(it.files().entries().get(owner))))
+            .isPresent();
+  }
+
+  /// An abort brings back no value of a plan that has been rolled back.
+  private void takeFromRollOut(Act act, Command.RollBack back, Act.Submitted plan) {
+    for (Slot slot : List.copyOf(staged.keySet())) {
+      chronicle
+          .origin(slot, staged.get(slot))
+          .filter(it ->
+              back.covers(slot.type())
+                  && !it.after().equals(slot.in(act.before()))
+                  && standsFor(plan, slot, it))
+          .ifPresent(it -> {
+            boolean isCertain =
+                it.plan().orElseThrow().generation() == plan.generation()
+                    && !plan.atOpening().at(slot.owner()).wanted().isEmpty();
+            (isCertain ? staged : orEarlier).put(slot, it.before());
+          });
+    }
+  }
+
   private void note(Act act, Slot slot) {
-    DomainName zone = Catalogue.zoneOf(slot.owner);
-    boolean hadAnswer = act.before().serves(slot.owner);
+    DomainName zone = Catalogue.zoneOf(slot.owner());
+    boolean hadAnswer = act.before().serves(slot.owner());
     planned.remove(slot);
     if (act.isEnactment() && hadAnswer) {
-      planned.put(
-          slot, new Planned(act.plan().orElseThrow().generation(), wanted(act.before(), slot)));
+      planned.put(slot, new Planned(act.plan().orElseThrow().generation(), slot.in(act.before())));
     }
     if (!act.isEnactment()) {
       staged.remove(slot);
-    } else if (hadAnswer && !world.stages(zone).isEmpty() && !act.isReturn(slot.owner)) {
-      staged.putIfAbsent(slot, wanted(act.before(), slot));
+    } else if (hadAnswer && !world.stages(zone).isEmpty() && !act.isReturn(slot.owner())) {
+      staged.putIfAbsent(slot, slot.in(act.before()));
       if (act.overrides().stream().anyMatch(id -> world.lifts(id, RollOutPolicy.RULE, zone))) {
-        staged.keySet().removeIf(it -> it.owner.equals(slot.owner));
+        staged.keySet().removeIf(it -> it.owner().equals(slot.owner()));
       }
     }
     if (act.isEnactment() && !act.plan().orElseThrow().isManual()
-        || act.retired().contains(slot.owner)) {
+        || act.retired().contains(slot.owner())) {
       byHand.remove(slot);
     } else {
       byHand.add(slot);
-    }
-    if (act.command() instanceof Command.RollBack) {
-      // A roll-back takes the whole name from its planner.
-      Stream.of(RecordType.A, RecordType.AAAA, RecordType.TXT)
-          .forEach(type -> byHand.add(new Slot(slot.owner, type)));
     }
   }
 
@@ -159,60 +212,52 @@ final class EditJudge {
 
   private void judgeAbort(Act act) {
     staged.forEach((slot, earlier) -> {
-      if (slot.owner.isWithin(act.zone())
-          && !earlier.equals(wanted(act.after(), slot))
-          && !world.isFrozen(slot.owner)
+      if (slot.owner().isWithin(act.zone())
+          && !earlier.equals(slot.in(act.after()))
+          && !slot.in(act.after()).equals(orEarlier.get(slot))
+          && !world.isFrozen(slot.owner())
           && !wouldLoseAddresses(
-              act, slot.owner, it -> staged.getOrDefault(it, wanted(act.before(), it)))) {
+              act, slot.owner(), it -> staged.getOrDefault(it, it.in(act.before())))) {
         throw Property.CONTAINMENT.broken(
             "an abort leaves a change of its roll-out",
-            act.after().at(slot.owner),
-            slot.type,
+            act.after().at(slot.owner()),
+            slot.type(),
             earlier);
       }
     });
     act.edited().forEach(_ -> world.count(Situation.ABORT_RESTORED));
   }
 
-  /// The judge checks the setting, and takes the number of addresses from the refusal.
-  private boolean isBelowMinimum(Refusal refusal) {
-    return refusal instanceof Refusal.GuardBroken broken
-        && broken.violation() instanceof Guard.Violation.TooFewAddresses few
-        && few.left() < world.guards(broken.name()).minAddresses().orElse(0);
-  }
-
-  /// Whether a name would go, while its wildcard has fewer addresses than `min-addresses` demands.
-  private boolean wouldGetTooFewFromWildcard(
-      Act act, DomainName owner, Function<Slot, Optional<Stated>> undone) {
-    return Catalogue.BELOW_WILDCARD.contains(owner)
-        && Catalogue.FAMILIES.stream()
-            .allMatch(family -> undone.apply(new Slot(owner, family)).isEmpty())
-        && act.after().at(Catalogue.WILDCARD).addresses().size()
-            < world.guards(owner).minAddresses().orElse(0);
+  private static void judgeRefusals(Act act) {
+    for (Refusal refusal : act.outcome().refusals()) {
+      if (refusal instanceof Refusal.GuardBroken && !refusal.rule().equals(NeverEmpty.RULE)) {
+        throw Property.UNDO.broken("a guard refuses a roll-back", refusal);
+      }
+    }
   }
 
   /// A roll-back changes all its names or none, so one frozen name excuses it.
-  private void judgeRollBack(Act act, long generation) {
+  private void judgeRollBack(Act act, Command.RollBack back, long generation) {
     List<Slot> slots =
         planned.keySet().stream()
-            .filter(slot -> planned.get(slot).generation == generation)
+            .filter(slot -> planned.get(slot).generation == generation && back.covers(slot.type()))
             .toList();
     if (slots.isEmpty()
-        || act.outcome().refusals().stream().anyMatch(this::isBelowMinimum)
-        || slots.stream().anyMatch(slot -> world.isFrozen(slot.owner))) {
+        || act.outcome().refusals().stream()
+            .flatMap(it -> it.endpoint().stream())
+            .anyMatch(world::isFrozen)) {
       return;
     }
     Function<Slot, Optional<Stated>> undone =
-        it -> slots.contains(it) ? planned.get(it).replaced : wanted(act.before(), it);
+        it -> slots.contains(it) ? planned.get(it).replaced : it.in(act.before());
     for (Slot slot : slots) {
-      if (!wouldLoseAddresses(act, slot.owner, undone)
-          && !wouldGetTooFewFromWildcard(act, slot.owner, undone)
-          && !planned.get(slot).replaced.equals(wanted(act.after(), slot))) {
+      if (!wouldLoseAddresses(act, slot.owner(), undone)
+          && !planned.get(slot).replaced.equals(slot.in(act.after()))) {
         throw Property.CONTAINMENT.broken(
             "a roll-back leaves a change of its plan",
             act.outcome(),
-            act.after().at(slot.owner),
-            slot.type,
+            act.after().at(slot.owner()),
+            slot.type(),
             planned.get(slot));
       }
     }

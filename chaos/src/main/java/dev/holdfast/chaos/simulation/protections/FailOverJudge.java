@@ -197,7 +197,7 @@ final class FailOverJudge {
   /// An ALIAS of a name in the store follows that name in the same command.
   private void judgeAliasStep(Act act, View.Name name) {
     for (RecordType family : Catalogue.FAMILIES) {
-      if (name.wanted().get(family) instanceof Stated.Alias(String target)
+      if (name.wanted().get(family) instanceof Stated.Alias(String target, _)
           && !world.isFrozen(name.owner())
           && !act.after().leavesStore(target)
           && !world
@@ -210,7 +210,7 @@ final class FailOverJudge {
 
   /// Whether an ALIAS has a drained address, or one that fails the check of its target.
   private boolean isBadAlias(View view, View.Name name, RecordType family) {
-    return name.wanted().get(family) instanceof Stated.Alias(String target)
+    return name.wanted().get(family) instanceof Stated.Alias(String target, _)
         && name.answer(family).stream()
             .anyMatch(address ->
                 isDrained(name, address) || world.isFoundDownAt(view, target, family, address));
@@ -239,7 +239,7 @@ final class FailOverJudge {
   }
 
   private void judgeAlias(View view, View.Name name, RecordType family, boolean isAtRest) {
-    if (!(name.wanted().get(family) instanceof Stated.Alias(String target))
+    if (!(name.wanted().get(family) instanceof Stated.Alias(String target, _))
         || hasNoAddress(view, name, target)) {
       return;
     }

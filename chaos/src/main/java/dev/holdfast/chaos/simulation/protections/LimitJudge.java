@@ -1,6 +1,5 @@
 package dev.holdfast.chaos.simulation.protections;
 
-import dev.holdfast.endpoint.Live;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxEndpointsChanged;
@@ -41,6 +40,7 @@ final class LimitJudge {
 
   private final World world;
   private final EditJudge edits;
+  private final HoldJudge holds;
   private final DomainName zone;
   private final List<Spent> spent = new ArrayList<>();
 
@@ -67,9 +67,13 @@ final class LimitJudge {
   private int largestSize;
   private boolean isAborted;
 
-  LimitJudge(World world, EditJudge edits, DomainName zone) {
+  /// Whether a person has replaced a change of the roll-out since the last gate.
+  private boolean isRepaired;
+
+  LimitJudge(World world, EditJudge edits, HoldJudge holds, DomainName zone) {
     this.world = world;
     this.edits = edits;
+    this.holds = holds;
     this.zone = zone;
   }
 
@@ -78,6 +82,7 @@ final class LimitJudge {
       judgePass(act, moved);
       follow(moved);
     }
+    noteRepair(act);
     rollingOut = rollingOut.filter(plan -> !act.deletes(plan.generation()));
     act.outcome().refusals().forEach(refusal -> judgeRefusal(act, refusal));
     List<DomainName> edited = act.edited().stream().filter(owner -> owner.isWithin(zone)).toList();
@@ -120,6 +125,20 @@ final class LimitJudge {
     }
   }
 
+  /// The gate no longer sees a change that a person has replaced, so its passes prove nothing.
+  private void noteRepair(Act act) {
+    if (!act.isEnactment()
+        && !act.isAbort()
+        && act.retired().isEmpty()
+        && act.editedSlots().stream()
+            .anyMatch(
+                slot -> slot.owner().isWithin(zone) && edits.isRollingOut(slot, act.before()))) {
+      world.count(Situation.ROLL_OUT_REPAIRED);
+      passes.clear();
+      isRepaired = true;
+    }
+  }
+
   /// A new name takes no clients from a wildcard that the same plan has added.
   private boolean comesWithWildcard(Act act, DomainName owner) {
     return act.before().at(owner).wanted().isEmpty()
@@ -153,6 +172,7 @@ final class LimitJudge {
                   .differences(view.at(owner))
                   .equals(View.differences(view.at(owner).wanted(), replaced.get(owner).wanted))
               && !edits.isByHand(owner)
+              && Slot.at(owner).stream().noneMatch(slot -> holds.mayHold(slot, files))
               && !waitsForPerson.test(owner)
               && !world.isFrozen(owner)
               && !DeadEditJudge.hasDeadValue(world, view, owner, entry)
@@ -249,7 +269,10 @@ final class LimitJudge {
     }
     List<RecordType> atOpening = plan.files().differences(plan.atOpening().at(owner));
     return plan.files().differences(view.at(owner)).stream()
-            .anyMatch(type -> atOpening.contains(type) && !edits.isByHand(owner, type))
+            .anyMatch(type ->
+                atOpening.contains(type)
+                    && !edits.isByHand(owner, type)
+                    && !holds.mayHold(new Slot(owner, type), plan.files()))
         && !isReturn(plan.openedAt(), owner, plan.files().entries().get(owner));
   }
 
@@ -304,8 +327,7 @@ final class LimitJudge {
           .ifPresent(plan -> {
             for (DomainName owner : plan.files().entries().keySet()) {
               View.Name name = act.after().at(owner);
-              if (isOutstanding(plan, act.after(), owner)
-                  && name.live().map(Live::fence).orElse(0L) < plan.generation()) {
+              if (isOutstanding(plan, act.after(), owner) && name.fence() < plan.generation()) {
                 throw Property.CONTAINMENT.broken(
                     "a stage passes that has changed nothing, while its plan waits", name);
               }
@@ -318,11 +340,15 @@ final class LimitJudge {
     isAborted = moved.phase() == RollOut.Phase.ABORTED;
     if (moved.hasPassed()) {
       world.count(Situation.STAGE_PASSED);
-      sinceGate.stream().distinct().forEach(files -> passes.merge(files, 1, Integer::sum));
+      if (!isRepaired) {
+        sinceGate.stream().distinct().forEach(files -> passes.merge(files, 1, Integer::sum));
+      }
       sinceGate.clear();
+      isRepaired = false;
     }
     if (moved.phase() != RollOut.Phase.RUNNING) {
       sinceGate.clear();
+      isRepaired = false;
       passes.clear();
     }
   }

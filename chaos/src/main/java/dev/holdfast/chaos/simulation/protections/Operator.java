@@ -179,6 +179,50 @@ final class Operator {
     }
   }
 
+  /// From here on, most actions are commits at a few names, and their undo.
+  void concentrateOnUndo() {
+    List<DomainName> owners =
+        Stream.concat(
+                favourites.stream(),
+                Stream.generate(() -> chance.pick(Catalogue.SERVICES)).limit(3))
+            .distinct()
+            .toList();
+    List<Runnable> others = List.copyOf(actions);
+    actions.clear();
+    actions.addAll(new Responder(store, commands, chance, owners).actions());
+    actions.addAll(
+        Collections.nCopies(chance.pick(List.of(1, 3, 8)), () -> chance.pick(others).run()));
+    actions.addAll(Collections.nCopies(5, () -> commitAlike(owners)));
+    actions.addAll(Collections.nCopies(3, this::moveRollOut));
+    actions.addAll(List.of(this::changeHealth, this::changeHealth, this::revertFiles));
+    Catalogue.ZONES.stream().filter(_ -> chance.happens(0.7)).forEach(commands::setStages);
+  }
+
+  /// Gives several names the same addresses, the same text, or both.
+  private void commitAlike(List<DomainName> owners) {
+    PlanFiles next = files().copy();
+    Map<RecordType, Stated> change = new TreeMap<>();
+    if (chance.happens(0.7)) {
+      change.put(RecordType.A, Catalogue.entry(Catalogue.WILDCARD, chance).get(RecordType.A));
+    }
+    if (change.isEmpty() || chance.happens(0.3)) {
+      change.put(RecordType.TXT, Catalogue.text(chance));
+    }
+    for (DomainName owner : owners) {
+      if (Catalogue.SERVICES.contains(owner)
+          && next.entries().containsKey(owner)
+          && chance.happens(0.8)) {
+        SortedMap<RecordType, Stated> entry = new TreeMap<>(next.entries().get(owner));
+        entry.putAll(change);
+        next.entries().put(owner, entry);
+      }
+    }
+    publish(next);
+    if (chance.happens(0.6)) {
+      agents.round();
+    }
+  }
+
   private void editSchedule() {
     PlanFiles next = files().copy();
     for (DomainName owner : chance.happens(0.5) ? Set.of(someName()) : files().entries().keySet()) {
@@ -506,7 +550,9 @@ final class Operator {
 
   /// Does what the manual asks of an operator who wants the newest files everywhere. The roll-out
   /// policies, the drains and the dead backends stay.
-  void clearTheWay() {
+  ///
+  /// @param givesBack whether to end roll-backs and changes by hand too
+  void clearTheWay(boolean givesBack) {
     story.log(Commands.CALLER, () -> "clears the way for the newest files");
     agents.publish(files());
     agents.repairPlanners();
@@ -514,7 +560,10 @@ final class Operator {
     store.state().plans().sealedNewestFirst().stream()
         .filter(plan -> !plan.origin().isPlanner())
         .forEach(plan -> commands.send(new Command.AbandonPlan(plan.generation())));
-    commands.send(new Command.GiveBack(Catalogue.ALL));
+    commands.unfreezeNames();
+    if (givesBack) {
+      commands.send(new Command.GiveBack(Catalogue.ALL));
+    }
     commands.grant(GUARDS_OF_NAMES, Catalogue.ALL, 1000);
     allowOneLargeChange();
   }

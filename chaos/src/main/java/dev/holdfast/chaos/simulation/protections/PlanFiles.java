@@ -79,8 +79,8 @@ record PlanFiles(SortedMap<DomainName, SortedMap<RecordType, Stated>> entries) {
     return switch (stated) {
       case Stated.Fixed(int ttl, var values) ->
           "{type: %s, ttl: %d, values: %s}".formatted(type, ttl, values);
-      case Stated.Alias(String target) ->
-          "{type: ALIAS, ttl: %d, value: %s}".formatted(ALIAS_TTL_SECONDS, target);
+      case Stated.Alias(String target, int ttl) ->
+          "{type: ALIAS, ttl: %d, value: %s}".formatted(ttl, target);
       case Stated.Kept() -> "{type: %s, value: unused, octodns: {ignored: true}}".formatted(type);
       case Stated.Pooled pooled ->
           ("{type: %s, ttl: %d, value: '%s', dynamic: %s, holdfast: {policy: %s, rise: %d},"

@@ -12,6 +12,7 @@ enum Property {
   VERDICTS,
   ROOM,
   CONTAINMENT,
+  UNDO,
   RETIREMENT,
   TRUTH,
   PROGRESS;

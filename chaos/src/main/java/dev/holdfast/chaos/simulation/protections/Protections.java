@@ -8,6 +8,9 @@ import java.util.function.Consumer;
 /// The simulation of all protections together.
 public final class Protections implements Scenario<Situation> {
 
+  /// The multiples of this number are the seeds whose runs concentrate on undo.
+  public static final int UNDO_EVERY = 10;
+
   private Protections() {}
 
   /// See [ScenarioReport#run].

@@ -168,7 +168,8 @@ final class RetirementJudge {
     }
     for (View.Name name : after.names().values()) {
       if (name.answer(RecordType.CNAME).contains(target)
-          || name.wanted().containsValue(new Stated.Alias(target))) {
+          || name.wanted().values().stream()
+              .anyMatch(it -> it instanceof Stated.Alias alias && alias.target().equals(target))) {
         throw Property.RETIREMENT.broken("the target of a live alias is retired", owner, name);
       }
     }

@@ -34,15 +34,19 @@ final class Run implements Scenario.Play<Situation> {
   /// In a random mix, the reports of several planners seldom span a minute.
   private final boolean disturbsPlanners;
 
+  /// In a random mix, a roll-back seldom meets a plan that has reached only some of its names.
+  private final boolean undoes;
+
   private boolean isDisturbed;
 
   /// @param isLogged whether to keep a log of events
   Run(long seed, boolean isLogged) {
     Timeline timeline = new Timeline();
     this.chance = new SeededRandom(seed);
-    this.hasOneEdit = seed % 7 == 0;
-    this.retiresNames = !hasOneEdit && seed % 3 == 0;
-    this.disturbsPlanners = !hasOneEdit && seed % 3 == 2;
+    this.undoes = seed % Protections.UNDO_EVERY == 0;
+    this.hasOneEdit = !undoes && seed % 7 == 0;
+    this.retiresNames = !undoes && !hasOneEdit && seed % 3 == 0;
+    this.disturbsPlanners = !undoes && !hasOneEdit && seed % 3 == 2;
     this.story = new EventLog(timeline, isLogged);
     this.world = new World(timeline);
     this.store = new Store(world, story);
@@ -78,8 +82,8 @@ final class Run implements Scenario.Play<Situation> {
     }
     agents.rest();
     store.enacted().clear();
-    // The guards on removals keep names from failing closed.
-    if (!disturbsPlanners || chance.happens(0.5)) {
+    // The guards on removals keep names from failing closed, and the budget leaves little to undo.
+    if (!(disturbsPlanners || undoes) || chance.happens(undoes ? 0.3 : 0.5)) {
       operator.protectZones();
     }
     if (hasOneEdit) {
@@ -88,11 +92,13 @@ final class Run implements Scenario.Play<Situation> {
       operator.concentrateOnRetirement();
     } else if (disturbsPlanners) {
       operator.concentrateOnPlanners();
+    } else if (undoes) {
+      operator.concentrateOnUndo();
     }
     int mostActions =
         retiresNames
             ? MOST_ACTIONS_WITH_RETIREMENT
-            : disturbsPlanners ? 2 * MOST_ACTIONS : MOST_ACTIONS;
+            : disturbsPlanners || undoes ? 2 * MOST_ACTIONS : MOST_ACTIONS;
     for (int period = 0; period < PERIODS; period++) {
       isDisturbed = true;
       for (int left = chance.below(mostActions); left >= 0; left--) {
@@ -147,8 +153,8 @@ final class Run implements Scenario.Play<Situation> {
     }
   }
 
-  private void judgeProgress() {
-    operator.clearTheWay();
+  private void deliverNewestFiles(boolean givesBack) {
+    operator.clearTheWay(givesBack);
     agents.rest();
     // A plan from older files may have used up the first override.
     operator.allowOneLargeChange();
@@ -160,6 +166,14 @@ final class Run implements Scenario.Play<Situation> {
       agents.round();
     }
     agents.rest();
+  }
+
+  private void judgeProgress() {
+    if (undoes) {
+      deliverNewestFiles(false);
+      store.holds().judgeArrival(store.view(), operator.files());
+    }
+    deliverNewestFiles(true);
     for (View.Name name : store.view().names().values()) {
       if (!operator.files().differences(name).isEmpty()) {
         throw Property.PROGRESS.broken(

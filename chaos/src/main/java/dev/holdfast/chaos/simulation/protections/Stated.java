@@ -58,6 +58,10 @@ sealed interface Stated {
       return members;
     }
 
+    Pooled withTtl(int other) {
+      return new Pooled(other, chain, office, own, policy, path, rise, weights);
+    }
+
     Pooled withPath(String other) {
       return new Pooled(ttl, chain, office, own, policy, other, rise, weights);
     }
@@ -79,7 +83,11 @@ sealed interface Stated {
   }
 
   /// One address family of an ALIAS.
-  record Alias(String target) implements Stated {}
+  record Alias(String target, int ttl) implements Stated {
+    Alias(String target) {
+      this(target, PlanFiles.ALIAS_TTL_SECONDS);
+    }
+  }
 
   /// The file leaves the live record set of this type as it is.
   record Kept() implements Stated {}

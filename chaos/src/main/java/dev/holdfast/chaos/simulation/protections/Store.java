@@ -44,6 +44,10 @@ final class Store {
 
   private final World world;
   private final EventLog story;
+  private final Chronicle chronicle = new Chronicle();
+  private final HoldJudge holds = new HoldJudge(chronicle);
+  private final UndoJudge undos;
+  private final PutJudge puts;
   private final EditJudge edits;
   private final List<LimitJudge> limits;
   private final FailOverJudge failOvers;
@@ -74,8 +78,11 @@ final class Store {
   Store(World world, EventLog story) {
     this.world = world;
     this.story = story;
-    this.edits = new EditJudge(world);
-    this.limits = Catalogue.ZONES.stream().map(zone -> new LimitJudge(world, edits, zone)).toList();
+    this.edits = new EditJudge(world, chronicle);
+    this.undos = new UndoJudge(world, chronicle, edits);
+    this.puts = new PutJudge(world, chronicle);
+    this.limits =
+        Catalogue.ZONES.stream().map(zone -> new LimitJudge(world, edits, holds, zone)).toList();
     this.failOvers = new FailOverJudge(world);
     this.causes = new CauseJudge(world);
     this.verdicts = new VerdictJudge(world);
@@ -99,6 +106,14 @@ final class Store {
 
   RetirementJudge retirements() {
     return retirements;
+  }
+
+  Chronicle chronicle() {
+    return chronicle;
+  }
+
+  HoldJudge holds() {
+    return holds;
   }
 
   State state() {
@@ -178,6 +193,8 @@ final class Store {
     judgeVerdicts(act, part.filter(_ -> act.outcome() instanceof Outcome.BackendsReported));
     retirements.judge(act);
     promises.forEach(promise -> promise.judge(before, request, step));
+    undos.judge(act);
+    puts.judge(act);
     limits.forEach(judge -> judge.judge(act));
     edits.judge(act);
     causes.judge(act);
@@ -185,6 +202,8 @@ final class Store {
     closings.judge(act, state.zones());
     deadEdits.judge(act);
     histories.judge(act, before, state);
+    holds.follow(act);
+    chronicle.follow(act);
     if (act.isEnactment() && !act.edited().isEmpty()) {
       enacted.add(command.enactedPlan());
     }
@@ -222,6 +241,7 @@ final class Store {
     enacted.clear();
     changeLeader();
     world.restored();
+    chronicle.restored();
     limits.forEach(LimitJudge::restored);
     verdicts.judge(
         state.verdicts(),
@@ -245,6 +265,9 @@ final class Store {
   }
 
   private Optional<Act.Submitted> planOf(Command command) {
+    if (command instanceof Command.SealPlan seal) {
+      return Optional.ofNullable(plans.get(seal.generation()));
+    }
     return Optional.ofNullable(
         plans.get(
             command instanceof Command.RollBack back
@@ -373,6 +396,7 @@ final class Store {
     failOvers.judgeRest(view, index.abnormal());
     files.ifPresent(it ->
         limits.forEach(judge -> judge.judgeRest(view, it, owner -> waitsForPerson(owner, it))));
+    files.ifPresent(it -> puts.judgeRest(it, index.abnormal()));
     files.ifPresent(it -> truth.judgeDrift(view, it, drift()));
   }
 

@@ -49,6 +49,11 @@ record View(Map<DomainName, Name> names) {
       Map<RecordType, List<SortedSet<String>>> answers,
       Map<Stated.Client, Map<String, Integer>> weights) {
 
+    /// The generation of the last write that was no refresh.
+    long fence() {
+      return live.map(Live::fence).orElse(0L);
+    }
+
     int weight(String value, Stated.Client client) {
       return weights.getOrDefault(client, Map.of()).getOrDefault(value, 1);
     }
@@ -90,7 +95,7 @@ record View(Map<DomainName, Name> names) {
       wanted.forEach((type, stated) -> {
         if (stated instanceof Stated.Pooled record) {
           record.members().forEach(value -> probes.add(record.probe(value)));
-        } else if (stated instanceof Stated.Alias(String target)) {
+        } else if (stated instanceof Stated.Alias(String target, _)) {
           probes.add(Probe.lookup(target, type));
         }
       });
@@ -154,8 +159,9 @@ record View(Map<DomainName, Name> names) {
     definition.pooled().forEach(set -> name.wanted.put(set.type(), stated(set)));
     definition
         .aliases()
-        .forEach(
-            alias -> name.wanted.put(alias.type(), new Stated.Alias(alias.target().toString())));
+        .forEach(alias ->
+            name.wanted.put(
+                alias.type(), new Stated.Alias(alias.target().toString(), alias.ttlSeconds())));
     return name;
   }
 
@@ -187,7 +193,7 @@ record View(Map<DomainName, Name> names) {
         weights);
   }
 
-  private static List<String> texts(RecordType type, List<Rdata> values) {
+  static List<String> texts(RecordType type, List<Rdata> values) {
     List<String> texts = new ArrayList<>(values.size());
     values.forEach(value -> texts.add(text(type, value)));
     return texts;

@@ -147,7 +147,7 @@ final class World {
   /// target.
   boolean isFoundDown(View view, View.Name name, RecordType type, String value) {
     Stated stated = name.wanted().get(type);
-    return stated instanceof Stated.Alias(String target)
+    return stated instanceof Stated.Alias(String target, _)
         ? isFoundDownAt(view, target, type, value)
         : stated instanceof Stated.Pooled record
             && record.members().contains(value)

@@ -8,11 +8,12 @@
 ///
 /// | property | judges |
 /// |---|---|
-/// | fail-over | [FailOverJudge], [DeadEditJudge], [ClosingJudge] |
+/// | fail-over | [FailOverJudge], [DeadEditJudge], [ClosingJudge], [PutJudge] |
 /// | steadiness | [CauseJudge] |
 /// | verdicts | [VerdictJudge] |
 /// | room | [HistoryJudge], and [VerdictJudge] at rest |
 /// | containment | [EditJudge], [LimitJudge] |
+/// | undo | [UndoJudge], [HoldJudge] |
 /// | retirement | [RetirementJudge] |
 /// | truth | [TruthJudge] |
 /// | progress | [Run] at its end, and [LimitJudge] for each refusal by a budget |

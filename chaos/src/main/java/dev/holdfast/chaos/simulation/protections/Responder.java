@@ -1,0 +1,94 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The operator on call, and the jobs that keep running during an incident.
+final class Responder {
+  private final Store store;
+  private final Commands commands;
+  private final SeededRandom chance;
+  private final List<DomainName> names;
+
+  /// @param names those that the wrong commits change
+  Responder(Store store, Commands commands, SeededRandom chance, List<DomainName> names) {
+    this.store = store;
+    this.commands = commands;
+    this.chance = chance;
+    this.names = names;
+  }
+
+  List<Runnable> actions() {
+    List<Runnable> actions =
+        new ArrayList<>(Collections.nCopies(3 + chance.below(4), this::rollBack));
+    Stream.<Runnable>of(
+            this::repeatAnswer,
+            this::repeatAnswer,
+            this::giveBack,
+            commands::unfreezeNames,
+            this::submitAgain,
+            this::cleanUp)
+        .forEach(action -> actions.addAll(Collections.nCopies(chance.below(3), action)));
+    return actions;
+  }
+
+  /// Any plan but the one that has filled the zones. It may be cleaned, or may have changed
+  /// nothing.
+  private Optional<Chronicle.Sealed> somePlan() {
+    List<Chronicle.Sealed> plans =
+        store.chronicle().plans().values().stream()
+            .filter(it -> it.plan().atOpening().serves(Catalogue.WILDCARD))
+            .toList()
+            .reversed();
+    return plans.stream().skip(chance.pick(List.of(0, 0, 0, 1, 1, 2))).findFirst();
+  }
+
+  private void rollBack() {
+    Command.Selection selection =
+        somePlan()
+            .filter(_ -> chance.happens(0.6))
+            .<Command.Selection>map(it -> new Command.Selection.LiveFrom(it.plan().generation()))
+            .orElseGet(() -> new Command.Selection.Endpoints(List.of(chance.pick(names))));
+    commands.rollBack(
+        selection,
+        Optional.of(chance.pick(List.of(RecordType.A, RecordType.TXT)))
+            .filter(_ -> chance.happens(0.25)),
+        chance.happens(0.6));
+  }
+
+  private void repeatAnswer() {
+    DomainName owner = chance.pick(chance.happens(0.7) ? names : Catalogue.FIRST);
+    Set<String> answer = store.view().at(owner).answer(RecordType.A, Stated.Client.ELSEWHERE);
+    if (!answer.isEmpty()) {
+      commands.put(
+          owner,
+          RecordType.A,
+          Stated.Fixed.of(chance.pick(List.of(5, 30)), answer),
+          chance.happens(0.4));
+    }
+  }
+
+  private void giveBack() {
+    commands.send(
+        somePlan()
+            .filter(_ -> chance.happens(0.5))
+            .map(it -> new Command.GiveBack(List.of(), it.plan().generation()))
+            .orElseGet(() -> new Command.GiveBack(List.of(chance.pick(names)))));
+  }
+
+  private void submitAgain() {
+    somePlan().ifPresent(it -> commands.submit(it.plan().files(), it.names()::contains));
+  }
+
+  private void cleanUp() {
+    commands.send(new Command.CleanUp(1, Commands.HOUR, Optional.empty()));
+  }
+}

@@ -1,0 +1,171 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.record.DomainName;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// A value that a roll-back has undone reaches no name until a person lets it, and the roll-back's
+/// freeze stops only plans. The judge finds those values in the [Chronicle], and reads neither the
+/// rejections nor the marks of the store. [HoldJudge] checks that nothing else is held back.
+final class UndoJudge {
+  private record Undone(Slot slot, Optional<Stated> value, Act.Submitted plan) {}
+
+  private final World world;
+  private final Chronicle chronicle;
+  private final EditJudge edits;
+  private final Set<Undone> undone = new LinkedHashSet<>();
+  private final Set<Undone> released = new HashSet<>();
+
+  /// The names that a roll-back has frozen.
+  private final Set<DomainName> frozen = new HashSet<>();
+
+  UndoJudge(World world, Chronicle chronicle, EditJudge edits) {
+    this.world = world;
+    this.chronicle = chronicle;
+    this.edits = edits;
+  }
+
+  void judge(Act act) {
+    judgeFreezes(act);
+    if (act.isEnactment()) {
+      judgePlan(act, act.plan().orElseThrow());
+      return;
+    }
+    if (act.outcome() instanceof Outcome.GivenBack given
+        && act.command() instanceof Command.GiveBack back) {
+      release(it ->
+          back.names().contains(it.slot.owner())
+              || back.plan() > 0 && given.names().contains(it.slot.owner()));
+    }
+    // An abort returns to what was live before its roll-out. EditJudge checks that this is no value
+    // of a rolled-back plan.
+    release(
+        it -> act.retired().contains(it.slot.owner()) || it.value.equals(it.slot.in(act.after())));
+    if (act.command() instanceof Command.RollBack back && act.rollsBack()) {
+      act.editedSlots().forEach(slot -> noteRestored(act, slot));
+      act.plan()
+          .map(it -> chronicle.plans().get(it.generation()))
+          .ifPresent(plan ->
+              plan.slots().stream()
+                  .filter(slot -> back.covers(slot.type()))
+                  .forEach(slot -> noteUnreached(act, plan, slot)));
+    }
+  }
+
+  private void release(Predicate<Undone> isAllowed) {
+    undone.stream().filter(isAllowed).forEach(released::add);
+    undone.removeIf(isAllowed);
+  }
+
+  private void noteRestored(Act act, Slot slot) {
+    Optional<Stated> value = slot.in(act.before());
+    Optional<Act.Submitted> author =
+        act.plan()
+            .or(() -> chronicle.edits(slot).getFirst().plan())
+            .filter(it -> chronicle.plans().containsKey(it.generation()));
+    if (author.isEmpty()) {
+      return;
+    }
+    undone.add(new Undone(slot, value, author.get()));
+    if (edits.isRollingOut(slot, act.before())) {
+      for (Chronicle.Sealed plan : chronicle.plans().values()) {
+        plan.slots().stream()
+            .filter(it ->
+                it.type().equals(slot.type())
+                    && it.owner().isWithin(Catalogue.zoneOf(slot.owner()))
+                    && it.in(plan.plan().files()).equals(value))
+            .forEach(it -> noteUnreached(act, plan, it));
+      }
+    }
+  }
+
+  /// A planner repeats a value until it arrives. The plan of a person ends with any later write.
+  private void noteUnreached(Act act, Chronicle.Sealed sealed, Slot slot) {
+    Act.Submitted plan = sealed.plan();
+    Optional<Stated> value = slot.in(plan.files());
+    boolean isToCome =
+        plan.isManual()
+            ? !chronicle.isDeleted(plan)
+                && act.before().at(slot.owner()).fence() < plan.generation()
+            : !edits.isByHand(slot.owner(), slot.type())
+                && chronicle.editsSince(sealed, slot).isEmpty()
+                && !chronicle.isDeleted(plan);
+    if (isToCome
+        && !value.equals(slot.in(act.before()))
+        && !value.equals(slot.in(act.after()))
+        && undone.add(new Undone(slot, value, plan))) {
+      world.count(Situation.UNREACHED_REJECTED);
+    }
+  }
+
+  private void judgePlan(Act act, Act.Submitted plan) {
+    release(it ->
+        it.value.equals(it.slot.in(act.after()))
+            && chronicle.hasChanged(it.slot, it.plan.files(), plan.files()));
+    for (Undone it : List.copyOf(undone)) {
+      requireAbsent(act, it);
+      if (it.value.equals(it.slot.in(plan.files()))) {
+        if (chronicle.plans().containsKey(plan.generation())
+            && chronicle.plans().get(plan.generation()).names().contains(it.slot.owner())) {
+          world.count(Situation.REJECTED_KEPT_OUT);
+        }
+      } else if (act.reaches(it.slot.owner())
+          && plan.generation() > it.plan.generation()
+          && it.slot.in(plan.files()).equals(it.slot.in(act.after()))) {
+        world.count(Situation.CORRECTED);
+        release(it::equals);
+      }
+    }
+    if (released.removeIf(it -> it.value.equals(it.slot.in(act.after())))) {
+      world.count(Situation.REJECTED_RETURNED);
+    }
+  }
+
+  private static void requireAbsent(Act act, Undone it) {
+    if (it.value.equals(it.slot.in(act.after()))) {
+      throw Property.UNDO.broken(
+          "a rolled-back value reaches a name",
+          it.slot,
+          it.value,
+          "of plan " + it.plan.generation());
+    }
+  }
+
+  /// [FailOverJudge] accepts only an operator's own freeze as an excuse, so it checks the answers
+  /// of these names.
+  private void judgeFreezes(Act act) {
+    boolean isStopped = act.isEnactment() || act.command() instanceof Command.Retire;
+    if (isStopped && act.edited().stream().anyMatch(frozen::contains)) {
+      throw Property.UNDO.broken(
+          "a plan or a retirement passes the freeze of a roll-back", act.edited(), frozen);
+    }
+    for (Refusal refusal : act.outcome().refusals()) {
+      if (!isStopped
+          && refusal instanceof Refusal.Frozen
+          && !world.isFrozen(refusal.endpoint().orElseThrow())) {
+        throw Property.UNDO.broken(
+            "the freeze of a roll-back stops an operator", act.command(), refusal);
+      }
+    }
+    if (act.command() instanceof Command.Refresh) {
+      act.written().stream()
+          .filter(frozen::contains)
+          .forEach(_ -> world.count(Situation.FAILED_OVER_IN_FREEZE));
+    } else if (act.command() instanceof Command.RollBack back && back.freeze()) {
+      frozen.addAll(act.edited());
+    } else if (act.command() instanceof Command.Unfreeze(Command.Held.Endpoints(var owners))) {
+      owners.forEach(frozen::remove);
+    } else if (act.command() instanceof Command.GiveBack back
+        && back.plan() > 0
+        && act.outcome() instanceof Outcome.GivenBack given) {
+      given.names().forEach(frozen::remove);
+    }
+  }
+}
