@@ -1,7 +1,5 @@
 package dev.holdfast.chaos.simulation.judge;
 
-import java.util.Map;
-
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
@@ -10,6 +8,7 @@ import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /// Frozen names and zones do not change. The store may forget a deleted name, which changes no
@@ -21,8 +20,12 @@ final class FreezesHold implements Promise {
   public void judge(State before, Request request, Step step) {
     judgeWrites(before, request, step);
     Map<DomainName, ?> was = before.freezes().endpoints();
-Map<DomainName, ?> is = step.state().freezes().endpoints();
-if (request.command() instanceof Command.RollBack) { is.keySet().stream().filter(owner -> !was.containsKey(owner)).forEach(ofRollBacks::add); } else { ofRollBacks.removeIf(owner -> !was.get(owner).equals(is.get(owner))); }
+    Map<DomainName, ?> is = step.state().freezes().endpoints();
+    if (request.command() instanceof Command.RollBack) {
+      is.keySet().stream().filter(owner -> !was.containsKey(owner)).forEach(ofRollBacks::add);
+    } else {
+      ofRollBacks.removeIf(owner -> !was.get(owner).equals(is.get(owner)));
+    }
   }
 
   private boolean passesFreeze(Command command, DomainName owner) {

@@ -165,8 +165,13 @@ public final class PlanEdits {
 
   /// The edit that has brought the present value. A roll-back or an abort has only returned to it.
   private Optional<SetEdit> origin(Endpoint endpoint, RecordType type) {
+    return origin(endpoint, type, endpoint.live().wanted());
+  }
+
+  /// The last edit that has brought what `value` has at `type`, apart from undos.
+  public Optional<SetEdit> origin(Endpoint endpoint, RecordType type, Wanted value) {
     return SetEdit.all(endpoint, type).stream()
-        .filter(it -> !isUndo(it) && it.after().wanted().isSameAt(type, endpoint.live().wanted()))
+        .filter(it -> !isUndo(it) && it.after().wanted().isSameAt(type, value))
         .findFirst();
   }
 

@@ -152,7 +152,9 @@ public final class HeadLiveness {
     boolean isOfSource =
         sealed(before, command.enactedPlan()).flatMap(it -> it.origin().sourceFiles()).isPresent();
     if (heads.isEmpty()
-        || (isOfSource && heads.stream().allMatch(it -> it.rolledBack().isEmpty()))) {
+        || (isOfSource
+            && after.rejections().byName().isEmpty()
+            && heads.stream().allMatch(it -> it.rolledBack().isEmpty()))) {
       return;
     }
     was.get()
@@ -184,6 +186,12 @@ public final class HeadLiveness {
       return stored
           .withRolledBack(stored.rolledBack().plus(owner, change.revision()))
           .doubted(change);
+    }
+    if (isOfSource
+        && is.provenance() instanceof Provenance.ByHand edit
+        && !stored.rolledBack().containsKey(owner)
+        && !after.rejections().against(owner, edit.wanted()).isEmpty()) {
+      return stored.withRolledBack(stored.rolledBack().plus(owner, change.revision()));
     }
     if (stored.rolledBack().containsKey(owner) && (!isByHand || isCorrected(was, is))) {
       SourceZone released = stored.withRolledBack(stored.rolledBack().minus(owner));

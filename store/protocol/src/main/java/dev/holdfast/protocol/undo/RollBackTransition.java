@@ -68,7 +68,12 @@ public final class RollBackTransition {
 
   private Transition restore(SequencedMap<DomainName, Wanted> restored) {
     Rejecting rejecting = new Rejecting(state, command, earlier.plan(), restored, change);
-    if (restored.isEmpty() && rejecting.rejections() == state.rejections()) {
+    State revised =
+        earlier
+            .plan()
+            .map(plan -> new RollOutCopies(plan, command, change.author()).revised(state))
+            .orElse(state);
+    if (restored.isEmpty() && rejecting.rejections() == state.rejections() && revised == state) {
       return Transition.of(
           state,
           earlier.plan().isPresent()
@@ -81,7 +86,7 @@ public final class RollBackTransition {
         .restated()
         .forEach(name -> edits.putIfAbsent(name.owner(), new Edit(name.wanted(), name.pools())));
 
-    State drawn = state.with(rejecting.rejections()).drawingGeneration();
+    State drawn = revised.with(rejecting.rejections()).drawingGeneration();
     LiveWriter.Result written =
         Undo.restore(
             drawn,

@@ -37,7 +37,7 @@ public record PlannedChange(
   public static BiPredicate<DomainName, NameState> exists(State state, Plan.Sealed plan) {
     Proposals proposals = proposals(state, plan);
     return (owner, name) -> {
-      Edit edit = edit(plan, owner, name);
+      Edit edit = proposals.allowed(name, edit(plan, owner, name));
       return !edit.wanted().definition().equals(name.definition())
           || !of(proposals, name, edit).isEmpty();
     };

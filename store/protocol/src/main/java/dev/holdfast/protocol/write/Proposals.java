@@ -40,6 +40,7 @@ final class Proposals {
 
   private final Change undo;
   private final Provenances provenances;
+  private final RejectedValues rejected;
   private final Map<Basis, Basis> bases = new HashMap<>();
 
   /// Empty until a name has a definition.
@@ -56,6 +57,7 @@ final class Proposals {
             : change;
     this.undo = state.has(Feature.DEFINITIONS) ? edit.asUndo() : edit;
     this.provenances = new Provenances(state);
+    this.rejected = new RejectedValues(state.rejections(), writer, generation);
   }
 
   private Answers answers() {
@@ -65,11 +67,15 @@ final class Proposals {
     return answers.get();
   }
 
+  Edit allowed(NameState name, Edit stated) {
+    return rejected.allowed(name, stated);
+  }
+
   Proposal of(NameState name, Edit stated) {
     Edit proposed =
         writer.undoes() && state.has(Feature.WORKING_ANSWERS)
             ? new LiveDefinition(state, answers().facts()).ofUndo(name, stated)
-            : stated;
+            : allowed(name, stated);
     Edit next =
         proposed.with(
             ContentRules.asStored(state.zones(), writer, name, proposed.wanted().contents()));

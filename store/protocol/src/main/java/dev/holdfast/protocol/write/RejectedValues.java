@@ -7,16 +7,48 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rejection.Rejections;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameState;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /// Keeps plans from bringing a value that a roll-back has rejected, and ends the rejections that
 /// the writes of one command settle.
 ///
-/// A plan that follows files seldom gets this refusal. The roll-back has marked the record set as
-/// changed by hand, so the plan leaves it alone, and the name's other record sets go on.
+/// A plan that follows files leaves a rejected record set alone, so that the name's other record
+/// sets go on. Any other plan is refused at that name.
 record RejectedValues(Rejections rejections, Writer writer, long generation) {
+
+  /// Takes the rejected values out of what files want, and marks their record sets as changed by
+  /// hand. The roll-back could not set that mark if the name was frozen, or if no plan with the
+  /// value waited there.
+  Edit allowed(NameState name, Edit edit) {
+    if (rejections.at(name.owner()).isEmpty()
+        || !(writer instanceof Writer.OfPlan it
+            && it.origin().followsFiles()
+            && it.plan().statesDefinitions())) {
+      return edit;
+    }
+    List<RecordType> types =
+        new ArrayList<>(
+            rejections.against(name.owner(), edit.wanted()).stream().map(Rejection::type).toList());
+    Optional<Wanted> rest = edit.wanted().taking(types, name.wanted());
+    if (types.isEmpty() || rest.isEmpty()) {
+      return edit;
+    }
+    Wanted files = edit.wanted();
+    if (edit.handEdit().orElse(null) instanceof Provenance.ByHand mark) {
+      files = mark.wanted();
+      types.addAll(mark.types());
+    }
+    return new Edit(
+        rest.get(),
+        edit.pools(),
+        Optional.of(Provenance.of(it.origin().files(), files, types, rest.get())));
+  }
 
   Optional<Refusal> refusal(Proposal proposal) {
     DomainName owner = proposal.update().owner();
