@@ -27,9 +27,11 @@ import dev.holdfast.v1.GrantRoleRequest;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.LastEdit;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetServiceGrpc;
+import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.WildcardAnswer;
@@ -163,7 +165,7 @@ class ExplainTest {
         .addWeights(1);
     one.planner().importZone(endpoint(WWW, varied.build()));
 
-    assertThat(answer(explain(query(WWW).setClient("127.0.0.1"))))
+    assertThat(answer(explain(query(WWW).setClient("::ffff:127.0.0.1"))))
         .isEqualTo(one.node().dig().ask(WWW, "A"))
         .isNotEqualTo(answer(explain(query(WWW))));
     assertThat(text(explain(query(WWW).setClient("2001:db8::1"))))
@@ -283,6 +285,42 @@ class ExplainTest {
             "Caller tester restored the records at T: wrong address.",
             "!rejected: No plan may bring A 192.0.2.66 (TTL 60). Plan " + wrong,
             "stops plans, but not fail-overs");
+  }
+
+  @Test
+  void offersNoRollBackOfTheFirstAddressesOfAName() {
+    one.planner().importZone(endpoint(WWW, set("", "TXT", "x")));
+    long plan = one.planner().seal(endpoint(WWW, set("", "TXT", "x"), set("", "A", "192.0.2.1")), address("new.example.", "192.0.2.2"));
+    one.planner().enactAll(plan);
+
+    assertThat(text(WWW) + text("new.example.")).contains("Plan " + plan).doesNotContain("rollback");
+    assertThat(Failures.refusal(() -> one.node().plans().rollBack(RollBackRequest.newBuilder().setHeader(RequestHeader.newBuilder().setReason("a trial")).setAllOfPlan(plan).build())).getRule()).isEqualTo("never-empty");
+  }
+
+  @Test
+  void showsThatAPutHasEndedFailOver() {
+    startPools();
+    one.node().recordSets().putRecordSets(TestRequests.putMessage(WWW, "192.0.2.9"));
+
+    assertThat(text(WWW)).contains("!by-hand: The name does not fail over", "its plan file wants pools of 192.0.2.1");
+  }
+
+  @Test
+  void followsTheLikeliestTargetOfAWeightedCname() {
+    one.planner().importZone(address("a.example.", "192.0.2.1"), address("b.example.", "192.0.2.2"), endpoint(WWW, set("", "CNAME", "a.example.", "b.example.").toBuilder().addWeights(1).addWeights(9).build()));
+
+    assertThat(explain(query(WWW)).getSummary()).endsWith("192.0.2.2 (TTL 60), if the likeliest CNAME is drawn.");
+    assertThat(text(WWW)).contains("a.example.=1, b.example.=9");
+  }
+
+  @Test
+  void showsThePlannersErrorInTheFileOfTheZone() {
+    one.planner().importZone(address(WWW, "192.0.2.1"));
+    var report = ReportPlannerRequest.newBuilder().setPlanner("p");
+    report.addZonesBuilder().setName("example.").setProblem("example.yaml:3: no type");
+    PlannerServiceGrpc.newBlockingStub(one.node().channel()).reportPlanner(report.build());
+
+    assertThat(text(WWW)).contains("!files:", "example.yaml:3: no type", "next: Correct the plan file");
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.NewNames;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.explain.Findings.Kind;
 import dev.holdfast.server.translation.Times;
@@ -88,8 +89,11 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
 
   /// A trial of the roll-back would cost as much as the plan has names.
   private boolean canRollBack(long plan) {
-    return !PlanChanges.isAdded(hop.owner(), plan)
-        || NewNames.wildcardOver(hop.owner(), plan).isPresent();
+    if (PlanChanges.isAdded(hop.owner(), plan)) {
+      return NewNames.wildcardOver(hop.owner(), plan).isPresent();
+    }
+    // The guard never-empty refuses to take a name's first addresses away.
+    return SetEdit.last(hop.owner().endpoint().orElseThrow(), hop.type()).filter(it -> !RecordSet.canVary(hop.type()) || it.before().contents().asList().stream().map(RecordSet::type).anyMatch(RecordSet::canVary)).isPresent();
   }
 
   /// @param origin the commit, or else the caller's reason

@@ -25,12 +25,17 @@ public record Query(
         Names.read(Field.of("name"), request.getName()),
         given(request.getType()).map(Query::readType),
         given(request.getClient())
-            .map(text -> Field.of("client").read(() -> ConditionText.subnet(text))),
+            .map(Query::readClient),
         places);
   }
 
   private static Optional<String> given(String text) {
     return Optional.of(text).filter(it -> !it.isEmpty());
+  }
+
+  /// Logs often show an IPv4 client as `::ffff:192.0.2.1`.
+  private static Network readClient(String text) {
+    return Field.of("client").read(() -> ConditionText.subnet(text.replaceFirst("(?i)^::ffff:(?=\\d+\\.)", "")));
   }
 
   private static RecordType readType(String text) {

@@ -10,7 +10,6 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
-import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
@@ -184,10 +183,10 @@ final class Route {
         : hops.reversed().stream().filter(it -> it.leg() != Leg.ALIAS).findFirst();
   }
 
-  /// The types that are wanted at the end of the route.
+  /// The types at the end of the route, with those that have failed closed.
   List<RecordType> types() {
     return end().filter(it -> it.visit().match() instanceof NameMatch.Data).stream()
-        .flatMap(it -> it.owner().wanted().differing(Wanted.NONE).stream())
+        .map(it -> it.owner().wanted()).flatMap(it -> Stream.concat(it.contents().asList().stream().map(RecordSet::type), it.definition().pooled().stream().map(PooledSet::type))).distinct()
         .sorted()
         .toList();
   }
