@@ -95,7 +95,7 @@ class ExplainPastTest {
             () -> delete("*.b.example.", "CNAME"),
             () -> delete("deep.b.example.", "A"),
             () -> put("b.example.", "DNAME", "example."),
-            () -> put("cut.example.", "NS", "ns.invalid."),
+            () -> put("cut.example.", "NS", "ns1.example."),
             () ->
                 one.node()
                     .zones()

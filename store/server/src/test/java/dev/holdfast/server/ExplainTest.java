@@ -4,13 +4,21 @@ import static dev.holdfast.server.Planner.address;
 import static dev.holdfast.server.Planner.endpoint;
 import static dev.holdfast.server.Planner.set;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.management.ThreadMXBean;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.server.explain.Explanation;
 import dev.holdfast.server.explain.Query;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.AccessServiceGrpc;
@@ -35,8 +43,11 @@ import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.WildcardAnswer;
+import dev.holdfast.wanted.Alias;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,7 +60,9 @@ class ExplainTest {
 
   private static final String WWW = "www.example.";
 
-  @RegisterExtension private final OneNode one = new OneNode();
+  @RegisterExtension
+  private final OneNode one = new OneNode(file -> file.with("dns.max_age", "1h"));
+
   private final PooledNames names = new PooledNames(one);
 
   private static PlannedEndpoint cname(String name, String target) {
@@ -290,11 +303,27 @@ class ExplainTest {
   @Test
   void offersNoRollBackOfTheFirstAddressesOfAName() {
     one.planner().importZone(endpoint(WWW, set("", "TXT", "x")));
-    long plan = one.planner().seal(endpoint(WWW, set("", "TXT", "x"), set("", "A", "192.0.2.1")), address("new.example.", "192.0.2.2"));
+    long plan =
+        one.planner()
+            .seal(
+                endpoint(WWW, set("", "TXT", "x"), set("", "A", "192.0.2.1")),
+                address("new.example.", "192.0.2.2"));
     one.planner().enactAll(plan);
 
-    assertThat(text(WWW) + text("new.example.")).contains("Plan " + plan).doesNotContain("rollback");
-    assertThat(Failures.refusal(() -> one.node().plans().rollBack(RollBackRequest.newBuilder().setHeader(RequestHeader.newBuilder().setReason("a trial")).setAllOfPlan(plan).build())).getRule()).isEqualTo("never-empty");
+    assertThat(text(WWW) + text("new.example."))
+        .contains("Plan " + plan)
+        .doesNotContain("rollback");
+    assertThat(
+            Failures.refusal(() ->
+                    one.node()
+                        .plans()
+                        .rollBack(
+                            RollBackRequest.newBuilder()
+                                .setHeader(RequestHeader.newBuilder().setReason("a trial"))
+                                .setAllOfPlan(plan)
+                                .build()))
+                .getRule())
+        .isEqualTo("never-empty");
   }
 
   @Test
@@ -302,14 +331,26 @@ class ExplainTest {
     startPools();
     one.node().recordSets().putRecordSets(TestRequests.putMessage(WWW, "192.0.2.9"));
 
-    assertThat(text(WWW)).contains("!by-hand: The name does not fail over", "its plan file wants pools of 192.0.2.1");
+    assertThat(text(WWW))
+        .contains(
+            "!by-hand: The name does not fail over", "its plan file wants pools of 192.0.2.1");
   }
 
   @Test
   void followsTheLikeliestTargetOfAWeightedCname() {
-    one.planner().importZone(address("a.example.", "192.0.2.1"), address("b.example.", "192.0.2.2"), endpoint(WWW, set("", "CNAME", "a.example.", "b.example.").toBuilder().addWeights(1).addWeights(9).build()));
+    one.planner()
+        .importZone(
+            address("a.example.", "192.0.2.1"),
+            address("b.example.", "192.0.2.2"),
+            endpoint(
+                WWW,
+                set("", "CNAME", "a.example.", "b.example.").toBuilder()
+                    .addWeights(1)
+                    .addWeights(9)
+                    .build()));
 
-    assertThat(explain(query(WWW)).getSummary()).endsWith("192.0.2.2 (TTL 60), if the likeliest CNAME is drawn.");
+    assertThat(explain(query(WWW)).getSummary())
+        .endsWith("192.0.2.2 (TTL 60), if the likeliest CNAME is drawn.");
     assertThat(text(WWW)).contains("a.example.=1, b.example.=9");
   }
 
@@ -320,7 +361,42 @@ class ExplainTest {
     report.addZonesBuilder().setName("example.").setProblem("example.yaml:3: no type");
     PlannerServiceGrpc.newBlockingStub(one.node().channel()).reportPlanner(report.build());
 
-    assertThat(text(WWW)).contains("!files:", "example.yaml:3: no type", "next: Correct the plan file");
+    assertThat(text(WWW))
+        .contains("!files:", "example.yaml:3: no type", "next: Correct the plan file");
+  }
+
+  @Test
+  void showsWhyTheLookupOfAnOutsideTargetFails() {
+    one.planner().importZone();
+    reportLookup("", Optional.of(List.of(RdataText.parse(RecordType.A, "192.0.2.1"))));
+    names.enact(PooledNames.alias(WWW, "cdn.invalid."));
+    reportLookup("timed out", Optional.empty());
+
+    assertThat(text(WWW))
+        .contains(
+            "!check: The planners' lookup of cdn.invalid. fails since T: timed out.", "outside:");
+  }
+
+  private void reportLookup(String problem, Optional<List<Rdata>> found) {
+    String check = new Alias(RecordType.A, 0, DomainName.of("cdn.invalid.")).lookup().key();
+    List<Backend> results = List.of(new Backend(check, problem, 0, List.of(), found));
+    one.replica()
+        .submit(
+            Request.of("tester", new Command.ReportBackends("p", results, false, true, List.of())))
+        .join();
+  }
+
+  @Test
+  void warnsIfTheNodeHasStoppedAnsweringDns() {
+    one.planner().importZone(address(WWW, "192.0.2.1"));
+    assertThat(explain(query(WWW)).toString()).doesNotContain("SERVFAIL");
+    one.replica().loseTheLeader(Duration.ofHours(2));
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .until(() -> one.node().dig().ask(WWW, "A").rcode().equals("SERVFAIL"));
+
+    assertThat(explain(query(WWW)).getWarningsList().toString())
+        .contains("cannot reach a leader", "SERVFAIL");
   }
 
   @Test

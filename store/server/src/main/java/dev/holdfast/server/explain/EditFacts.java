@@ -93,7 +93,13 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
       return NewNames.wildcardOver(hop.owner(), plan).isPresent();
     }
     // The guard never-empty refuses to take a name's first addresses away.
-    return SetEdit.last(hop.owner().endpoint().orElseThrow(), hop.type()).filter(it -> !RecordSet.canVary(hop.type()) || it.before().contents().asList().stream().map(RecordSet::type).anyMatch(RecordSet::canVary)).isPresent();
+    return SetEdit.last(hop.owner().endpoint().orElseThrow(), hop.type())
+        .filter(it ->
+            !RecordSet.canVary(hop.type())
+                || it.before().contents().asList().stream()
+                    .map(RecordSet::type)
+                    .anyMatch(RecordSet::canVary))
+        .isPresent();
   }
 
   /// @param origin the commit, or else the caller's reason

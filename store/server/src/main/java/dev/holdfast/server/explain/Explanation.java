@@ -83,17 +83,7 @@ public final class Explanation {
               "'holdfast records history %s' shows the changes that are known."
                   .formatted(query.name()));
     }
-    Optional<DomainName> doubtedZone =
-        route
-            .end()
-            .filter(it -> it.set().isEmpty())
-            .map(Route.Hop::apex)
-            .filter(records::mayHaveBeenDelegated);
-    doubtedZone.ifPresent(it ->
-        warnings.add(
-            "Zone %s was imported later. If that import created it, the answer was a referral."
-                .formatted(it)));
-    boolean isUncertain = !guessed.isEmpty() || doubtedZone.isPresent();
+    boolean isUncertain = !guessed.isEmpty();
     return describe(
             route, new HashSet<>(), (hop, findings) -> new PastFacts(records, hop, findings).add())
         .setUncertain(isUncertain)

@@ -88,8 +88,6 @@ final class PastRecords {
   /// Whether a zone began at each name at which one was created or deleted later.
   private final Map<DomainName, Boolean> wasApex = new HashMap<>();
 
-  private final Set<DomainName> imported = new HashSet<>();
-
   PastRecords(State state, JournalPages journal, Instant time) {
     this.state = state;
     this.journal = journal;
@@ -116,17 +114,6 @@ final class PastRecords {
         && wasApex.getOrDefault(name, state.zones().find(name).isPresent());
   }
 
-  /// The journal does not show whether an import has created its zone. This matters only if the
-  /// apex held what the delegation in the zone around it holds.
-  boolean mayHaveBeenDelegated(DomainName apex) {
-    return imported.contains(apex)
-        && state
-            .zones()
-            .zoneAbove(apex)
-            .filter(it -> it.contents(apex).equals(byName.get(apex).contents()))
-            .isPresent();
-  }
-
   void read(Collection<DomainName> names) {
     Set<DomainName> open = new HashSet<>(names);
     open.removeAll(byName.keySet());
@@ -136,7 +123,7 @@ final class PastRecords {
     search(
         () -> named(later(), searched),
         found -> {
-          noteZone(found.entry(), names);
+          noteZone(found.entry());
           if (open.remove(found.name())) {
             Held held = Held.of(found.name(), found.change().getBefore());
             byName.put(found.name(), held);
@@ -154,18 +141,12 @@ final class PastRecords {
     readEarlier(doubted);
   }
 
-  private void noteZone(AuditEntry entry, Collection<DomainName> names) {
-    for (DomainName name : names) {
-      if (entry.getSubjectsList().contains("zone " + name)) {
-        switch (entry.getCommand()) {
-          case "CreateZone" -> wasApex.putIfAbsent(name, false);
-          case "DeleteZone" -> wasApex.putIfAbsent(name, true);
-          case "ImportZone" -> imported.add(name);
-          default -> {
-            // No other command creates or deletes a zone.
-          }
-        }
-      }
+  private void noteZone(AuditEntry entry) {
+    if (!entry.getCreatedZone().isEmpty()) {
+      wasApex.putIfAbsent(DomainName.of(entry.getCreatedZone()), false);
+    }
+    if (!entry.getDeletedZone().isEmpty()) {
+      wasApex.putIfAbsent(DomainName.of(entry.getDeletedZone()), true);
     }
   }
 

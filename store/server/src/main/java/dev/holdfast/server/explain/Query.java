@@ -24,8 +24,7 @@ public record Query(
     return new Query(
         Names.read(Field.of("name"), request.getName()),
         given(request.getType()).map(Query::readType),
-        given(request.getClient())
-            .map(Query::readClient),
+        given(request.getClient()).map(Query::readClient),
         places);
   }
 
@@ -35,7 +34,8 @@ public record Query(
 
   /// Logs often show an IPv4 client as `::ffff:192.0.2.1`.
   private static Network readClient(String text) {
-    return Field.of("client").read(() -> ConditionText.subnet(text.replaceFirst("(?i)^::ffff:(?=\\d+\\.)", "")));
+    return Field.of("client")
+        .read(() -> ConditionText.subnet(text.replaceFirst("(?i)^::ffff:(?=\\d+\\.)", "")));
   }
 
   private static RecordType readType(String text) {

@@ -186,7 +186,12 @@ final class Route {
   /// The types at the end of the route, with those that have failed closed.
   List<RecordType> types() {
     return end().filter(it -> it.visit().match() instanceof NameMatch.Data).stream()
-        .map(it -> it.owner().wanted()).flatMap(it -> Stream.concat(it.contents().asList().stream().map(RecordSet::type), it.definition().pooled().stream().map(PooledSet::type))).distinct()
+        .map(it -> it.owner().wanted())
+        .flatMap(it ->
+            Stream.concat(
+                it.contents().asList().stream().map(RecordSet::type),
+                it.definition().pooled().stream().map(PooledSet::type)))
+        .distinct()
         .sorted()
         .toList();
   }
