@@ -58,6 +58,16 @@ Step ==
 
 RollBackSpec == Init /\ [][Step]_vars
 
+(* A planner opens a plan while others still wait.                         *)
+BeginEarly == OpenPlan /\ Witness
+
+(* An operator rolls back a plan that may still wait.                      *)
+UndoEarly(g) == RollBackPlan(g, Previous, FALSE) /\ Witness
+
+EarlyStep == BeginEarly \/ \E g \in Generations : Write(g, Endpoints) \/ Seal(g) \/ Enact(g) \/ UndoEarly(g)
+
+EarlySpec == Init /\ [][EarlyStep]_vars
+
 -----------------------------------------------------------------------------
 (* The endpoints at which plan g has replaced earlier addresses.           *)
 Authored(g) ==
@@ -69,6 +79,11 @@ RestoresWhatChanged ==
     [][\A g \in Generations : Undo(g) =>
           /\ {e \in Endpoints : Answer(e)' # Answer(e)} = Authored(g)
           /\ frozen' = frozen \cup Authored(g)]_vars
+
+(* After its roll-back, no enactor may change an endpoint with the rest of *)
+(* a plan.                                                                 *)
+RestStaysOut ==
+    [][\A g \in Sealed : UndoEarly(g) => \A e \in Covers(g) : (Accepts(g, e) => Holds(e, plans[g].content[e]))']_vars
 
 (* Neither later plans, nor clean-up, nor the names that a plan has added  *)
 (* may prevent the roll-back of its changes that are still live.           *)

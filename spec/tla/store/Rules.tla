@@ -24,7 +24,7 @@ ASSUME Without \subseteq
       "override consumed", "override uses", "override expires", "override scope",
       "only needed uses",
       "enactments bring", "only marked", "one use a plan",
-      "repair starts again",
+      "repair starts again", "rejected is refused",
       "restated stay", "change outlives restating", "added names stay",
       "min addresses", "nearer wins", "history limit" }
     \cup
@@ -177,6 +177,9 @@ FrozenInDeletion == "frozen in deletion" \notin Without
 
 \* A roll-back that is to freeze what it touched does so in the same step.
 RollBackFreezes == "roll-back freezes" \notin Without
+
+\* A plan that follows no files is refused where it has a rejected content.
+RejectedIsRefused == "rejected is refused" \notin Without
 
 \* The roll-back of a plan leaves alone what the plan only restated, and restores
 \* what it changed even if a later plan has restated that.

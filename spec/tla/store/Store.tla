@@ -177,7 +177,7 @@ AcceptsLifting(g, e, lifted) ==
     /\ e \in Covers(g)
     /\ IF Fence /\ OneStep THEN g > LiveGeneration(e) ELSE ~AlreadyLive(g, e)
     /\ ~IsHeldUp(e)
-    /\ ~IsAmong(rejections, e, plans[g].content[e])
+    /\ RejectedIsRefused => ~IsAmong(rejections, e, plans[g].content[e])
     /\ e \in lifted \/ GuardsPass(e, plans[g].content[e])
     /\ NoPredecessor \/ e \notin DOMAIN endpoints \/ LiveGeneration(e) \in Sealed
 

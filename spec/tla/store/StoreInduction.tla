@@ -100,6 +100,10 @@ Start ==
 
 StartInductive == Start /\ FloorIsAbove
 
+(* A roll-back needs two earlier generations, and draws a third.           *)
+StartBeforeRollBack == lastGeneration = MaxGeneration - 1 /\ StartInductive
+AnyRollBack         == \E e \in Endpoints, to \in Generations : RollBack(e, to)
+
 StartPromising ==
     /\ Quiet
     /\ lastGeneration \in 0..MaxGeneration

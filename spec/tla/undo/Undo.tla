@@ -80,7 +80,7 @@ Coming(n)  == IF Waiting(n) = {} THEN Planned(n) ELSE Stated(Max(Waiting(n)))
 (* The types at which `entry` has a value that is rejected at n.           *)
 Against(rejections, n, entry) == {r.type : r \in {r \in rejections : r.name = n /\ r.value = entry[r.type]}}
 
-(* The record sets of n that a plan with this entry leaves alone.          *)
+(* The marked record sets of n that this entry has not changed.            *)
 Kept(entry, n) ==
     If(MarksAreBySet \/ entry = Planned(n), live[n].mark.types \ Differing(entry, Planned(n)))
 
@@ -108,10 +108,10 @@ WriteDirectly(written, rejections) ==
 
 (* What a person writes also enters the copies, so that no abort undoes    *)
 (* it.                                                                     *)
-WriteByHand(written, rejections) ==
+WriteByHand(written, rejections, copies) ==
     /\ DOMAIN written \cap frozen = {}
     /\ WriteDirectly(written, rejections)
-    /\ LET Copy(n) == Taking(rollOut.copies[n], Differing(Has(n), Has(n)'), Has(n)')
+    /\ LET Copy(n) == Taking(copies[n], Differing(Has(n), Has(n)'), Has(n)')
        IN  rollOut' = [rollOut EXCEPT !.copies = [n \in {n \in DOMAIN @ : Copy(n) # Has(n)'} |-> Copy(n)]]
 
 -----------------------------------------------------------------------------
@@ -145,17 +145,22 @@ Plan(names) ==
     /\ Seal(commit, names)
     /\ UNCHANGED <<acts, asked>>
 
+(* The record sets that plan p leaves alone at n: the marked ones, and     *)
+(* those for which it has a rejected value.                                *)
+LeftOut(p, n) == Kept(Stated(p), n) \cup If(RejectedIsLeftOut, Against(rejected, n, Stated(p)))
+Allowed(p, n) == Taking(Stated(p), LeftOut(p, n), Has(n))
+
 Accepts(p, n) ==
     /\ p \in Waiting(n) /\ n \notin frozen
-    /\ RejectedIsRefused => Against(rejected, n, Merged(Stated(p), n)) = {}
-    /\ AbortHoldsZone /\ rollOut.phase = "aborted" => Merged(Stated(p), n) = Has(n)
+    /\ OtherSetsPass \/ LeftOut(p, n) = Kept(Stated(p), n)
+    /\ AbortHoldsZone /\ rollOut.phase = "aborted" => Allowed(p, n) = Has(n)
 
 (* An enactor makes a plan live at one name.  Another value from a newer   *)
 (* plan ends a rejection.                                                  *)
 EnactPlan(p, n) ==
     /\ Accepts(p, n) = TRUE
-    /\ \E wanted \in {Merged(Stated(p), n)} :
-        /\ live' = [live EXCEPT ![n] = Written(n, p, wanted, Mark(Stated(p), Kept(Stated(p), n), wanted))]
+    /\ \E wanted \in {Allowed(p, n)} :
+        /\ live' = [live EXCEPT ![n] = Written(n, p, wanted, Mark(Stated(p), LeftOut(p, n), wanted))]
         /\ rollOut' = IF Staged /\ wanted # Has(n)
                       THEN [phase |-> "running", copies |-> rollOut.copies @@ (n :> Has(n))] ELSE rollOut
     /\ rejected' = rejected \ If(CorrectionEndsRejection,
@@ -175,11 +180,11 @@ PassGate ==
 
 EditsOf(n, types) == SelectSeq(live[n].history, LAMBDA edit : Differing(edit.was, edit.is) \cap types # {})
 
-(* The edit that has brought the present value, if any.  An undo has only  *)
-(* returned to it.                                                         *)
-Origin(n, t) ==
+(* The edit that has brought a value, if any.  An undo has only returned   *)
+(* to it.                                                                  *)
+Origin(n, t, value) ==
     LET edits == SelectSeq(EditsOf(n, {t}), LAMBDA edit :
-                     edit.is[t] = Has(n)[t] /\ (UndoIsNoOrigin => edit.by # ByUndo))
+                     edit.is[t] = value /\ (UndoIsNoOrigin => edit.by # ByUndo))
     IN  If(edits # <<>>, {edits[1]})
 
 Awaited(p, n) == If(n \in plans[p].names, Differing(Merged(Stated(p), n), Has(n)))
@@ -208,15 +213,23 @@ IsCarried(p, n, t, edit) ==
 (* What n has without the values of the plans from `first` to p.           *)
 Restored(first, p, n) ==
     [t \in Types |->
-        LET own == {edit \in If(n \in plans[first].names, Origin(n, t)) :
+        LET own == {edit \in If(n \in plans[first].names, Origin(n, t, Has(n)[t])) :
                        edit.by \in first..p \/ IsCarried(p, n, t, edit)}
         IN  IF own = {} THEN Has(n)[t] ELSE (CHOOSE edit \in own : TRUE).was[t]]
+
+(* The copies without those of their values that a correction has replaced *)
+(* already.                                                                *)
+RevisedCopies(first, p) ==
+    [n \in DOMAIN rollOut.copies |-> [t \in Types |->
+        LET copy == rollOut.copies[n][t]
+            own  == {edit \in If(CopiesAreRevised /\ copy # Has(n)[t], Origin(n, t, copy)) : edit.by \in first..p}
+        IN  IF own = {} THEN copy ELSE (CHOOSE edit \in own : TRUE).was[t]]]
 
 (* The types at which their values have not reached n.  The planner        *)
 (* repeats a value that was overtaken or aborted.                          *)
 Unreached(first, p, n) ==
     {t \in Awaited(first, n) :
-        p > live[n].fence \/ (OvertakenIsRejected /\ \A edit \in Origin(n, t) : edit.to < first)}
+        p > live[n].fence \/ (OvertakenIsRejected /\ \A edit \in Origin(n, t, Has(n)[t]) : edit.to < first)}
 
 -----------------------------------------------------------------------------
 (* The roll-back                                                           *)
@@ -248,15 +261,15 @@ MarkAfterRollBack(n, wanted, rejections) ==
 (* Gives the names the values `earlier`, and rejects the values `undone`   *)
 (* and `unreached`.  A name that a rejected value was about to reach is    *)
 (* written too, so that it gets the mark.                                  *)
-RollBack(earlier, undone, unreached, whole) ==
+RollBack(earlier, copies, undone, unreached, whole) ==
     \E others \in {InRollOut(undone, whole)} :
     \E all \in {Adding(Adding(rejected, undone \cup unreached), others)} :
         LET restored == {n \in Names : earlier[n] # Has(n)}
-            restated == {n \in {r.name : r \in unreached \cup others} \ frozen :
-                            UnreachedIsMarked /\ Against(all, n, Coming(n)) # {}}
-        IN  /\ (restored # {} \/ all # rejected) = TRUE
+            restated == {n \in {r.name : r \in unreached \cup others} \ frozen : Against(all, n, Coming(n)) # {}}
+        IN  /\ (restored # {} \/ all # rejected \/ copies # rollOut.copies) = TRUE
             /\ WriteByHand([n \in restored \cup restated |->
-                               Written(n, ByUndo, earlier[n], MarkAfterRollBack(n, earlier[n], all))], all)
+                               Written(n, ByUndo, earlier[n], MarkAfterRollBack(n, earlier[n], all))],
+                           all, copies)
             /\ UNCHANGED <<commit, plans, frozen>>
 
 -----------------------------------------------------------------------------
@@ -284,7 +297,7 @@ InFiles(values) == {set \in Names \X Types : <<set[1], set[2], Repo[commit][set[
 RollBackPlan(p) ==
     /\ Act("roll back plan") /\ p \in DOMAIN plans
     /\ \E first \in {First(p)} : \E earlier \in {TLCEval([n \in Names |-> Restored(first, p, n)])} :
-          RollBack(earlier,
+          RollBack(earlier, RevisedCopies(first, p),
                    UNION {Rejections(n, Differing(Has(n), earlier[n]), Has(n), p) : n \in Names},
                    If(UnreachedIsRejected, UNION {Rejections(n, Unreached(first, p, n), Stated(p), p) : n \in Names}),
                    {plans[p].commit})
@@ -302,7 +315,7 @@ RollBackName(n, types) ==
            changed == Differing(edit.was, edit.is) \cap types
            names   == {n} \cup If(rollOut.phase = "running", {m \in Names : Waiting(m) # {}})
            meant   == If(edit.by \in DOMAIN plans, {<<m, t, Has(n)[t]>> : m \in names, t \in changed})
-       IN  /\ RollBack([m \in Names |-> Taking(Has(m), If(m = n, changed), edit.was)],
+       IN  /\ RollBack([m \in Names |-> Taking(Has(m), If(m = n, changed), edit.was)], rollOut.copies,
                        If(edit.by \in DOMAIN plans, Rejections(n, changed, Has(n), edit.by)), {}, {})
            /\ asked' = [asked EXCEPT !.undone    = (@ \ Brought) \cup meant,
                                      !.overruled = @ \cup InFiles(meant \cup Removed)]
@@ -342,7 +355,8 @@ GiveBackPlan(p) ==
 Put(n, t) ==
     /\ Act(IF t = "A" THEN "put A" ELSE "put TXT") /\ Has(n)[t] # "put" /\ ~NeedsPlan(Repo[commit], n)
     /\ LET wanted == [Has(n) EXCEPT ![t] = "put"]
-       IN  WriteByHand(n :> Written(n, ByPut, wanted, Mark(Coming(n), Kept(Coming(n), n) \cup {t}, wanted)), rejected)
+       IN  WriteByHand(n :> Written(n, ByPut, wanted, Mark(Coming(n), Kept(Coming(n), n) \cup {t}, wanted)),
+                       rejected, rollOut.copies)
     /\ asked' = [asked EXCEPT !.overruled = @ \cup {<<n, t>>}]
     /\ UNCHANGED <<commit, plans, frozen>>
 
@@ -411,8 +425,8 @@ OthersGoOn ==
 PutsStay ==
     [][acts' = acts => \A value \in Removed : value[3] = "put" => <<value[1], value[2]>> \notin asked.overruled]_vars
 
-(* This property is not promised.  An abort must not return to a value     *)
-(* that was rolled back.                                                   *)
+(* An abort must not return to a value that was rolled back, because a     *)
+(* failing gate is no person.                                              *)
 AbortBringsNothingUndone ==
     [][rollOut.phase = "running" /\ rollOut'.phase = "aborted" => Brought \cap asked.undone = {}]_vars
 

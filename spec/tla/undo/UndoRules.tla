@@ -6,9 +6,9 @@ CONSTANT Without    \* the rules switched off; {} is the store as it is
 
 ASSUME Without \subseteq
     { "unreached is rejected", "overtaken is rejected",
-      "roll-out is rejected", "rejected is refused", "abort holds zone",
-      "repeat stands for plan", "carried is restored",
-      "overtaken is carried", "undo is no origin", "unreached is marked",
+      "roll-out is rejected", "rejected is left out", "copies are revised",
+      "abort holds zone", "repeat stands for plan", "carried is restored",
+      "overtaken is carried", "undo is no origin", "other sets pass",
       "correction is unmarked", "marks are by set",
       "correction ends rejection", "only newer corrects",
       "give-back ends rejection", "freeze stops plans",
@@ -27,8 +27,11 @@ OvertakenIsRejected == "overtaken is rejected" \notin Without
 \* wait for it.
 RollOutIsRejected == "roll-out is rejected" \notin Without
 
-\* No plan brings a rejected value, even to a name without a mark.
-RejectedIsRefused == "rejected is refused" \notin Without
+\* A plan leaves a rejected value out, even at a name without a mark.
+RejectedIsLeftOut == "rejected is left out" \notin Without
+
+\* The roll-back of a plan takes its values out of what an abort would restore.
+CopiesAreRevised == "copies are revised" \notin Without
 
 \* Between an abort and the resume, no plan changes a name.
 AbortHoldsZone == "abort holds zone" \notin Without
@@ -45,8 +48,8 @@ OvertakenIsCarried == "overtaken is carried" \notin Without
 \* It includes the values that an undo has brought back.
 UndoIsNoOrigin == "undo is no origin" \notin Without
 
-\* A name that a rejected value was about to reach gets the mark too.
-UnreachedIsMarked == "unreached is marked" \notin Without
+\* A rejected value does not hold up the other record sets of its name.
+OtherSetsPass == "other sets pass" \notin Without
 
 \* The mark leaves out a correction that waits.
 CorrectionIsUnmarked == "correction is unmarked" \notin Without

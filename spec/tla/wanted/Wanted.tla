@@ -140,12 +140,17 @@ Completed(entry, wanted) == Taking(entry, {t \in Types : entry[t] = "kept"}, wan
 Outlasting(entry, mark) ==
     If(HandEditsStay /\ Completed(entry, mark.planned) = mark.planned, mark.types)
 
+(* A plan also leaves the record sets alone for which it has a rejected    *)
+(* value.                                                                  *)
+LeftOut(entry, n) ==
+    Outlasting(entry, live[n].mark) \cup {pair[1] : pair \in {it \in live[n].rejected : entry[it[1]] = it[2]}}
+
 (* What n wants once a plan with this entry is live.                       *)
 Merged(entry, n) ==
-    Taking(Completed(entry, live[n].wanted), Outlasting(entry, live[n].mark), live[n].wanted)
+    Taking(Completed(entry, live[n].wanted), LeftOut(entry, n), live[n].wanted)
 
 MarkAfterPlan(entry, n) ==
-    Mark(Completed(entry, live[n].wanted), Outlasting(entry, live[n].mark), Merged(entry, n))
+    Mark(Completed(entry, live[n].wanted), LeftOut(entry, n), Merged(entry, n))
 
 Ahead(p)   == {n \in DOMAIN plans[p].entries : plans[p].generation > live[n].fence}
 Waiting(n) == {p \in DOMAIN plans : n \in Ahead(p)}
@@ -157,9 +162,6 @@ MarkAfterHand(n, wanted) ==
                    ELSE IF name.mark # NoMark THEN name.mark.planned ELSE name.wanted
         earlier == IF Waiting(n) # {} THEN Outlasting(Coming(n), name.mark) ELSE name.mark.types
     IN  Mark(planned, earlier \cup Differing(name.wanted, wanted), wanted)
-
-(* The pairs <<type, value>> that `wanted` has at these types.             *)
-Pairs(wanted, types) == {<<t, wanted[t]>> : t \in types}
 
 -----------------------------------------------------------------------------
 (* Edits.  An edit of a name is [wanted, mark, rejected, isUndo].          *)
@@ -333,7 +335,6 @@ HasLostItsPlan(n) == \E p \in DOMAIN plans : plans[p].generation = live[n].fence
 Accepted(p, slice) ==
     LET open == {n \in (slice \cap IF Fence THEN Ahead(p) ELSE DOMAIN plans[p].entries) \ frozen :
                     \E edit \in {EditOf(p, n)} :
-                        /\ Pairs(edit.wanted, Types) \cap live[n].rejected = {}
                         /\ ~IsUnchecked(n, edit.wanted) /\ ~IsDead(n, edit.wanted)
                         /\ edit.isUndo \/ ~IsTooFast(live[n], edit.wanted)
                         /\ NoPredecessor \/ ~HasLostItsPlan(n)}
@@ -489,11 +490,12 @@ Undone(p, n) ==
         LET edits == SelectSeq(live[n].history, LAMBDA edit : t \in edit.types)
         IN  IF edits # <<>> /\ edits[1].plan = p THEN edits[1].was[t] ELSE live[n].wanted[t]]
 
-(* Whether plan p is the only one that waits, and no plan was repeated,    *)
-(* overtaken or undone.  Undo.tla has the other roll-backs.                *)
+(* Whether no other plan waits, no later one is being rolled out, and none *)
+(* was repeated, overtaken or undone.  Undo.tla has the other roll-backs.  *)
 IsPlain(p) ==
     \A q \in DOMAIN plans :
         /\ q = p \/ plans[q].version # plans[p].version
+        /\ q > p => DOMAIN rollOut.copies = {}
         /\ \A n \in DOMAIN plans[q].entries :
               LET edits == {live[n].history[i] : i \in DOMAIN live[n].history} IN
               /\ (q = p /\ n \in Ahead(p) \ frozen) \/ \E edit \in edits : edit.plan = q
@@ -509,7 +511,7 @@ UndoOf(p, n) ==
         planned == Taking(known, types, Done(p, n))
     IN  [wanted   |-> Undone(p, n),
          mark     |-> Mark(planned, live[n].mark.types \cup types, Undone(p, n)),
-         rejected |-> live[n].rejected \cup Pairs(Done(p, n), types),
+         rejected |-> live[n].rejected \cup {<<t, Done(p, n)[t]>> : t \in types},
          isUndo   |-> TRUE]
 
 (* An operator rolls a plan back.                                          *)

@@ -37,6 +37,10 @@ final class HistoryMutations {
             "PutRecordSets",
             edit("endpoint/Endpoint.java", "return past;", "return history;")),
         ONE_CONTENT_REMEMBERED,
+        Mutation.ofHistory(
+            "a rejected content not refused",
+            "Enact",
+            edit("protocol/write/RejectedValues.java", "|| !isPlan()", "|| true")),
         Mutation.of(
             "a change that changes nothing remembered",
             "",

@@ -17,11 +17,12 @@ class ModuleComparisonIT {
 
   @ParameterizedTest
   @CsvSource({
-    "Wanted,           EnactPlan Refresh PassGate Put GiveBack RollBack",
+    "Wanted,           EnactPlan Refresh PassGate Put GiveBack",
     "Wanted_regions,   Refresh",
     "Policies_old,     EnactPlan Refresh",
     "ZoneGuard,        Enact",
     "ZoneGuard_budget, Enact Put",
+    "Undo_long,        EnactPlan RollBackPlan RollBackName",
     "Head_long,        PlanAtOnce SealPlan Retire",
     "Versions_three_long, OfferVersions",
     "Retirement,       Delete"

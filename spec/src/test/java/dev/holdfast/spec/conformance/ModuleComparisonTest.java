@@ -24,7 +24,7 @@ class ModuleComparisonTest {
     "Wanted_split_pool,   EnactPlan",
     "Wanted_undo,         EnactPlan Refresh GiveBack RollBack",
     "Wanted_budget,       EnactPlan Put",
-    "Wanted_new_names,    EnactPlan PassGate RollBack",
+    "Wanted_new_names,    EnactPlan PassGate",
     "Wanted_kept,         EnactPlan",
     "Verdicts_schedule,   EnactPlan Forget",
     "Policies,            Refresh",
@@ -33,7 +33,7 @@ class ModuleComparisonTest {
     "Head_teams,          PlanAtOnce Delete",
     "Versions_unordered,  OfferVersions",
     "Returns,             GiveBack",
-    "Undo_retried,        EnactPlan RollBackPlan",
+    "Undo_retried,        RollBackPlan RollBackName",
     "Undo_overtaken,      EnactPlan RollBackPlan",
     "Retirement_together, Delete"
   })

@@ -30,7 +30,21 @@ final class UndoMutations {
             "Undo",
             "a rejected value enacted",
             "EnactPlan",
+            edit(
+                "protocol/write/RejectedValues.java",
+                "edit.wanted().taking(types, name.wanted())",
+                "Optional.of(edit.wanted())"),
             edit("protocol/write/RejectedValues.java", "|| !isPlan()", "|| true")),
+        Mutation.in(
+            "Undo_overtaken",
+            "a rejected value that holds up its whole name",
+            "EnactPlan",
+            edit("protocol/write/Proposals.java", "rejected.allowed(name, stated)", "stated")),
+        Mutation.in(
+            "Undo_twice",
+            "an undone value left in the copies",
+            "RollBackPlan",
+            edit("protocol/undo/RollOutCopies.java", "copies != rollOut.copies()", "false")),
         Mutation.in(
             "Undo_overtaken",
             "a plan that passes an abort",
@@ -73,7 +87,7 @@ final class UndoMutations {
             "Undo_overtaken",
             "a mark that ends with any edit of its name",
             "EnactPlan",
-            edit("endpoint/HandEdits.java", "this == BY_NAME", "true")),
+            edit("endpoint/HandEdits.java", "return this == BY_NAME", "return true")),
         Mutation.in(
             "Undo_retried",
             "a rejection that outlasts its correction",

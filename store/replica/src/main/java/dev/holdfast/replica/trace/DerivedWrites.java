@@ -11,7 +11,6 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.rollout.RollOut;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.util.Collection;
@@ -56,6 +55,7 @@ final class DerivedWrites {
       NameState name = before.zones().at(owner);
       if (wasSelected(name)
           || plan.contents().intents().containsKey(owner)
+          || (plan.origin().followsFiles() && mayKeepSets(before, name))
           || (plan.isOfDefiningPlanner() && name.provenance() instanceof Provenance.ByHand)) {
         return true;
       }
@@ -90,9 +90,18 @@ final class DerivedWrites {
         .anyMatch(it -> it.generation() != to);
   }
 
-  /// During a roll-out, a roll-back also restates the other names that wait for the undone value.
+  private static boolean mayKeepSets(State before, NameState name) {
+    return !before.rejections().at(name.owner()).isEmpty()
+        || name.provenance() instanceof Provenance.InDoubt;
+  }
+
+  /// During a roll-out, a roll-back also revises the copies, and restates the other names that wait
+  /// for the undone value.
   private static boolean isInRollOut(NameState name) {
-    return name.zone().flatMap(Zone::rollOut).filter(RollOut::isRunning).isPresent();
+    return name.zone()
+        .flatMap(Zone::rollOut)
+        .filter(it -> it.isRunning() || it.isAborted())
+        .isPresent();
   }
 
   /// Whether the roll-back of a plan concerns more than the changes that this plan has made itself.
@@ -104,8 +113,10 @@ final class DerivedWrites {
     return edits.firstGeneration() != plan.generation()
         || edits
             .names()
-            .anyMatch(
-                name -> name.generation() < plan.generation() || !edits.unreached(name).isEmpty());
+            .anyMatch(name ->
+                name.generation() < plan.generation()
+                    || !edits.unreached(name).isEmpty()
+                    || isInRollOut(name));
   }
 
   private static boolean isUndoneAsAWhole(State before, NameState name, long plan) {
