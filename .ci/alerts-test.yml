@@ -74,6 +74,18 @@ tests:
           - exp_labels: {severity: page, instance: n1}
             exp_annotations: {summary: n1 found a copy of the store that differs, runbook: runbook.md#HoldfastCopyDiffers}
 
+  - name: a journal fails, and another one only for a moment
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_journal_failing{instance="n1"}', values: '0x10 1x10'}
+      - {series: 'holdfast_journal_failing{instance="n2"}', values: '0x14 1 0x5'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HoldfastJournalFailing
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: The journal of n1 loses entries, runbook: runbook.md#HoldfastJournalFailing}
+
   - name: a snapshot fails
     interval: 1m
     input_series:

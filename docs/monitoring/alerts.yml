@@ -94,6 +94,14 @@ groups:
           summary: '{{ $labels.instance }} could not write a snapshot'
           runbook: runbook.md#HoldfastSnapshotFailed
 
+      - alert: HoldfastJournalFailing
+        expr: holdfast_journal_failing == 1
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The journal of {{ $labels.instance }} loses entries'
+          runbook: runbook.md#HoldfastJournalFailing
+
       # Only the leader counts, because a node that is cut off sees all reports expire.
       - alert: HoldfastNamesFailing
         expr: >-

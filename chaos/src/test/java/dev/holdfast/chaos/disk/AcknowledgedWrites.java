@@ -5,15 +5,21 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.EmptyZone;
+import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.testing.TestSize;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
+import dev.holdfast.v1.ReadJournalRequest;
+import dev.holdfast.v1.ReadJournalResponse;
 import dev.holdfast.v1.RecordSet;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -114,6 +120,28 @@ final class AcknowledgedWrites implements AutoCloseable {
             .collect(Collectors.toSet());
     assertThat(owed).hasSizeGreaterThan(PROGRESS);
     assertThat(found).containsAll(owed);
+  }
+
+  /// Checks that the journal, as `node` returns it, has every acknowledged write exactly once.
+  void assertAllInJournal(NodeProcess node) {
+    Set<String> owed = Set.copyOf(acknowledged);
+    List<String> found = new ArrayList<>();
+    ReadJournalRequest.Builder request = ReadJournalRequest.newBuilder().setChangesOnly(true);
+    try (HoldfastClient reader =
+        HoldfastClient.connect(
+            List.of(node.grpcAddress()),
+            new ClientOptions("ledger", TestTimeouts.WAIT, TestTimeouts.WAIT))) {
+      do {
+        ReadJournalResponse page = reader.audit().journal(request.build());
+        assertThat(page.getGapsList()).isEmpty();
+        page.getEntriesList().forEach(it -> found.add(it.getChanges(0).getNames(0)));
+        request.setAfterSequence(page.getContinueFrom());
+      } while (request.getAfterSequence() != 0);
+    }
+    assertThat(found)
+        .filteredOn(owed::contains)
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(owed);
   }
 
   @Override

@@ -55,10 +55,16 @@ class SmallDiskIT {
                     .formatted(node.id()));
         assertOtherRequestsSucceed(ledger, node);
 
+        await()
+            .atMost(TIMEOUT)
+            .untilAsserted(
+                () -> assertThat(node.dataFolder().resolve("journal")).isEmptyDirectory());
+
         Files.delete(ballast);
         ledger.awaitProgress();
         assertThat(node.isAlive()).isTrue();
         ledger.assertNothingLost();
+        await().atMost(TIMEOUT).untilAsserted(() -> ledger.assertAllInJournal(node));
       } finally {
         node.kill();
         disk.close();

@@ -110,7 +110,7 @@ public final class AuditText {
             + (gap.hasUntil() ? " up to " + Times.print(gap.getUntil()) : "");
     String cause =
         switch (gap.getCause()) {
-          case CAUSE_NOT_KEPT, CAUSE_UNSPECIFIED, UNRECOGNIZED -> "they are no longer kept";
+          case CAUSE_NOT_KEPT, CAUSE_UNSPECIFIED, UNRECOGNIZED -> "no journal keeps them";
           case CAUSE_SNAPSHOT -> "the node went on from a snapshot";
           case CAUSE_OVERLOAD -> "changes came faster than the node could write them";
           case CAUSE_NOT_WRITTEN -> "the node could not write them";

@@ -29,18 +29,21 @@ final class FileSearch {
 
   private final Query query;
   private final Page page;
+  private final JournalGap.Cause causeAtEnd;
   private long work;
 
-  private FileSearch(ReadJournalRequest request) {
+  private FileSearch(Journal journal, ReadJournalRequest request) {
+    causeAtEnd =
+        journal.isOff() ? JournalGap.Cause.CAUSE_NOT_KEPT : JournalGap.Cause.CAUSE_NOT_WRITTEN;
     query = new Query(request);
     page = new Page(request);
   }
 
   /// @param request has its `before_sequence` set
-  static ReadJournalResponse page(Path folder, ReadJournalRequest request) {
-    FileSearch search = new FileSearch(request);
+  static ReadJournalResponse page(Journal journal, ReadJournalRequest request) {
+    FileSearch search = new FileSearch(journal, request);
     if (request.getBeforeSequence() - 1 > request.getAfterSequence()) {
-      search.searchFolder(folder, new Position(request.getBeforeSequence() - 1, 0));
+      search.searchFolder(journal.folder(), new Position(request.getBeforeSequence() - 1, 0));
     }
     return search.page.response();
   }
@@ -65,10 +68,7 @@ final class FileSearch {
       Position last = isNewest ? end : segments.get(i + 1).first().previous();
       if (query.overlaps(segment.first(), last)) {
         steps.add(() ->
-            searchSegment(
-                segment,
-                last,
-                isNewest ? JournalGap.Cause.CAUSE_NOT_WRITTEN : JournalGap.Cause.CAUSE_DAMAGED));
+            searchSegment(segment, last, isNewest ? causeAtEnd : JournalGap.Cause.CAUSE_DAMAGED));
       }
     }
     page.run(steps);

@@ -4,6 +4,7 @@ import dev.holdfast.contract.DaemonThreads;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.server.call.CallDeadline;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.journal.Block.Position;
 import dev.holdfast.v1.JournalGap;
@@ -16,6 +17,7 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -34,11 +36,9 @@ public final class Journal implements AutoCloseable {
 
   private static final Duration FLUSH_EVERY = Duration.ofSeconds(1);
   private static final Duration LOSS_REPORTED_FOR = Duration.ofMinutes(10);
-  private static final Duration CLOSE_WAIT = Duration.ofSeconds(60);
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
   /// A reader waits for the writer in slices, so that a pause of the process uses up only one.
-  private static final int READER_SLICES = 1_000;
-
   private static final Duration READER_SLICE = Duration.ofMillis(3);
 
   /// Estimates of the heap that a queued step keeps alive of its two states.
@@ -124,14 +124,14 @@ public final class Journal implements AutoCloseable {
   }
 
   private void start() {
-    if (options.maxBytes() > 0 && !isStarted.get() && isStarted.compareAndSet(false, true)) {
+    if (!isOff() && !isStarted.get() && isStarted.compareAndSet(false, true)) {
       thread.start();
     }
   }
 
   /// Queues an applied step.
   public void add(Replica.Step step) {
-    if (options.maxBytes() == 0) {
+    if (isOff()) {
       return;
     }
     start();
@@ -299,7 +299,7 @@ public final class Journal implements AutoCloseable {
   private void attempt(FileWork work) {
     try {
       work.run();
-    } catch (IOException | RuntimeException failed) {
+    } catch (IOException | RuntimeException | OutOfMemoryError failed) {
       fail(
           "the journal cannot be written (%s); check the disk and the folder %s"
               .formatted(failed, options.folder()),
@@ -307,7 +307,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  private void fail(String warning, Optional<Exception> cause) {
+  private void fail(String warning, Optional<Throwable> cause) {
     if (failure.isEmpty()) {
       LOG.atWarn().setCause(cause.orElse(null)).log("Entries are lost: {}", warning);
       losses.incrementAndGet();
@@ -316,10 +316,16 @@ public final class Journal implements AutoCloseable {
     writer = Optional.empty();
   }
 
-  /// Waits a few seconds at most until the files have all that they will get up to `sequence`.
+  /// Waits until the files have all that they will get up to `sequence`, but leaves the current
+  /// call half of its time.
   void awaitWritten(long sequence) {
     awaited.accumulateAndGet(sequence, Math::max);
-    for (int i = 0; i < READER_SLICES && isPending(sequence); i++) {
+    long nanos =
+        CallDeadline.ofThisCall()
+            .map(it -> it.timeRemaining(TimeUnit.NANOSECONDS) / 2)
+            .orElse(Long.MAX_VALUE);
+    long slices = Math.min(nanos, LONGEST_WAIT.toNanos()) / READER_SLICE.toNanos();
+    for (long i = 0; i < slices && isPending(sequence); i++) {
       LockSupport.unpark(thread);
       LockSupport.parkNanos(READER_SLICE.toNanos());
     }
@@ -331,6 +337,10 @@ public final class Journal implements AutoCloseable {
       boolean isInSnapshot = offered.sequence() == 0 && sequence <= startedAt;
       return thread.isAlive() && settled < sequence && !isInSnapshot;
     }
+  }
+
+  boolean isOff() {
+    return options.maxBytes() == 0;
   }
 
   Path folder() {
@@ -366,7 +376,7 @@ public final class Journal implements AutoCloseable {
     isClosed = true;
     LockSupport.unpark(thread);
     try {
-      if (thread.isAlive() && !thread.join(CLOSE_WAIT)) {
+      if (thread.isAlive() && !thread.join(LONGEST_WAIT)) {
         LOG.warn("The journal has not written its last entries in time; check the disk");
       }
     } catch (InterruptedException _) {

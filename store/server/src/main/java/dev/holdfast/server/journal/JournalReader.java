@@ -52,7 +52,7 @@ public final class JournalReader implements JournalPages {
     // A node that is behind must report the rest as a gap to the node that asks.
     long last = request.getOwnFilesOnly() ? asked : Math.min(asked, newest);
     ReadJournalRequest bounded = request.toBuilder().setBeforeSequence(last + 1).build();
-    ReadJournalResponse own = FileSearch.page(journal.folder(), bounded);
+    ReadJournalResponse own = FileSearch.page(journal, bounded);
     ReadJournalResponse all =
         request.getOwnFilesOnly() || own.getGapsCount() == 0
             ? own

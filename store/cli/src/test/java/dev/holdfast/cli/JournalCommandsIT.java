@@ -1,0 +1,185 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.server.TestCluster;
+import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.v1.ReportBackendsRequest;
+import dev.holdfast.wanted.HealthCheck;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Goal: `records history` and `audit` show what a name had and who changed it, or a gap.
+@Tag("thorough")
+class JournalCommandsIT {
+  private static final String ZONE = "eu.example.";
+  private static final String WWW = "www." + ZONE;
+
+  @TempDir private Path plans;
+  @AutoClose private TestCluster cluster;
+
+  private void start(TestCluster started) {
+    cluster = started;
+    done("zone", "create", ZONE, "--name-server", "ns1.example.net.");
+  }
+
+  @Test
+  void theAuditLogAndTheHistoryShowThePlanThatChangedAName() throws IOException {
+    start(TestCluster.start());
+    submit("www: {type: A, ttl: 5, value: 192.0.2.1}");
+    String between = Instant.now().toString();
+    submit("www: {type: A, ttl: 5, value: 192.0.2.66}");
+    submit("www: {type: A, ttl: 5, value: 192.0.2.66}\napi: {type: A, ttl: 5, value: 192.0.2.3}");
+
+    assertThat(done("audit", "--since", between))
+        .contains("    www.eu.example.\n      - 5 A 192.0.2.1\n      + 5 A 192.0.2.66\n");
+    assertThat(done("audit", WWW, "--until", between))
+        .contains("+ 5 A 192.0.2.1")
+        .doesNotContain("192.0.2.66", "CreateZone");
+    assertThat(done("records", "history", WWW, "--since", between, "--until", between))
+        .contains("192.0.2.1")
+        .doesNotContain("192.0.2.66");
+    assertThat(done("records", "history", WWW, "--limit", "1"))
+        .contains("192.0.2.66", "Earlier versions are not shown")
+        .doesNotContain("192.0.2.1");
+    assertThat(done("records", "history", WWW, "--limit", "2")).doesNotContain("not shown");
+    String live =
+        Pattern.compile("(\\d+) \\(live\\)")
+            .matcher(done("records", "history", WWW))
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+    done("plan", "rollback", "--plan", live, "--reason", "wrong address");
+    assertThat(done("records", "get", WWW)).contains("192.0.2.1");
+  }
+
+  @Test
+  void theHistoryHasAnOutageAfterLaterFlapsAndARestart() throws IOException {
+    start(TestCluster.start());
+    report(2, "");
+    submit(
+        """
+        www:
+          type: A
+          ttl: 5
+          value: 127.0.0.2
+          octodns: {healthcheck: {protocol: TCP, port: 80}}
+          dynamic:
+            pools: {main: {values: [{value: 127.0.0.2}, {value: 127.0.0.3}, {value: 127.0.0.4}]}}
+            rules: [{pool: main}]
+        """);
+    Stream.of(2, 4, 4, 4, 4, 4, 4).forEach(this::flap);
+
+    cluster.restart(it -> it);
+
+    String history = done("records", "history", WWW);
+    assertThat(history)
+        .containsOnlyOnce("127.0.0.2 is down")
+        .contains("check of 127.0.0.2: connection refused")
+        .doesNotContain("gap");
+    assertThat(history.lines().filter(it -> it.contains("(health)")))
+        .hasSize(14)
+        .allMatch(it -> it.startsWith("- "));
+  }
+
+  @Test
+  void aNodeAsksAnotherForItsGapAndShowsItWhenAlone() {
+    start(
+        TestCluster.startThree(
+            it -> it.id().equals("n1") ? it.with("journal.max_size", "off") : it));
+    done("zone", "keep-history", ZONE, "1");
+    Stream.of(1, 2, 3).forEach(host -> done("records", "put", WWW, "5", "A", "192.0.2." + host));
+    List<String> first = cluster.grpcAddresses().subList(0, 1);
+
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .untilAsserted(() ->
+            assertThat(Cli.at(first, "records", "history", WWW).out())
+                .containsPattern("\\[\\d+] .*192.0.2.1")
+                .doesNotContain("gap"));
+
+    cluster.all().subList(1, 3).forEach(cluster::stop);
+    assertThat(Cli.at(first, "records", "history", WWW, "--local").out())
+        .containsSubsequence("192.0.2.3", "192.0.2.2", "gap", "are missing")
+        .doesNotContain("192.0.2.1");
+    Cli audit = Cli.at(first, "audit", "--local").succeeded();
+    assertThat(audit.out()).contains("PutRecordSets");
+    assertThat(audit.err()).contains("lack the records before and after");
+  }
+
+  @Test
+  void statusAndMetricsShowAJournalThatCannotWriteWhileChangesGoOn() throws IOException {
+    cluster = TestCluster.start();
+    Path folder = cluster.leader().config().dataFolder().resolve("journal");
+    cluster.stop(cluster.leader());
+    Files.move(folder, folder.resolveSibling("away"));
+    Files.createFile(folder);
+    cluster.startStopped();
+
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .untilAsserted(() ->
+            assertThat(Cli.at(cluster.grpcAddresses(), "status").out())
+                .contains("the journal cannot be written"));
+    assertThat(cluster.leader().currentMetrics()).contains("\nholdfast_journal_failing 1.0\n");
+    start(cluster);
+  }
+
+  private void flap(int host) {
+    for (String problem : List.of("connection refused", "")) {
+      report(host, problem);
+      try (HoldfastClient client = cluster.client("ada")) {
+        await()
+            .atMost(TestTimeouts.WAIT)
+            .until(() ->
+                client
+                        .recordSets()
+                        .find(WWW)
+                        .orElseThrow()
+                        .getRecordSets(0)
+                        .getValuesList()
+                        .contains("127.0.0." + host)
+                    == problem.isEmpty());
+      }
+    }
+  }
+
+  /// Reports the three backends as a planner does. The other two are up.
+  private void report(int host, String problem) {
+    HealthCheck.Options check = new HealthCheck.Options(HealthCheck.Protocol.TCP, 80, "", "");
+    ReportBackendsRequest.Builder report =
+        ReportBackendsRequest.newBuilder().setPlanner("planner-1");
+    for (int each : List.of(2, 3, 4)) {
+      report
+          .addBackendsBuilder()
+          .setCheck(check.at(RdataText.parse(RecordType.A, "127.0.0." + each)).key())
+          .setProblem(each == host ? problem : "");
+    }
+    try (HoldfastClient client = cluster.client("ada")) {
+      client.backends().report(report.build());
+    }
+  }
+
+  private void submit(String file) throws IOException {
+    Files.writeString(plans.resolve(ZONE + "yaml"), file);
+    done("plan", "submit", plans.toString(), "--enact");
+  }
+
+  private String done(String... arguments) {
+    return Cli.at(cluster.grpcAddresses(), arguments).succeeded().out();
+  }
+}
