@@ -12,6 +12,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,7 +69,7 @@ final class Chromium implements AutoCloseable {
         problems.add(message.text());
       }
     });
-    String host = address.replaceFirst("/console.*", "/");
+    String host = URI.create(address).resolve("/").toString();
     page.onRequest(request -> {
       if (!request.url().startsWith(host)) {
         problems.add("a request to " + request.url());

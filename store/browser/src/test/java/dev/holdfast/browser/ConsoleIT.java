@@ -24,15 +24,13 @@ import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
-import dev.holdfast.v1.AllowedNetworks;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.GrantedOverride;
-import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.ListFreezesRequest;
 import dev.holdfast.v1.RequestHeader;
-import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.UndrainRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +64,11 @@ class ConsoleIT {
     // The example data fill the usual heap of a small node. The last -Xmx counts.
     ClusterOptions small = ClusterOptions.small("console");
     List<String> jvm = Stream.concat(small.jvm().stream(), Stream.of("-Xmx384m")).toList();
-    cluster = Cluster.start(small.withJvm(jvm));
+    cluster =
+        Cluster.start(
+            small
+                .withJvm(jvm)
+                .withElectionTimeout(TestTimeouts.ELECTION_MIN, TestTimeouts.ELECTION_MAX));
     try (HoldfastClient client = cluster.client("ada")) {
       sealed = new ExampleData(client).create();
       new ExampleData(client).reportDrift();
@@ -179,33 +181,27 @@ class ConsoleIT {
       assertThat(page.locator("main")).containsText("rolled back: the test asks for it");
       press(page, "Unfreeze");
       confirm(page, "Unfreeze");
-      assertThat(page.locator("main .problem")).hasCount(0);
+      assertThat(page.locator(".frozen")).hasCount(0);
     }
   }
 
   @Test
   void previewOfRollBackShowsRuleThatAnOverrideLifts() {
-    try (Page page = open("endpoint/hostile.eu.example.");
+    String name = "token.eu.example.";
+    try (Page page = open("endpoint/" + name);
         HoldfastClient client = cluster.client("ada")) {
-      client
-          .guards()
-          .set(
-              SetGuardsRequest.newBuilder()
-                  .setZone("eu.example.")
-                  .setEndpoint("hostile.eu.example.")
-                  .setSettings(
-                      GuardSettings.newBuilder()
-                          .setAllowedNetworks(
-                              AllowedNetworks.newBuilder().addNetworks("192.0.2.9/32")))
-                  .build());
-      press(page, "Roll back");
-      assertThat(page.locator("dialog")).containsText("allowed-networks");
-      assertThat(page.locator("dialog .badge")).hasText("refused");
-      long override =
-          new ExampleData(client).grantOverride("allowed-networks", "hostile.eu.example.");
-      page.getByLabel("Numbers of overrides").fill(Long.toString(override));
-      confirm(page, "Roll back");
+      ExampleData data = new ExampleData(client);
+      data.put(name, "TXT", "\"token\"");
+      data.put(name, "192.0.2.8");
       assertThat(region(page, "Answers now")).containsText("192.0.2.8");
+      press(page, "Roll back");
+      assertThat(page.locator("dialog")).containsText("never-empty");
+      assertThat(page.locator("dialog .go")).hasCount(0);
+      page.getByLabel("Numbers of overrides")
+          .fill(Long.toString(data.grantOverride("never-empty", name)));
+      assertThat(page.locator("dialog .removed")).hasText("− A 60 192.0.2.8");
+      confirm(page, "Roll back");
+      assertThat(region(page, "Answers now")).not().containsText("192.0.2.8");
     }
   }
 
@@ -215,14 +211,14 @@ class ConsoleIT {
     try (Page page = open("endpoint/" + name);
         HoldfastClient client = cluster.client("ada")) {
       press(page, "Freeze");
-      assertThat(page.locator("dialog")).containsText("A 60 192.0.2.5");
+      assertThat(page.locator("dialog")).containsText("Freeze " + name);
       confirm(page, "Freeze");
       assertThat(page.locator("main")).containsText("Frozen by anonymous: " + REASON);
       assertThat(freezes(client, name)).isEqualTo(1);
       press(page, "Unfreeze");
-      assertThat(page.locator("dialog")).containsText(REASON);
+      assertThat(page.locator("dialog .effect")).containsText(name);
       confirm(page, "Unfreeze");
-      assertThat(page.locator("main .problem")).hasCount(0);
+      assertThat(page.locator(".frozen")).hasCount(0);
       assertThat(freezes(client, name)).isZero();
     }
   }
@@ -290,11 +286,12 @@ class ConsoleIT {
         HoldfastClient client = cluster.client("ada")) {
       Locator lanes = region(page, "Timeline").getByRole(AriaRole.IMG);
       assertThat(lanes.last())
-          .hasAttribute("aria-label", Pattern.compile("opened .+, sealed .+, made live .+ ago"));
+          .hasAttribute("aria-label", Pattern.compile("opened .+, sealed .+, made live at .+ UTC"));
       long plan = new ExampleData(client).plan("a mistake", "name-6.eu.example.", "192.0.2.7");
       client.plans().abandon(plan, "a mistake");
       assertThat(lanes.first())
-          .hasAttribute("aria-label", Pattern.compile("opened .+, sealed .+, cleaned up .+ ago"));
+          .hasAttribute(
+              "aria-label", Pattern.compile("opened .+, sealed .+, cleaned up at .+ UTC"));
     }
   }
 
@@ -385,7 +382,7 @@ class ConsoleIT {
       assertThat(region(page, "Answers now")).containsText("192.0.2.3 (rule 1: 10.0.0.0/8)");
 
       page.getByLabel("Address or subnet of a client").fill("10.1.2.3");
-      press(page, "Show its answer");
+      press(page, "Explain");
 
       assertThat(region(page, "Answers now")).containsText("rule 1 (10.0.0.0/8), scope /8");
       assertThat(region(page, "Answers now")).not().containsText("192.0.2.5");
@@ -408,7 +405,7 @@ class ConsoleIT {
     "zones, ListZoneSummaries",
     "endpoint, ListRecordSets",
     "plan, ListPlans",
-    "audit, StreamAudit"
+    "audit, ReadJournal"
   })
   void showsAFailedReadAsAnErrorAndNotAsAnEmptyList(String view, String call) {
     try (Page page = open(view)) {
@@ -499,9 +496,10 @@ class ConsoleIT {
       assertThat(Chromium.violations(page)).isEmpty();
 
       try (Page name = open("endpoint/pool.eu.example.")) {
-        assertThat(region(name, "Why this answer")).containsText("Step for A: first-pool");
+        assertThat(region(name, "Why this answer")).containsText("first-pool");
         new ExampleData(client).put("pool.eu.example.", "192.0.2.77");
         assertThat(region(name, "History")).containsText("192.0.2.77");
+        assertThat(region(name, "Edits")).containsText("192.0.2.77");
         press(name, "Roll back");
         assertThat(name.locator("dialog")).containsText("stay out of the answers: 192.0.2.3");
       }

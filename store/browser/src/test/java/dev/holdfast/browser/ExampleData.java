@@ -16,6 +16,7 @@ import dev.holdfast.v1.GetRollOutRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PoolMember;
 import dev.holdfast.v1.PooledRecordSet;
@@ -158,15 +159,18 @@ record ExampleData(HoldfastClient client) {
 
   /// Gives `pool.eu.example.` the pool whose backends [#reportBackends] reports.
   void definePool() {
-    PlannedEndpoint.Builder endpoint =
-        endpoint("pool.eu.example.", "192.0.2.1", "192.0.2.2", "192.0.2.3").toBuilder();
+    definePool("pool.eu.example.", "192.0.2.1", "192.0.2.2", "192.0.2.3");
+  }
+
+  void definePool(String name, String... addresses) {
+    PlannedEndpoint.Builder endpoint = endpoint(name, addresses).toBuilder();
     var pooled =
         endpoint
             .getDefinitionBuilder()
             .addPooledBuilder()
             .setType("A")
             .setTtlSeconds(60)
-            .addValues("192.0.2.1")
+            .addValues(addresses[0])
             .setMinHealthyPercent(50)
             .setPolicy(PooledRecordSet.Policy.POLICY_FAIL_OPEN);
     pooled
@@ -186,17 +190,43 @@ record ExampleData(HoldfastClient client) {
                 .setValue(value)
                 .setWeight(1)
                 .setStatus(PoolMember.Status.STATUS_OBEY));
+    define("a pool", endpoint);
+  }
+
+  void defineAlias(String name, String target) {
+    PlannedEndpoint.Builder endpoint = PlannedEndpoint.newBuilder().setName(name);
+    endpoint
+        .getDefinitionBuilder()
+        .addAliasesBuilder()
+        .setType("A")
+        .setTtlSeconds(60)
+        .setTarget(target);
+    define("an ALIAS", endpoint);
+  }
+
+  private void define(String reason, PlannedEndpoint.Builder endpoint) {
     long plan =
         client
             .plans()
-            .open(OpenPlanRequest.newBuilder().setStatesDefinitions(true).build())
+            .open(
+                OpenPlanRequest.newBuilder()
+                    .setHeader(reason(reason))
+                    .setPlanner("planner-1")
+                    .setSource(PlanSource.PLAN_SOURCE_FILES)
+                    .setStatesDefinitions(true)
+                    .build())
             .getGeneration();
-    client.plans().seal("a pool", client.plans().stage(plan, List.of(endpoint.build())));
-    enact("a pool", plan);
+    client.plans().seal(reason, client.plans().stage(plan, List.of(endpoint.build())));
+    enact(reason, plan);
   }
 
   /// Reports two of three backends as up. The report counts for one minute.
   void reportBackends() {
+    reportBackends("status 503");
+  }
+
+  /// @param problem of the third backend; empty if it is up
+  void reportBackends(String problem) {
     ReportBackendsRequest.Builder report =
         ReportBackendsRequest.newBuilder()
             .setHeader(reason("health checks"))
@@ -206,7 +236,7 @@ record ExampleData(HoldfastClient client) {
           BackendReport.newBuilder()
               .setCheck(new HealthCheck(InetAddress.ofLiteral("192.0.2." + i), CHECK).toString())
               .addPools("pool.eu.example. A main")
-              .setProblem(i == 3 ? "status 503" : ""));
+              .setProblem(i == 3 ? problem : ""));
     }
     client.backends().report(report.build());
   }
@@ -287,11 +317,15 @@ record ExampleData(HoldfastClient client) {
 
   /// Changes an endpoint without a plan, and returns the generation of the change.
   long put(String name, String address) {
+    return put(name, "A", address);
+  }
+
+  long put(String name, String type, String value) {
     return client
         .recordSets()
         .put(
             PutRecordSetsRequest.newBuilder()
-                .addRecordSets(set("A", address).toBuilder().setName(name))
+                .addRecordSets(set(type, value).toBuilder().setName(name))
                 .build())
         .getGeneration();
   }

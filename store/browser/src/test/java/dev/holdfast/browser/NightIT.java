@@ -121,8 +121,10 @@ class NightIT {
     assertThat(page.getByLabel("Addresses or networks")).hasValue(EAST);
     page.keyboard().press("Control+A");
     enter("127.0.1.0/24");
-    confirm("1 name would keep a drained address", "power failure at the east site");
-    assertThat(concerns(page)).containsText("127.0.1.0/24 is drained");
+    confirm(
+        "A drained address stays in the answer of legacy." + ZONE,
+        "power failure at the east site");
+    assertThat(gravest).containsText("127.0.1.0/24 is drained");
     awaitAnswer("www", WEST);
   }
 

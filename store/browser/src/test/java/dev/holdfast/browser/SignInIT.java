@@ -18,9 +18,11 @@ class SignInIT {
     try (ProtectedNode node = ProtectedNode.start(folder);
         Chromium chromium = new Chromium()) {
       String token = node.token("ada");
-      Page page = chromium.open(node.console(), ColorScheme.LIGHT, 1280);
+      Page page = chromium.open(node.console().replace("/console", "/"), ColorScheme.LIGHT, 1280);
       assertThat(page.getByLabel("Token")).isVisible();
-      assertThat(Chromium.violations(page)).isEmpty();
+      assertThat(page).hasURL(node.console());
+      assertThat(page.locator("pre")).containsText("holdfast access token create web --for NAME");
+      Pages.inspect(page, "sign-in");
 
       page.getByLabel("Token").fill("holdfast_wrong");
       Pages.press(page, "Sign in");

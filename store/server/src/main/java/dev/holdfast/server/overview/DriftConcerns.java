@@ -83,11 +83,12 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
     return plans;
   }
 
-  /// Adds nothing for names that a roll-out holds, because that has a concern of its own.
+  /// Adds nothing for names that a roll-out or a roll-back holds, because each has its own concern.
   private Optional<Concern.Builder> add(
       ConcernKind kind, String title, DriftCause cause, List<DriftSurvey.Entry> entries) {
     if (cause == DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE
-        || cause == DriftCause.DRIFT_CAUSE_ROLLOUT_ABORTED) {
+        || cause == DriftCause.DRIFT_CAUSE_ROLLOUT_ABORTED
+        || cause == DriftCause.DRIFT_CAUSE_ROLLED_BACK) {
       return Optional.empty();
     }
     DriftSurvey.Entry first = entries.getFirst();

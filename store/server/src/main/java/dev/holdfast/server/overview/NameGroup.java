@@ -147,7 +147,7 @@ final class NameGroup {
       case WITHDRAWN -> have + " withdrawn a record";
       case ANSWERS_DEAD -> answer + " with dead backends";
       case ANSWERS_DRAINED -> answer + " with drained backends";
-      case STATIC -> have + " static records in place of pools";
+      case STATIC -> have + " stopped failing over";
       case UNCHECKED -> have + " unchecked backends";
       case ON_FALLBACK -> answer + " from a fallback";
       case NORMAL, DEGRADED -> answer + " with fewer backends";
@@ -176,9 +176,11 @@ final class NameGroup {
   private String sentence(NameCondition.Obstacle obstacle) {
     return switch (obstacle) {
       case NONE ->
-          names.containsKey(NameCondition.Kind.UNCHECKED)
-              ? "No planner reports a check, or an ALIAS has no addresses."
-              : "";
+          switch (names.firstKey()) {
+            case UNCHECKED -> "No planner reports a check, or an ALIAS has no addresses.";
+            case STATIC -> "A change by hand has replaced a pool or an ALIAS.";
+            case NORMAL, DEGRADED, ON_FALLBACK, ANSWERS_DRAINED, ANSWERS_DEAD, WITHDRAWN -> "";
+          };
       case REFRESH_DUE -> "Answers are about to change.";
       case FROZEN -> "A freeze keeps answers as they are.";
       case GUARD -> "A guard limits the removals (%s).".formatted(String.join(", ", guards));
@@ -190,6 +192,9 @@ final class NameGroup {
 
   private String nextStep() {
     List<String> steps = new ArrayList<>(nextSteps);
+    if (severity() == SEVERITY_CRITICAL && nextSteps.stream().allMatch(String::isEmpty)) {
+      steps.add("Repair the backends, or give these names working ones.");
+    }
     if (!names.isEmpty()) {
       steps.add("'holdfast conditions' lists the names.");
     }

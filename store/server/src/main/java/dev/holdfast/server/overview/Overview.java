@@ -139,7 +139,9 @@ public final class Overview {
                     viewer.permitted(
                         OperatorAction.newBuilder()
                             .setRollBack(
-                                RollBackRequest.newBuilder().setAllOfPlan(plan.generation())))));
+                                RollBackRequest.newBuilder()
+                                    .setAllOfPlan(plan.generation())
+                                    .setLeaveUnfrozen(true)))));
     return change.build();
   }
 }

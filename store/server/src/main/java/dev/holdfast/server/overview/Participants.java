@@ -117,6 +117,13 @@ record Participants(Viewer viewer, Concerns concerns) {
           status.getHeapWarning(),
           "Restart it with a larger heap.");
     }
+    if (!status.getJournalWarning().isEmpty()) {
+      addNode(
+          SEVERITY_WARNING,
+          "The journal of %s has a problem".formatted(id),
+          status.getJournalWarning(),
+          "Check the node's disk and its log.");
+    }
     if (status.hasFailedEntry()) {
       addNode(
           SEVERITY_CRITICAL,

@@ -1,34 +1,27 @@
-// Approve, abort, resume, drain, undrain and the roll-back of a plan. The node computes each preview.
+// The acts of an operator. Each one sends exactly the request that the node has previewed.
 import { call, change } from './api.js';
-import { offer, warnings } from './dialog.js';
+import { offer } from './dialog.js';
+import { changesNothing, effect } from './effect.js';
 import { counted, cut, difference, grid, problem, tags, version } from './parts.js';
-const { div, input, label, p } = tags;
+const { div, input, label, option, p, select } = tags;
 
 const SHOWN = 20;
 const HOUR = 3600;
 
-const changeTable = (rows, isCut) => rows.length > 0 && [
-  grid('Changes of names', ['name', 'change'], rows.map(([before, after]) => [after.name, difference(before, after)])),
-  cut(isCut, `The first ${rows.length} are shown.`),
-];
-
-const immediate = ({ changedCount = 0, changes = [] }) => [
-  p({}, `This changes ${counted(changedCount, 'name')} at once.`),
-  changeTable(changes.map(({ before, after }) => [before, after]), changedCount > changes.length),
-];
-
 // What enactors write once the roll-out lets them.
-async function coming({ rollout: { pendingPlans: [newest] = [] } }) {
+async function coming({ rollout: { pendingPlans: [newest] = [] } = {} }) {
   if (!newest) {
-    return p({}, 'No plan waits.');
+    return null;
   }
   const request = { generation: newest.generation, changesOnly: true, mode: 'ENACT_MODE_INDEPENDENT', page: { pageSize: SHOWN } };
   return [
     p({}, `Plan ${newest.generation} waits at ${counted(newest.endpointCount, 'name')}, unless a newer plan replaces it:`),
     version(newest.files) && p({ class: 'quiet' }, version(newest.files)),
     // The plan may also have names that the caller may not read.
-    await call('PlanService/DiffPlan', request).then(({ endpoints = [], nextPageToken }) =>
-      changeTable(endpoints.map(({ name, live, planned }) => [live, { ...planned, name }]), nextPageToken), problem),
+    await call('PlanService/DiffPlan', request).then(({ endpoints = [], nextPageToken }) => [
+      grid('Waiting changes', ['name', 'change'], endpoints.map(({ name, live, planned }) => [name, difference(live, planned)])),
+      cut(nextPageToken, `The first ${endpoints.length} are shown.`),
+    ], problem),
   ];
 }
 
@@ -36,93 +29,75 @@ const nextStage = ({ zone, policy, rollout }) => (rollout.phase === 'ROLL_OUT_PH
   ? `The roll-out in ${zone} ends, and can no longer be aborted.`
   : `The roll-out in ${zone} goes on in stage ${rollout.stage}, for up to ${policy.stagePercents[rollout.stage - 1]} % of the names.`);
 
-const notRestored = ({ notRestored: names }) => names && problem({ message: `These names cannot be restored: ${names.join(' ')}` });
+const approved = async preview => [p({}, nextStage(preview.rollout)), await coming(preview)];
 
-// By the field of an OperatorAction.
+// Why names would keep a drained address.
+async function obstacles(_, { networks, force }) {
+  const { names = [], nextPageToken } = await call('DrainService/SurveyDrain', { networks, force, page: { pageSize: SHOWN } });
+  const kept = names.filter(({ cause }) => cause && cause !== 'DRAIN_CAUSE_WAITING_FOR_REFRESH');
+  return kept.length > 0 && [
+    grid('Obstacles', ['name', 'keeps', 'obstacle'], kept.map(({ name, addresses = [], cause, detail }) =>
+      [name, addresses.join(' '), [cause.split('_').slice(2).join(' ').toLowerCase(), detail && `: ${detail}`]])),
+    cut(nextPageToken, `These are the obstacles at the first ${names.length} names.`),
+  ];
+}
+
+const rollBackFields = ({ leaveUnfrozen, overrideIds = [] }, { refusals }, types = []) => [
+  types.length > 1 && label({}, 'Record sets ', select({ name: 'type' }, option({ value: '' }, 'all'), types.map(type => option({}, type)))),
+  (refusals || overrideIds.length > 0) && label({}, 'Numbers of overrides ', input({ name: 'overrides', inputmode: 'numeric', autocomplete: 'off' })),
+  label({}, input({ name: 'freeze', type: 'checkbox', defaultChecked: !leaveUnfrozen }), ' Also freeze the restored names against all plans'),
+];
+
+// By the field of an OperatorAction. `chosen` turns the dialog's `fields` into a part of the request.
 const ACTIONS = {
-  approve: {
-    title: 'Approve',
-    method: 'RollOutService/ApproveStage',
-    show: async preview => [p({}, nextStage(preview.rollout)), await coming(preview)],
-    done: 'The stage is approved.',
-  },
-  abort: {
-    title: 'Abort',
-    method: 'RollOutService/AbortRollOut',
-    show: (preview, { zone }) => [
-      p({}, `The names of this roll-out get back what they had. Plans for ${zone} then wait until you resume.`),
-      notRestored(preview.rollout.rollout), immediate(preview),
-    ],
-    done: 'The roll-out is aborted.',
-  },
-  resume: {
-    title: 'Resume',
-    method: 'RollOutService/ResumeRollOut',
-    show: async (preview, { zone }) => [p({}, `Plans change ${zone} again, from the first stage.`), await coming(preview)],
-    done: 'Plans go on.',
-  },
-  undrain: {
-    title: 'Undrain',
-    method: 'DrainService/Undrain',
-    show: (preview, { id }) => [p({}, `Drain ${id} ends, and its healthy addresses return.`), immediate(preview)],
-    done: 'The drain has ended.',
-  },
+  approve: { title: 'Approve', method: 'RollOutService/ApproveStage', subject: ({ zone }) => `the stage in ${zone}`, more: approved },
+  abort: { title: 'Abort', method: 'RollOutService/AbortRollOut', subject: ({ zone }) => `the roll-out in ${zone}` },
+  resume: { title: 'Resume', method: 'RollOutService/ResumeRollOut', subject: ({ zone }) => `the plans for ${zone}`, more: coming },
+  drain: { title: 'Drain', method: 'DrainService/Drain', subject: ({ networks }) => networks.join(', '), more: obstacles },
+  undrain: { title: 'Undrain', method: 'DrainService/Undrain', subject: ({ id }) => `the addresses of drain ${id}` },
+  freeze: { title: 'Freeze', method: 'FreezeService/Freeze', subject: ({ endpoints }) => endpoints[0] },
+  unfreeze: { title: 'Unfreeze', method: 'FreezeService/Unfreeze', subject: ({ endpoints }) => endpoints[0] },
+  giveBack: { title: 'Give back', method: 'RecordSetService/GiveBack', subject: ({ names }) => `${names[0]} to its plan files` },
   rollBack: {
     title: 'Roll back',
     method: 'PlanService/RollBack',
-    show: (preview, { allOfPlan }) => [
-      p({}, `The names that plan ${allOfPlan} changed get back what they had, unless they were edited again.`), immediate(preview),
-    ],
-    fields: () => label({}, input({ name: 'freeze', type: 'checkbox' }), ' Also freeze these names, which stops their fail-over'),
-    chosen: ({ freeze }) => ({ leaveUnfrozen: !freeze.checked }),
-    done: 'The plan is rolled back.',
+    subject: ({ allOfPlan, endpoints }) => (allOfPlan ? `plan ${allOfPlan}` : endpoints[0]),
+    fields: rollBackFields,
+    chosen: ({ type, overrides, freeze }) => ({ type: type?.value, overrideIds: overrides?.value.match(/\d+/g) || [], leaveUnfrozen: !freeze.checked }),
   },
 };
 
-async function prepare(action) {
+async function prepare(action, types) {
   const [[name, request]] = Object.entries(action);
-  const { title, method, show, fields, chosen, done } = ACTIONS[name];
+  const { title, method, subject, more, fields, chosen } = ACTIONS[name];
   const preview = await call('OverviewService/PreviewAction', { action });
-  if (preview.refusals) {
-    return { title, preview: problem({ message: preview.refusals[0].message, refusals: preview.refusals }) };
-  }
+  const { header, refusals } = preview;
   return {
     title,
-    preview: [warnings(preview.header), await show(preview, request)],
-    fields: fields?.(),
-    run: (reason, form) => change(method, { ...request, ...chosen?.(form) }, reason),
-    result: () => done,
+    subject: subject(request),
+    preview: refusals ? problem({ message: refusals[0].message, refusals }) : [effect(header), await more?.(preview, request)],
+    fields: fields?.(request, preview, types),
+    revise: chosen && (form => prepare({ [name]: { ...request, ...chosen(form) } }, types)),
+    run: !refusals && !changesNothing(header) && (reason => change(method, request, reason)),
   };
 }
 
-export const actionButtons = (actions = [], set) => actions.map(action => offer(ACTIONS[Object.keys(action)[0]].title + ' …', () => prepare(action), set));
+const titleOf = action => ACTIONS[Object.keys(action)[0]].title;
 
-// `last address`, from `DRAIN_CAUSE_LAST_ADDRESS`.
-const obstacle = cause => (cause === 'DRAIN_CAUSE_WAITING_FOR_REFRESH' ? '' : cause.split('_').slice(2).join(' ').toLowerCase());
+// `types` are the record types of which a roll-back can pick one.
+export const actionButton = (action, set, { text = titleOf(action), types } = {}) => offer(text + ' …', () => prepare(action, types), set);
 
-async function prepareDrain({ networks: typed, force: forced }) {
-  const request = { networks: typed.value.split(/[\s,;]+/).filter(Boolean), force: forced.checked };
-  const { drain, summary, names = [], nextPageToken } = await call('DrainService/SurveyDrain', { ...request, page: { pageSize: SHOWN } });
-  const { concernedCount = 0, remainingCount = 0, pendingCount = 0 } = summary;
-  return {
-    title: 'Drain',
-    preview: [
-      p({}, `Names that have ${drain.networks.join(', ')}: ${concernedCount}. Names that answer with these addresses: ${remainingCount}.`),
-      remainingCount - pendingCount > 0 && problem({ message: `${counted(remainingCount - pendingCount, 'name')} would keep a drained address.` }),
-      names.length > 0 && grid('Changes of names', ['name', 'drained', 'answer afterwards', 'obstacle'],
-        names.map(({ name, addresses = [], expected = ['the same'], cause, detail }) => [name, addresses.join(' '), expected.join(' '), detail || obstacle(cause)])),
-      cut(nextPageToken, `The first ${names.length} are shown.`),
-    ],
-    fields: label({}, 'Hours, if it is to end by itself ', input({ name: 'hours', type: 'number', min: 1 })),
-    run: (reason, { hours }) => change('DrainService/Drain', { ...request, validFor: hours.value ? `${hours.value * HOUR}s` : undefined }, reason),
-    result: response => `Drain ${response.drain.id} is in force.`,
-  };
-}
+// A concern can have several drains, whose buttons then carry their numbers.
+export const actionButtons = (actions = [], set) => actions.map(action =>
+  actionButton(action, set, action.undrain && actions.length > 1 ? { text: `Undrain ${action.undrain.id}` } : {}));
 
 export const drainButton = (addresses, set, text = 'Drain …') => offer(text, () => ({
   title: 'What to drain',
   fields: div({},
     label({}, 'Addresses or networks ', input({ name: 'networks', class: 'long', required: true, autocomplete: 'off', defaultValue: addresses.join(' ') })),
+    label({}, 'Hours, if it is to end by itself ', input({ name: 'hours', type: 'number', min: 1 })),
     label({}, input({ name: 'force', type: 'checkbox' }), " Also take out a name's last working address")),
-  next: prepareDrain,
+  next: ({ networks, hours, force }) => prepare({
+    drain: { networks: networks.value.split(/[\s,;]+/).filter(Boolean), force: force.checked, validFor: hours.value ? `${hours.value * HOUR}s` : undefined },
+  }),
 }), set);

@@ -56,7 +56,7 @@ export async function change(method, request, reason) {
   const requestId = unknown.get(content) || id();
   unknown.delete(content);
   try {
-    return await call(method, { header: { requestId, reason }, ...request });
+    return await call(method, { header: { requestId, reason, withEffect: true }, ...request });
   } catch (error) {
     if (UNKNOWN_OUTCOME.includes(error.code)) {
       unknown.set(content, requestId);
@@ -82,6 +82,9 @@ export async function all(method, request, field, most = Infinity) {
   } while (pageToken && entries.length < most);
   return { entries, more: Boolean(pageToken) };
 }
+
+// The result of a read, or undefined if the store does not have what it asks for.
+export const unlessMissing = read => read.catch(error => (error.code === NOT_FOUND ? undefined : Promise.reject(error)));
 
 // The plan with this generation, or undefined if the store has none or the caller may not read it. Direct changes and
 // roll-backs have a generation but no plan, and the store forgets old plans.

@@ -1,7 +1,7 @@
 // The names whose backends are down, drained or unchecked, as the store sees them.
 import { LOCAL, all } from './api.js';
-import { badge, cut, endpointLink, grid, loaded, part, problem, tags, wantedLines } from './parts.js';
-const { a, div, h3, p, strong } = tags;
+import { badge, cut, endpointLink, grid, loaded, part, problem, tags } from './parts.js';
+const { a, div } = tags;
 
 const SHOWN = 50;
 
@@ -9,6 +9,7 @@ const KINDS = {
   CONDITION_KIND_NORMAL: 'normal',
   CONDITION_KIND_DEGRADED: 'degraded',
   CONDITION_KIND_ON_FALLBACK: 'on fallback',
+  CONDITION_KIND_STATIC: 'static',
   CONDITION_KIND_UNCHECKED: 'unchecked',
   CONDITION_KIND_ANSWERS_DRAINED: 'answers with drained backends',
   CONDITION_KIND_ANSWERS_DEAD: 'answers with dead backends',
@@ -33,7 +34,9 @@ const HEALTH = {
 export const readConditions = () => all('ConditionService/ListConditions', { read: LOCAL }, 'names', SHOWN);
 
 // An old verdict gets no colour, because nobody knows whether it still holds.
-const healthBadge = (health, old) => HEALTH[health] && (old ? badge('', `${HEALTH[health][1]}, old verdict`) : badge(...HEALTH[health]));
+export const healthBadge = (health, old) => HEALTH[health] && (old ? badge('', `${HEALTH[health][1]}, old verdict`) : badge(...HEALTH[health]));
+
+export const conditionBadge = kind => KINDS[kind] && badge(kind === 'CONDITION_KIND_NORMAL' ? 'good' : 'bad', KINDS[kind]);
 
 const clients = ({ type, variant }) => (variant ? `${type} rule ${variant}` : type);
 
@@ -57,21 +60,3 @@ export const conditionCounts = ({ conditions = [], conditionsOutdated }) => (con
   conditionsOutdated && problem({ message: 'The node has not computed the newest conditions.' }),
   grid('Names by condition', ['condition', 'names'], conditions.map(({ kind, count, needsAttention }) =>
     [a({ href: '#/pools' }, KINDS[kind]), badge(needsAttention ? 'bad' : '', count)]), 'Unknown'));
-
-// Why one name answers as it does: what is wanted, the state of each backend, and what the store makes of them.
-export function explanation(live, condition) {
-  if (!condition) {
-    return p({}, 'The store has no pool and no ALIAS for this name, so it answers with its records as they were written.');
-  }
-  const { kind, obstacle, rule = '', values = [], choices = [], nextStep } = condition;
-  return [
-    p({}, 'Condition: ', strong({}, KINDS[kind]), obstacle && `. What keeps it from a better answer: ${OBSTACLES[obstacle]} ${rule}`),
-    choices.map(choice => p({}, `Step for ${clients(choice)}: `, strong({}, choice.step), `. ${choice.explanation}`)),
-    nextStep && p({}, `What to do: ${nextStep}`),
-    h3({}, 'Wanted'),
-    div({ class: 'records' }, wantedLines(live?.definition).map(line => div({}, line))),
-    grid('Backends', ['type', 'backend', 'health', 'drain', 'result'], values.map(({ type, value, health, old, drained, answered }) => [
-      type, value, healthBadge(health, old) || 'no check', drained ? 'drained' : 'none', answered ? strong({}, 'answered') : 'left out',
-    ]), 'No backend'),
-  ];
-}

@@ -25,6 +25,7 @@ const CAUSES = {
   DRIFT_CAUSE_FILES_NOT_COMPARABLE: 'files not comparable',
   DRIFT_CAUSE_FILES_CONTESTED: 'files are contested',
   DRIFT_CAUSE_FILES_NOT_LIVE: 'files not wholly live',
+  DRIFT_CAUSE_ROLLED_BACK: 'rolled back',
   DRIFT_CAUSE_FROZEN: 'frozen',
   DRIFT_CAUSE_WAITING_FOR_STAGE: 'waiting for a stage',
   DRIFT_CAUSE_ROLLOUT_ABORTED: 'roll-out aborted',

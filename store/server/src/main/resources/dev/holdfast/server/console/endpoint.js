@@ -1,12 +1,17 @@
-// One endpoint: what each node answers, who made it so, its history, guards and freezes. Without a name: a search.
-import { LOCAL, all, call, findPlan, stream } from './api.js';
-import { explanation } from './conditions.js';
+// One name: why it answers as it does, what each node answers, its past, guards and freezes. Without a name: a search.
+import { actionButton } from './actions.js';
+import { LOCAL, all, call, stream, unlessMissing } from './api.js';
 import { confirmation, offer, outcome } from './dialog.js';
-import { freeze, override, rollBack, unfreeze } from './changes.js';
-import { badge, cut, difference, endpointLink, generationLink, grid, loaded, part, planLink, planReason, problem, records, tags, when } from './parts.js';
-const { button, div, form, h1, input, label, p } = tags;
+import { explanation, isHeldAgainstPlans, readExplanation } from './explanation.js';
+import { absolute, filters } from './filters.js';
+import { editList, followHistory, historyList, readEdits } from './history.js';
+import { override } from './override.js';
+import { badge, cut, endpointLink, generationLink, grid, loaded, part, records, tags, when } from './parts.js';
+import { poll } from './polling.js';
+const { div, form, h1, input, label, p } = tags;
 
 const SHOWN = 50;
+const EVERY = 5000;
 
 export function start(name, set) {
   return name ? startOne(name, set) : startSearch(set);
@@ -19,7 +24,7 @@ function startSearch(set) {
     try {
       const found = await all('RecordSetService/ListRecordSets', { selection: { namePart: text }, read: LOCAL }, 'endpoints', SHOWN);
       if (own === latest) {
-        set({ found, error: null });
+        set({ found: { ...found, text: text.trim(), at: new Date().toISOString() }, error: null });
       }
     } catch (error) {
       if (own === latest) {
@@ -39,44 +44,48 @@ function startSearch(set) {
 }
 
 function startOne(name, set) {
-  set({ name });
-  let client = '';
-  const load = async () => {
-    try {
-      const status = await call('ClusterService/Status');
-      const [contents, conditions, guards, freezes, answers] = await Promise.all([
-        historyOf(name),
-        call('ConditionService/ListConditions', { names: [name], read: LOCAL }),
-        call('GuardService/GetGuards', { name, read: LOCAL }),
-        call('FreezeService/ListFreezes', { holding: name, read: LOCAL }),
-        Promise.all((status.members || []).map(member => answer(name, client, member.nodeId, status.nodeId))),
-      ]);
-      set({ contents, condition: conditions.names?.[0], guards: guards.guards || [], freezes: freezes.freezes || [], answers, error: null });
-    } catch (error) {
-      set({ error });
-    }
+  const polls = {};
+  // Gives the view `key` and its error, such as `edits` and `editsError`, in place of those from an earlier filter.
+  const keep = (key, follow) => {
+    const show = (value, error) => set({ [key]: value, [key + 'Error']: error });
+    polls[key]?.stop();
+    show();
+    polls[key] = follow(show);
   };
-  const showClient = address => {
-    client = address;
-    load();
+  const polled = read => show => poll(() => read(name), show, EVERY);
+  const explain = () => {
+    // The past does not change, and explaining it searches the journal.
+    let past;
+    keep('explained', polled(filters().at ? async () => (past ||= await readExplanation(name)) : readExplanation));
+    keep('answers', polled(readAnswers));
   };
-  set({ set, load, showClient });
-  // The first message of a watch is a bookmark, so this also loads the page.
-  const timer = setInterval(load, 5000);
-  const stop = stream('RecordSetService/WatchRecordSets', () => ({ selection: { names: [name] }, read: LOCAL }),
-    message => (message.endpoints || []).length > 0 && load(), () => {});
-  load();
+  const searchHistory = () => keep('journal', show => followHistory(name, show));
+  const load = () => Object.values(polls).forEach(one => one.refresh());
+  set({ name, set, load, explain, searchHistory });
+  explain();
+  keep('rules', polled(readRules));
+  keep('edits', polled(readEdits));
+  searchHistory();
+  // The watch only makes changes appear sooner. The polls report a node that fails.
+  const stopWatch = stream('RecordSetService/WatchRecordSets', () => ({ selection: { names: [name] }, read: LOCAL }),
+    message => message.endpoints && load(), () => {});
   return () => {
-    clearInterval(timer);
-    stop();
+    Object.values(polls).forEach(one => one.stop());
+    stopWatch();
   };
 }
 
-// The live and earlier contents of an endpoint, each with the plan that brought it if there is one. A plan that was older than a
-// fail-over went live under a new generation, and only the fence has its number.
-async function historyOf(name) {
-  const { entries } = await all('RecordSetService/GetHistory', { name, read: LOCAL }, 'contents');
-  return Promise.all(entries.map(async content => ({ ...content, plan: await findPlan(!content.cause && content.fence || content.generation) })));
+async function readRules(name) {
+  const [{ guards = [] } = {}, { freezes = [] }] = await Promise.all([
+    unlessMissing(call('GuardService/GetGuards', { name, read: LOCAL })),
+    call('FreezeService/ListFreezes', { holding: name, read: LOCAL }),
+  ]);
+  return { guards: guards.filter(guard => RULE_SOURCES[guard.source]), freezes };
+}
+
+async function readAnswers(name) {
+  const { members = [], nodeId } = await call('ClusterService/Status');
+  return Promise.all(members.map(member => answer(name, filters().client, member.nodeId, nodeId)));
 }
 
 async function answer(name, client, node, own) {
@@ -94,7 +103,9 @@ const viewSearch = ({ searchSoon, found, error }) => div({},
   h1({}, 'Endpoints'),
   form({ role: 'search', onSubmit: event => event.preventDefault() },
     label({}, 'Part of the name ', input({ type: 'search', onInput: event => searchSoon(event.target.value) }))),
-  loaded(found, error, ({ entries, more }) => [
+  loaded(found, error, ({ entries, more, text, at }) => [
+    p({ class: 'quiet' }, 'This list is from ', when(at), ', and changes only when you search again.'),
+    entries.length === 0 && text.includes('.') && p({}, 'A wildcard may answer for this name. See why DNS answers as it does for ', endpointLink(absolute(text))),
     grid('Endpoints', ['name', 'records', 'generation', 'live since'], entries.map(endpoint => [
       endpointLink(endpoint.name), records(endpoint.recordSets), generationLink(endpoint.generation), when(endpoint.enactedAt),
     ]), 'No endpoint'),
@@ -108,64 +119,40 @@ const forClient = (client, { place, hasPlaces, answers = [] }) => div({},
     records([recordSet]),
     scopeBits && div({ class: 'quiet' }, `${variant ? `rule ${variant} (${matched})` : 'catch-all'}, scope /${scopeBits}`))));
 
-const clientForm = showClient => form({
-  onSubmit: event => {
-    event.preventDefault();
-    showClient(event.target.elements.client.value.trim());
-  },
-}, label({}, 'Address or subnet of a client ', input({ name: 'client' })), button({}, 'Show its answer'));
-
 const answered = ({ node, endpoint, header, error, client, clientView }) => [
   node,
   error ? div({}, badge('bad', 'no answer'), ' ', error.message)
-    : clientView ? forClient(client, clientView) : records((endpoint || {}).recordSets),
+    : clientView ? forClient(client, clientView) : endpoint?.recordSets ? records(endpoint.recordSets) : 'no records of its own',
   endpoint ? generationLink(endpoint.generation) : '',
   header ? header.revision : '',
 ];
 
-// The store records who made the change and why. If a plan brought the change, that is the enactor, whose reason only names
-// the plan, so the plan's own author and reason come first. A plan that was opened after the change has only restated the
-// records, and its reason does not explain them.
-function origin({ plan, author, reason, enactedAt }) {
-  if (!plan || Date.parse(plan.openedAt) > Date.parse(enactedAt)) {
-    return [author, reason];
-  }
-  const enactment = text => div({ class: 'quiet' }, text);
-  return [
-    div({}, plan.author, author !== plan.author && enactment(`enacted by ${author}`)),
-    div({}, planReason(plan), reason && reason !== plan.reason && enactment(`enacted with the reason: ${reason}`)),
-  ];
-}
-
 const RULE_SOURCES = { SOURCE_ALWAYS: 'always on', SOURCE_ZONE: 'set for the zone', SOURCE_ENDPOINT: 'set here' };
 
+const frozen = ({ endpoint, zone, onlyPlans, frozenBy, frozenAt, reason }) => p({ class: 'problem frozen' },
+  `Frozen ${onlyPlans ? 'against plans ' : endpoint ? '' : zone ? 'with its zone ' : 'with the whole store '}by ${frozenBy}: ${reason}. Since `, when(frozenAt),
+  onlyPlans ? ' no plan changes this name. The freeze does not stop fail-over.' : ' this name neither changes nor fails over.');
+
+function buttons({ name, rules: { guards, freezes }, explained, set }) {
+  const own = freezes.find(freeze => freeze.endpoint);
+  return div({ class: 'actions' },
+    own && actionButton({ unfreeze: { endpoints: [name] } }, set),
+    (!own || own.onlyPlans) && actionButton({ freeze: { endpoints: [name] } }, set),
+    isHeldAgainstPlans(explained) && actionButton({ giveBack: { names: [name] } }, set),
+    guards.length > 0 && offer('Grant an override …', () => override(name, guards), set));
+}
+
 function viewOne(data, user) {
-  const { name, contents, guards = [], freezes = [], answers = [], error, condition, set, load, showClient } = data;
-  const hasVariants = answers.some(({ endpoint }) => ((endpoint || {}).recordSets || []).some(one => one.variants));
-  const own = freezes.find(held => held.endpoint);
-  const offered = (text, action) => user.mayChange && offer(text, action, set);
-  const inForce = guards.filter(guard => RULE_SOURCES[guard.source]);
-  if (!contents) {
-    return div({}, h1({}, name), problem(error) || p({ class: 'quiet' }, 'Loading'));
-  }
+  const { name, rules, rulesError, answers, answersError, explained, explainedError, explain, set, load } = data;
   return div({},
-    h1({}, name),
-    problem(error),
+    div({ class: 'headline' }, h1({}, name), rules && user.mayChange && buttons(data)),
     outcome(data),
-    freezes.map(freeze => p({ class: 'problem' },
-      `Frozen ${freeze.endpoint ? '' : freeze.zone ? 'with its zone ' : 'with the whole store '}by ${freeze.frozenBy}: ${freeze.reason}`)),
-    div({ class: 'actions' },
-      own ? offered('Unfreeze …', () => unfreeze(name, own)) : offered('Freeze …', () => freeze(name, contents[0])),
-      inForce.length > 0 && offered('Grant an override …', () => override(name, inForce))),
-    part('Why this answer', explanation(contents[0], condition)),
-    part('Answers now', grid('Answers', ['node', 'records', 'generation', 'revision'], answers.map(answered), 'Loading'),
-      (hasVariants || answers.some(one => one.client)) && clientForm(showClient)),
-    part('History', grid('History', ['generation', 'when', 'by', 'reason', 'change', 'restore'], contents.map((content, i) => [
-      content.plan ? planLink(content.plan.generation) : `generation ${content.generation}`, when(content.enactedAt), ...origin(content),
-      difference(contents[i + 1], content),
-      i > 0 && offered('Roll back …', () => rollBack(name, contents[0], content)),
-    ]), 'Nothing')),
-    part('Guards', grid('Guards', ['rule', 'limit', 'source'],
-      inForce.map(guard => [guard.rule, guard.limit, RULE_SOURCES[guard.source]]), 'None')),
+    rules?.freezes.map(frozen),
+    explanation(explained, explainedError, explain),
+    part('Answers now', loaded(answers, answersError, () => grid('Answers', ['node', 'records', 'generation', 'revision'], answers.map(answered)))),
+    editList(data, user),
+    historyList(data),
+    part('Guards', loaded(rules, rulesError, ({ guards }) => grid('Guards', ['rule', 'limit', 'source'],
+      guards.map(guard => [guard.rule, guard.limit, RULE_SOURCES[guard.source]]), 'None'))),
     confirmation(data, set, load));
 }

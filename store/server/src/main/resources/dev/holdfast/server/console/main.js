@@ -26,8 +26,11 @@ let current = '';
 let status;
 let drawnAsOld = false;
 
+// As the key of the view, this keeps the input of one page out of the forms of the next.
+let visits = 0;
+
 function address() {
-  const [name = '', ...rest] = location.hash.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
+  const [name = '', ...rest] = location.hash.split('?')[0].replace(/^#\/?/, '').split('/').map(decodeURIComponent);
   return { name: VIEWS[name] ? name : '', subject: rest.join('/') };
 }
 
@@ -38,6 +41,7 @@ function open() {
   const own = {};
   data = own;
   current = name;
+  visits++;
   stop = VIEWS[name].start(subject, change => {
     Object.assign(own, change);
     if (data === own) {
@@ -112,7 +116,7 @@ function draw() {
   const view = user.caller ? VIEWS[current].view(data, user) : h(SignIn);
   render(div({ id: 'page' }, h(Top), main({},
     warning && p({ class: 'problem outdated', role: 'status' }, warning),
-    div({ class: drawnAsOld ? 'old' : undefined }, view))), document.body);
+    div({ key: visits, class: drawnAsOld ? 'old' : undefined }, view))), document.body);
 }
 
 // Digits open the views, and `/` goes to the search field.

@@ -36,8 +36,9 @@ const concern = ({ kind, severity, title, cause, nextStep, since, names = [], ge
   li({ class: SEVERITIES[severity], key: title + (since || '') },
     span({ class: 'severity' }, SEVERITIES[severity]),
     div({},
-      h2({}, PAGES[kind] ? a({ href: '#/' + PAGES[kind] }, title) : title), ' ', span({ class: 'quiet' }, when(since)),
-      div({ class: 'cause' }, cause, ' ', span({ class: 'links' }, generation && planLink(generation), names.map(name => [' ', endpointLink(name)]))),
+      h2({}, PAGES[kind] ? a({ href: '#/' + PAGES[kind] }, title) : title), ' ', span({ class: 'quiet' }, when(since)), ' ',
+      span({ class: 'links' }, generation && planLink(generation), names.map(name => [' ', endpointLink(name)])),
+      div({ class: 'cause' }, cause),
       div({ class: 'quiet' }, nextStep)),
     div({ class: 'actions' }, downAddresses && user.mayChange && drainButton(downAddresses, set), actionButtons(actions, set)));
 

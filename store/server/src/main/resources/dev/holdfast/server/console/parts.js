@@ -35,13 +35,15 @@ export function when(timestamp) {
 
 const isShortWord = cell => typeof cell === 'string' && /^\S{1,32}$/.test(cell);
 
+// A row is a list of cells, or one element that spans all columns.
 export function grid(caption, columns, rows, empty) {
   return rows.length === 0
     ? p({ class: 'quiet' }, empty)
     : div({ class: 'wide', tabindex: 0, role: 'group', 'aria-label': caption },
       table({},
         thead({}, tr({}, columns.map(name => th({ scope: 'col' }, name)))),
-        tbody({}, rows.map(cells => tr({}, cells.map((cell, i) => td({ 'data-label': columns[i] }, div({ class: isShortWord(cell) ? 'word' : undefined }, cell))))))));
+        tbody({}, rows.map(cells => tr({}, !Array.isArray(cells) ? td({ colspan: columns.length }, cells)
+          : cells.map((cell, i) => td({ 'data-label': columns[i] }, div({ class: isShortWord(cell) ? 'word' : undefined }, cell))))))));
 }
 
 export const part = (name, ...children) => section({ 'aria-label': name }, h2({}, name), ...children);
@@ -179,6 +181,9 @@ const OUTCOMES = {
 
 // The refusals that need nobody, by their rules.
 const ROUTINE = { 'staged-rollout': 'waits for the roll-out', 'stale-generation': 'overtaken by a newer change' };
+
+// The record sets that a plan leaves as they are.
+export const rejection = ({ rejected }) => rejected && div({ class: 'quiet' }, `rejected by a roll-back: ${rejected}`);
 
 // What a change would do at an endpoint, with each rule that refuses it.
 export const verdict = ({ outcome, refusals = [] }) => (refusals.length === 1 && ROUTINE[refusals[0].rule])

@@ -1,14 +1,16 @@
-// Plans: all of them, or the difference of one to what is live.
-import { LOCAL, all, call, change, stream } from './api.js';
-import { follow } from './audit.js';
+// Plans: all of them, or what one has changed and would still change.
+import { LOCAL, all, call, change, stream, unlessMissing } from './api.js';
 import { actionButtons } from './actions.js';
 import { confirmation, outcome } from './dialog.js';
-import { badge, counted, cut, difference, endpointLink, grid, loaded, part, planLink, planReason, problem, tags, verdict, when } from './parts.js';
-import { madeLive, timeline } from './timeline.js';
+import { changedNames, changedRecords, followJournal, journalTable, otherChanges } from './journal.js';
+import { badge, counted, cut, difference, endpointLink, grid, loaded, part, planLink, planReason, problem, rejection, tags, verdict, when } from './parts.js';
+import { poll } from './polling.js';
+import { followMadeLive, timeline } from './timeline.js';
 const { button, div, h1, li, p, strong, ul } = tags;
 
 const SHOWN = 50;
 const DRAWN = 20;
+const EVERY = 5000;
 const TOGETHER = 'ENACT_MODE_ATOMIC';
 const EACH = 'ENACT_MODE_INDEPENDENT';
 
@@ -17,38 +19,43 @@ const STATES = { PLAN_STATE_OPEN: 'open', PLAN_STATE_SEALED: 'overtaken, nothing
 
 export const start = (generation, set) => (generation ? startOne(generation, set) : startAll(set));
 
-// Loads now, after each event of a plan, and at the latest after 10 seconds.
-function keepLoaded(load, generation) {
+// A poll that also reads soon after each event of a plan.
+function keepLoaded(read, done, generation) {
+  const { refresh, stop } = poll(read, done, EVERY);
   let waiting = false;
   const soon = () => {
     if (!waiting) {
       waiting = true;
-      setTimeout(() => { waiting = false; load(); }, 500);
+      setTimeout(() => { waiting = false; refresh(); }, 500);
     }
   };
-  load();
-  return stream('PlanService/WatchPlans', () => ({ generation, read: LOCAL }), soon, soon);
+  const stopWatch = stream('PlanService/WatchPlans', () => ({ generation, read: LOCAL }), soon, soon);
+  return {
+    refresh,
+    stop() {
+      stop();
+      stopWatch();
+    },
+  };
+}
+
+async function readAll() {
+  const [{ entries: plans, more }, { entries: targets }, { waitingPlans }] = await Promise.all([
+    all('PlanService/ListPlans', { read: LOCAL }, 'plans', SHOWN),
+    all('TargetService/ListTargets', { read: LOCAL }, 'targets'),
+    call('OverviewService/GetOverview'),
+  ]);
+  const live = await Promise.all(plans.map(async ({ generation, state }) =>
+    (state === 'PLAN_STATE_SEALED' ? (await call('PlanService/GetPlan', { generation, read: LOCAL })).liveEndpointCount : 0)));
+  return { plans: plans.map((plan, i) => ({ ...plan, live: Number(live[i] || 0) })), more, targets, waitingPlans };
 }
 
 function startAll(set) {
-  const stopAudit = follow({}, entries => set({ enacted: madeLive(entries), auditError: null }), auditError => set({ auditError }));
-  const stopPlans = keepLoaded(async () => {
-    try {
-      const [{ entries: plans, more }, { entries: targets }, { waitingPlans }] = await Promise.all([
-        all('PlanService/ListPlans', { read: LOCAL }, 'plans', SHOWN),
-        all('TargetService/ListTargets', { read: LOCAL }, 'targets'),
-        call('OverviewService/GetOverview'),
-      ]);
-      const live = await Promise.all(plans.map(async ({ generation, state }) =>
-        (state === 'PLAN_STATE_SEALED' ? (await call('PlanService/GetPlan', { generation, read: LOCAL })).liveEndpointCount : 0)));
-      set({ plans: plans.map((plan, i) => ({ ...plan, live: Number(live[i] || 0) })), more, targets, waitingPlans, error: null });
-    } catch (error) {
-      set({ error });
-    }
-  });
+  const stopAudit = followMadeLive(enacted => set({ enacted, auditError: null }), auditError => set({ auditError }));
+  const plans = keepLoaded(readAll, (found, error) => set({ ...found, error }));
   return () => {
     stopAudit();
-    stopPlans();
+    plans.stop();
   };
 }
 
@@ -62,18 +69,29 @@ async function review(generation) {
   return isRefused ? diff(EACH) : together;
 }
 
+async function readOne(generation) {
+  const [found, { waitingPlans }] = await Promise.all([
+    unlessMissing(call('PlanService/GetPlan', { generation, read: LOCAL })), call('OverviewService/GetOverview'),
+  ]);
+  const reviewed = found?.plan.state === 'PLAN_STATE_SEALED' && await review(generation).then(diff => ({ diff }), diffError => ({ diffError }));
+  return { found, waitingPlans, ...reviewed };
+}
+
 function startOne(generation, set) {
-  const load = async () => {
-    try {
-      const [found, { waitingPlans }] = await Promise.all([call('PlanService/GetPlan', { generation, read: LOCAL }), call('OverviewService/GetOverview')]);
-      set({ found, waitingPlans, error: null });
-      set({ diff: found.plan.state === 'PLAN_STATE_SEALED' && await review(generation) });
-    } catch (error) {
-      set({ error });
+  let changes;
+  const plan = keepLoaded(() => readOne(generation), (read, error) => {
+    set({ read, error });
+    if (read) {
+      // The plan's lifetime limits the search, and leaves out gaps that cannot concern the plan.
+      const { openedAt: since, cleanedAt: until } = read.found?.plan || {};
+      changes ||= followJournal({ plan: generation, changesOnly: true, since, until }, (journal, journalError) => set({ journal, journalError }));
     }
+  }, generation);
+  set({ generation, set, load: plan.refresh });
+  return () => {
+    plan.stop();
+    changes?.stop();
   };
-  set({ generation, set, load });
-  return keepLoaded(load, generation);
 }
 
 export const view = (data, user) => (data.generation ? viewOne(data, user) : viewAll(data));
@@ -119,17 +137,26 @@ const enact = (generation, diff) => ({
   run: reason => change('PlanService/EnactPlan', { generation, allEndpoints: true, mode: diff.mode, reviewedDigest: diff.reviewDigest }, reason),
 });
 
+function changeRows(entry) {
+  const shown = (entry.changes || []).slice(0, SHOWN);
+  return [...shown.map(one => [when(entry.at), changedNames(one), changedRecords(one)]), otherChanges(entry, shown)].filter(Boolean);
+}
+
 function viewOne(data, user) {
-  const { generation, found, waitingPlans, diff, error, set, load } = data;
+  const { generation, read, error, journal, journalError, set, load } = data;
+  const { found, waitingPlans, diff, diffError } = read || {};
   const plan = (found || {}).plan;
   const against = (diff || {}).changeRefusals || [];
   return div({},
     h1({}, `Plan ${generation}`),
-    problem(error),
+    loaded(read, error, () => !plan && p({}, 'The store does not have this plan. It forgets old plans, whose changes stay in the journal.')),
     plan && p({}, stateOf({ ...plan, live: Number(found.liveEndpointCount || 0) }, waitingPlans), `. By ${plan.author}, `, when(plan.openedAt), `: ${planReason(plan) || 'no reason given'}`),
     plan && p({}, 'Live at ', share(found.liveEndpointCount || 0, plan.endpointCount)),
     outcome(data),
-    plan && user.mayChange && actionButtons([{ rollBack: { allOfPlan: generation } }], set),
+    plan && user.mayChange && actionButtons([{ rollBack: { allOfPlan: generation, leaveUnfrozen: true } }], set),
+    read && part('What it changed',
+      journalTable(journal, journalError, 'Changes of the plan', ['when', 'names', 'change'], changeRows, 'This plan has changed no name.')),
+    problem(diffError),
     diff && part('Difference to what is live',
       p({}, `${diff.wouldEnactCount || 0} endpoints would change, ${diff.alreadyLiveCount || 0} are live already, ${diff.wouldRefuseCount || 0} would stay as they are.`),
       against.length > 0 && div({ class: 'problem' }, ul({}, against.map(refusal => li({}, refusal.message)))),
@@ -138,7 +165,7 @@ function viewOne(data, user) {
       grid('Difference', ['endpoint', 'change', 'verdict'], (diff.endpoints || []).map(endpoint => [
         endpointLink(endpoint.name),
         difference(endpoint.live, endpoint.planned),
-        verdict(endpoint),
+        [verdict(endpoint), rejection(endpoint)],
       ]), 'None'),
       cut(diff.nextPageToken, `Only the first endpoints are shown. 'holdfast plan diff ${generation}' lists all.`)),
     confirmation(data, set, load));

@@ -1,5 +1,6 @@
 // When plans were opened, sealed, made live and cleaned up, drawn along one axis.
-import { duration, planLink, tags } from './parts.js';
+import { LOCAL, stream } from './api.js';
+import { clock, duration, planLink, tags } from './parts.js';
 const { circle, div, li, line, ol, p, span, svg, text, title } = tags;
 
 const AGES = [60, 3600, 86400, 7 * 86400];
@@ -7,15 +8,25 @@ const STEPS = ['opened', 'sealed', 'made live', 'cleaned up'];
 
 const age = at => Math.max(0, (Date.now() - new Date(at)) / 1000);
 
-// When each plan became live first, by generation, from the entries of the audit log.
-export function madeLive(entries) {
+// Follows the audit log until the returned function is called. `changed` gets the time at which each plan became live first, by
+// generation.
+export function followMadeLive(changed, failed) {
   const times = {};
-  for (const { at, enactedPlan, unchanged } of entries) {
-    if (enactedPlan && !unchanged) {
-      times[enactedPlan] = times[enactedPlan] || at;
-    }
-  }
-  return times;
+  let afterSequence;
+  return stream('AuditService/StreamAudit', () => ({ follow: true, afterSequence, read: LOCAL }),
+    ({ entries = [], lastSequence }) => {
+      const fresh = entries.filter(({ enactedPlan, unchanged }) => enactedPlan && !unchanged && !times[enactedPlan]);
+      fresh.forEach(({ enactedPlan, at }) => { times[enactedPlan] ||= at; });
+      if (fresh.length > 0 || !afterSequence) {
+        changed(times);
+      }
+      afterSequence = lastSequence || afterSequence;
+    },
+    error => {
+      // The store may no longer keep the next entry.
+      afterSequence = undefined;
+      failed(error);
+    });
 }
 
 const mark = (step, x) => (step === 'cleaned up'
@@ -31,7 +42,7 @@ export function timeline(plans, live) {
   const place = seconds => `${100 - (100 * Math.log1p(seconds)) / Math.log1p(oldest)}%`;
   const lane = ({ generation, live: isLive, openedAt, sealedAt, cleanedAt }) => {
     const steps = [openedAt, sealedAt, live[generation], cleanedAt].map((at, i) => [STEPS[i], at]).filter(([, at]) => at);
-    const words = steps.map(([step, at]) => `${step} ${duration(age(at))} ago`).join(', ');
+    const words = steps.map(([step, at]) => `${step} at ${clock(at)}`).join(', ');
     return li({}, planLink(generation), svg({ class: 'lane', role: 'img', 'aria-label': words },
       title({}, words),
       line({ class: isLive > 0 && 'live', x1: place(age(openedAt)), x2: cleanedAt ? place(age(cleanedAt)) : '100%', y1: 8, y2: 8 }),
