@@ -37,8 +37,10 @@ public record PlannedChange(
   public static BiPredicate<DomainName, NameState> exists(State state, Plan.Sealed plan) {
     Proposals proposals = proposals(state, plan);
     return (owner, name) -> {
-      Edit edit = proposals.allowed(name, edit(plan, owner, name));
-      return !edit.wanted().definition().equals(name.definition())
+      Edit edit = edit(plan, owner, name);
+      // The drift must list a name at which only a rejection keeps the plan from a change.
+      return !proposals.allowed(name, edit).equals(edit)
+          || !edit.wanted().definition().equals(name.definition())
           || !of(proposals, name, edit).isEmpty();
     };
   }
