@@ -4,6 +4,7 @@ import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.chaos.simulation.protections.Protections;
 import dev.holdfast.chaos.simulation.protections.RareFailOversTest;
 import dev.holdfast.chaos.simulation.protections.RareOrdersTest;
+import dev.holdfast.chaos.simulation.protections.RareUndosTest;
 import dev.holdfast.chaos.simulation.sources.RareDeliveriesTest;
 import dev.holdfast.chaos.simulation.sources.SourceSimulation;
 import java.lang.reflect.InvocationTargetException;
@@ -56,12 +57,17 @@ public final class FirstBrokenSeed {
         .orElse("");
   }
 
-  /// Plays one script of [RareOrdersTest], [RareFailOversTest] or [RareDeliveriesTest].
+  /// Plays one script of [RareOrdersTest], [RareFailOversTest], [RareUndosTest] or
+  /// [RareDeliveriesTest].
   ///
   /// @return the broken property, and on the next line the failure; empty if the script passes
   public static String play(String script) throws ReflectiveOperationException {
     Method method =
-        Stream.of(RareOrdersTest.class, RareFailOversTest.class, RareDeliveriesTest.class)
+        Stream.of(
+                RareOrdersTest.class,
+                RareFailOversTest.class,
+                RareUndosTest.class,
+                RareDeliveriesTest.class)
             .flatMap(it -> Stream.of(it.getMethods()))
             .filter(it -> it.getName().equals(script))
             .findFirst()

@@ -40,7 +40,8 @@ class MutantsIT {
   @ParameterizedTest
   @MethodSource({
     "dev.holdfast.chaos.simulation.ProtectionBugs#all",
-    "dev.holdfast.chaos.simulation.FailOverBugs#all"
+    "dev.holdfast.chaos.simulation.FailOverBugs#all",
+    "dev.holdfast.chaos.simulation.UndoBugs#all"
   })
   void findsEachMissingRuleOfTheProtections(Mutation mutation, @TempDir Path folder)
       throws IOException {
@@ -53,6 +54,7 @@ class MutantsIT {
   @MethodSource({
     "dev.holdfast.chaos.simulation.ScriptedBugs#all",
     "dev.holdfast.chaos.simulation.FailOverBugs#scripted",
+    "dev.holdfast.chaos.simulation.UndoBugs#scripted",
     "dev.holdfast.chaos.simulation.SourceBugs#scripted"
   })
   void eachScriptFindsItsBug(Mutation mutation, @TempDir Path folder) throws IOException {

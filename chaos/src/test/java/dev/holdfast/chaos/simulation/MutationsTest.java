@@ -16,7 +16,9 @@ class MutationsTest {
     "dev.holdfast.chaos.simulation.MutantsIT#mutations",
     "dev.holdfast.chaos.simulation.ProtectionBugs#all",
     "dev.holdfast.chaos.simulation.FailOverBugs#all",
+    "dev.holdfast.chaos.simulation.UndoBugs#all",
     "dev.holdfast.chaos.simulation.FailOverBugs#scripted",
+    "dev.holdfast.chaos.simulation.UndoBugs#scripted",
     "dev.holdfast.chaos.simulation.SourceBugs#all",
     "dev.holdfast.chaos.simulation.SourceBugs#scripted",
     "dev.holdfast.chaos.simulation.ScriptedBugs#all"

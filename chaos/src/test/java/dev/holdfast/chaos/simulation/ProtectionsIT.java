@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.chaos.simulation.protections.Protections;
 import dev.holdfast.chaos.simulation.protections.Situation;
 import dev.holdfast.testing.TestSize;
+import java.util.EnumMap;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// With all protections switched on, fail-over, containment, retirement, truth and progress hold,
-/// no name becomes empty, and no generation goes back. [MutantsIT] shows that such runs find bugs.
+/// With all protections switched on, fail-over, containment, undo, retirement, truth and progress
+/// hold, no name becomes empty, and no generation goes back. [MutantsIT] shows that such runs find
+/// bugs.
 @ExtendWith(QuietAgents.class)
 class ProtectionsIT {
 
@@ -24,7 +27,16 @@ class ProtectionsIT {
   void noPropertyIsBrokenAndEverySituationOccurs() {
     ScenarioReport<Situation> report = simulate(6, TestSize.choose(295, 2_995));
 
-    assertThat(report.counts())
+    Map<Situation, Long> counts = new EnumMap<>(report.counts());
+    // Beyond those seeds, only the runs that concentrate on undo are played.
+    for (long run = TestSize.choose(31, 301); run <= TestSize.choose(150, 1_500); run++) {
+      ScenarioReport<Situation> ofUndo =
+          Protections.run(SimulationOptions.of(run * Protections.UNDO_EVERY, 1), _ -> {});
+      assertThat(ofUndo.breach()).as(ofUndo::text).isEmpty();
+      ofUndo.counts().forEach((situation, count) -> counts.merge(situation, count, Long::sum));
+    }
+
+    assertThat(counts)
         .allSatisfy((situation, count) ->
             assertThat(count).as(situation.words()).isGreaterThan(report.seeds() / 20));
   }

@@ -88,6 +88,30 @@ final class Chronicle {
     return deleted.contains(plan.generation());
   }
 
+  /// Whether a plan directly follows `earlier` with the same entries, and nothing else has edited
+  /// their names.
+  boolean onlyRepeats(Sealed repeat, long earlier) {
+    Sealed first = plans.get(earlier);
+    return first != null
+        && !isDeleted(first.plan)
+        && plans.subMap(earlier, repeat.plan.generation()).size() == 1
+        && first.names.equals(repeat.names)
+        && first.plan.files().equals(repeat.plan.files())
+        && first.slots().stream()
+            .allMatch(slot ->
+                editsSince(first, slot).stream()
+                    .allMatch(it -> it.plan.filter(by -> by.generation() == earlier).isPresent()));
+  }
+
+  /// Whether all plans from `first` to the generation `last` have the same value, and none has gone
+  /// live without it.
+  boolean isStatedUpTo(Sealed first, Slot slot, long last) {
+    return plans.subMap(first.plan.generation(), last + 1).values().stream()
+        .allMatch(it ->
+            slot.in(it.plan.files()).equals(slot.in(first.plan.files()))
+                && it.plan.atOpening().at(slot.owner()).fence() != first.plan.generation());
+  }
+
   /// The edits of a record set, newest first.
   List<Edit> edits(Slot slot) {
     return edits.getOrDefault(slot, List.of());

@@ -236,11 +236,37 @@ final class EditJudge {
     }
   }
 
+  /// Whether the last edit is the plan's own, was carried by a later plan while this one waited, or
+  /// comes from a direct predecessor that the plan has only repeated.
+  private boolean mustRestore(long generation, Slot slot) {
+    long author = planned.get(slot).generation;
+    Chronicle.Sealed plan = chronicle.plans().get(generation);
+    if (author == generation) {
+      return true;
+    }
+    if (plan == null || chronicle.isDeleted(plan.plan()) || !plan.names().contains(slot.owner())) {
+      return false;
+    }
+    if (author < generation) {
+      return chronicle.onlyRepeats(plan, author);
+    }
+    return !plan.plan().isManual()
+        && !slot.in(plan.plan().atOpening()).equals(slot.in(plan.plan().files()))
+        && chronicle.edits(slot).stream()
+            .skip(1)
+            .limit(1)
+            .allMatch(it ->
+                it.number() < plan.editsBefore()
+                    && it.plan().filter(by -> !by.isManual()).isPresent())
+        && chronicle.edits(slot).getFirst().after().equals(slot.in(plan.plan().files()))
+        && chronicle.isStatedUpTo(plan, slot, author);
+  }
+
   /// A roll-back changes all its names or none, so one frozen name excuses it.
   private void judgeRollBack(Act act, Command.RollBack back, long generation) {
     List<Slot> slots =
         planned.keySet().stream()
-            .filter(slot -> planned.get(slot).generation == generation && back.covers(slot.type()))
+            .filter(slot -> mustRestore(generation, slot) && back.covers(slot.type()))
             .toList();
     if (slots.isEmpty()
         || act.outcome().refusals().stream()

@@ -76,11 +76,12 @@ final class UndoJudge {
     undone.add(new Undone(slot, value, author.get()));
     if (edits.isRollingOut(slot, act.before())) {
       for (Chronicle.Sealed plan : chronicle.plans().values()) {
+        boolean isRepeat = act.plan().filter(plan.plan()::isSameChangeAs).isPresent();
         plan.slots().stream()
             .filter(it ->
                 it.type().equals(slot.type())
                     && it.owner().isWithin(Catalogue.zoneOf(slot.owner()))
-                    && it.in(plan.plan().files()).equals(value))
+                    && (isRepeat || it.in(plan.plan().files()).equals(value)))
             .forEach(it -> noteUnreached(act, plan, it));
       }
     }

@@ -1,0 +1,111 @@
+package dev.holdfast.chaos.simulation;
+
+import static dev.holdfast.chaos.simulation.Mutation.PROTOCOL;
+import static dev.holdfast.chaos.simulation.Mutation.edit;
+
+import dev.holdfast.testing.mutation.Edit;
+import java.util.List;
+
+/// Bugs in the rules of roll-backs, of their freezes, and of puts at names with pools.
+final class UndoBugs {
+  private static final String UNDO = PROTOCOL + "protocol/undo/";
+  private static final String WRITE = PROTOCOL + "protocol/write/";
+  private static final String PLAN_EDITS = PROTOCOL + "protocol/plans/PlanEdits.java";
+  private static final String DIRECT = PROTOCOL + "protocol/zones/DirectWrites.java";
+  private static final String REJECTED = WRITE + "RejectedValues.java";
+
+  private static final Edit EARLIER_RULES =
+      edit(
+          PROTOCOL + "protocol/state/State.java",
+          "return feature.isIn(",
+          "return feature != Feature.ONE_UNDO && feature.isIn(");
+
+  private UndoBugs() {}
+
+  /// The bugs that random runs must find.
+  static List<Mutation> all() {
+    return List.of(
+        of("the rules of format 7", EARLIER_RULES, "undo", "containment", "fail-over").from(10),
+        of(
+                "a roll-back leaves the rest of its plan",
+                edit(UNDO + "Rejecting.java", "this::rejectRest", "_ -> {}"),
+                "undo")
+            .from(10),
+        of(
+                "a roll-back ignores its type",
+                edit(UNDO + "EarlierValues.java", "command::covers", "_ -> true"),
+                "containment")
+            .from(60),
+        of(
+                "the freeze of a roll-back stops operators",
+                edit(WRITE + "LiveWriter.java", "writer.repairs()", "false"),
+                "undo")
+            .from(50),
+        of(
+                "the freeze of a roll-back stops no plan",
+                edit(WRITE + "LiveWriter.java", "writer.repairs()", "true"),
+                "undo")
+            .from(30),
+        of(
+                "give-back ends no rejection",
+                edit(UNDO + "GiveBackTransition.java", "_ -> true", "_ -> false"),
+                "progress",
+                "undo")
+            .from(10),
+        of(
+                "a put of a TTL drops the pool",
+                edit(DIRECT, "state.has(Feature.ONE_UNDO)", "false"),
+                "fail-over")
+            .from(30),
+        of("a static put keeps the pool", edit(DIRECT, "put.isStatic()", "false"), "fail-over")
+            .from(20),
+        of(
+                "a static name counts as normal",
+                edit(WRITE + "AnswerWriter.java", "|| isStaticByHand(name)", ""),
+                "truth")
+            .from(20));
+  }
+
+  /// The bug that each script of `RareUndosTest` must find.
+  static List<Mutation> scripted() {
+    return List.of(
+        of("theRollBackOfAFirstStageHoldsUntilItIsGivenBack", EARLIER_RULES, "undo"),
+        of("aNameFailsOverUnderTheFreezeOfItsRollBack", EARLIER_RULES, "fail-over"),
+        of(
+            "theRollBackOfOneNameKeepsItsValueFromTheRestOfTheRollOut",
+            edit(UNDO + "Rejecting.java", "undone.contains(Value.of(it))", "false"),
+            "undo"),
+        of(
+            "aPutInTheFirstStageOpensNoLargerStage",
+            edit(WRITE + "StageLimit.java", ".repairs = true", ".repairs = false"),
+            "containment"),
+        of(
+            "aRepeatedPlanStandsForTheFirst",
+            edit(PLAN_EDITS, "alike.add(earlier);", ""),
+            "containment"),
+        of(
+            "aValueThatALaterPlanHasCarriedIsRolledBack",
+            edit(PLAN_EDITS, "|| isCarried(name, edit)", ""),
+            "containment"),
+        of(
+            "theFilesOfACleanedPlanAreRefusedWhenTheyComeAgain",
+            edit(WRITE + "LiveWriter.java", ".or(() -> rejected.refusal(proposal))", ""),
+            "undo"),
+        of(
+            "aValueMayBeCommittedAgainAfterItsRevert",
+            edit(REJECTED, "generation > rejection.plan()", "false"),
+            "undo"),
+        of(
+            "otherRecordSetsGoOnAtANameThatWasFrozenDuringTheRollBack",
+            edit(REJECTED, "|| rest.isEmpty()", "|| true"),
+            "undo"),
+        of(
+            "theAbortOfACorrectionBringsNoRolledBackValue",
+            edit(UNDO + "RollOutCopies.java", "copies != rollOut.copies()", "false"),
+            "containment"));
+  }
+
+  private static Mutation of(String name, Edit edit, String... properties) {
+    return Mutation.of(name, List.of(properties), edit);
+  }
+}

@@ -1,0 +1,170 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import static dev.holdfast.chaos.simulation.protections.Catalogue.SHOP;
+import static dev.holdfast.chaos.simulation.protections.Script.fixed;
+import static dev.holdfast.chaos.simulation.protections.Script.name;
+import static dev.holdfast.chaos.simulation.protections.Script.pooled;
+import static dev.holdfast.chaos.simulation.protections.Script.site;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.chaos.simulation.QuietAgents;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.GateAnswer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// The rules of undo, each in the shortest order of events that needs it. `MutantsIT` runs each
+/// script with the bug that it must find.
+@ExtendWith(QuietAgents.class)
+public class RareUndosTest {
+  private static final Stated TEXT = Stated.Fixed.of(60, List.of("\"v1\""));
+
+  private final Script run = new Script(1);
+
+  private void commit(String labels, Stated addresses) {
+    run.write(labels, addresses);
+    run.agents.rest();
+  }
+
+  private void beginWrongRollOut() {
+    run.operator.setStages(SHOP);
+    commit("n1 n2 n3 n4", fixed(3));
+    assertThat(run.waiting()).hasSize(3);
+  }
+
+  private long lastPlan() {
+    return run.store.chronicle().plans().lastKey();
+  }
+
+  private void rollBack(long plan) {
+    run.operator.rollBack(new Command.Selection.LiveFrom(plan));
+  }
+
+  private void passAllGates() {
+    run.agents.rest();
+    for (int gates = 0; gates < 6 && run.operator.advanceRollOuts(); gates++) {
+      run.agents.rest();
+    }
+    run.store.holds().judgeArrival(run.store.view(), run.files());
+    assertThat(run.operator.rollOut(SHOP)).isEmpty();
+  }
+
+  @Test
+  public void theRollBackOfAFirstStageHoldsUntilItIsGivenBack() {
+    beginWrongRollOut();
+    long wrong = lastPlan();
+    rollBack(wrong);
+    passAllGates();
+    assertThat(run.waiting()).hasSize(4);
+
+    run.operator.send(new Command.GiveBack(List.of(), wrong));
+    passAllGates();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
+  public void theRollBackOfOneNameKeepsItsValueFromTheRestOfTheRollOut() {
+    beginWrongRollOut();
+    run.operator.rollBack(new Command.Selection.Endpoints(List.of(name("n1"))));
+    passAllGates();
+    assertThat(run.waiting()).hasSize(4);
+  }
+
+  @Test
+  public void aPutInTheFirstStageOpensNoLargerStage() {
+    beginWrongRollOut();
+    run.operator.put(name("n1"), RecordType.A, fixed(2));
+    run.operator.advanceRollOuts();
+    run.agents.rest();
+    assertThat(run.waiting()).containsExactly(name("n1"), name("n3"), name("n4"));
+  }
+
+  @Test
+  public void aRepeatedPlanStandsForTheFirst() {
+    commit("n1", fixed(3));
+    run.operator.submit(run.files(), name("n1")::equals);
+    run.agents.rest();
+    rollBack(lastPlan());
+    assertThat(run.addresses("n1")).hasSize(2);
+  }
+
+  @Test
+  public void aValueThatALaterPlanHasCarriedIsRolledBack() {
+    beginWrongRollOut();
+    long wrong = lastPlan();
+    commit("n5", fixed(4));
+    passAllGates();
+    rollBack(wrong);
+    assertThat(run.waiting()).containsExactly(name("n1"), name("n2"), name("n3"), name("n4"));
+  }
+
+  @Test
+  public void theFilesOfACleanedPlanAreRefusedWhenTheyComeAgain() {
+    commit("n1", fixed(3));
+    Act.Submitted wrong = run.store.chronicle().plans().get(lastPlan()).plan();
+    commit("n2", fixed(4));
+    run.operator.send(new Command.CleanUp(1, Commands.HOUR, Optional.empty()));
+    assertThat(run.store.chronicle().isDeleted(wrong)).isTrue();
+
+    rollBack(wrong.generation());
+    run.operator.submit(wrong.files(), name("n1")::equals);
+    run.agents.rest();
+    assertThat(run.addresses("n1")).hasSize(2);
+  }
+
+  @Test
+  public void aValueMayBeCommittedAgainAfterItsRevert() {
+    commit("n1", fixed(3));
+    run.rollBackLastPlan();
+    commit("n1", fixed(2));
+    commit("n1", fixed(3));
+    passAllGates();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
+  public void otherRecordSetsGoOnAtANameThatWasFrozenDuringTheRollBack() {
+    run.operator.send(new Command.Freeze(new Command.Held.Endpoints(List.of(name("n2")))));
+    commit("n1 n2", fixed(3));
+    run.rollBackLastPlan();
+    run.agents.rest();
+    run.operator.unfreezeNames();
+
+    run.write("n2", Map.of(RecordType.A, fixed(3), RecordType.TXT, TEXT));
+    passAllGates();
+    assertThat(run.store.view().at(name("n2")).wanted())
+        .isEqualTo(Map.of(RecordType.A, fixed(2), RecordType.TXT, TEXT));
+  }
+
+  @Test
+  public void theAbortOfACorrectionBringsNoRolledBackValue() {
+    commit("n1 n2", fixed(3));
+    long wrong = lastPlan();
+    run.operator.setStages(SHOP);
+    commit("n1 n2", fixed(4));
+    rollBack(wrong);
+
+    run.operator.reportGate(
+        SHOP, run.operator.rollOut(SHOP).orElseThrow(), GateAnswer.Verdict.FAILED);
+    assertThat(run.addresses("n1")).hasSize(2);
+
+    passAllGates();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
+  public void aNameFailsOverUnderTheFreezeOfItsRollBack() {
+    // The second name keeps the checks running.
+    commit("n1 n2", pooled(Stated.Policy.FAIL_OPEN, "127.9.5.1", List.of(site(1, 2))));
+    commit("n1", fixed(3));
+    run.operator.rollBack(new Command.Selection.LiveFrom(lastPlan()), Optional.empty(), true);
+
+    run.world.dead().add("127.9.1.1");
+    run.agents.rest();
+    assertThat(run.addresses("n1")).containsExactly("127.9.1.2");
+  }
+}
