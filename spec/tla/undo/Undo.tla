@@ -313,8 +313,10 @@ RollBackName(n, types) ==
     /\ Act(KindOf(types)) /\ EditsOf(n, types) # <<>>
     /\ LET edit    == EditsOf(n, types)[1]
            changed == Differing(edit.was, edit.is) \cap types
-           names   == {n} \cup If(rollOut.phase = "running", {m \in Names : Waiting(m) # {}})
-           meant   == If(edit.by \in DOMAIN plans, {<<m, t, Has(n)[t]>> : m \in names, t \in changed})
+           Awaits(m, t) == /\ rollOut.phase = "running" /\ Has(m)[t] # edit.is[t]
+                           /\ \E p \in Waiting(m) : Stated(p)[t] = edit.is[t]
+           meant   == If(edit.by \in DOMAIN plans,
+                         UNION {{<<m, t, edit.is[t]>> : m \in {m \in Names : m = n \/ Awaits(m, t)}} : t \in changed})
        IN  /\ RollBack([m \in Names |-> Taking(Has(m), If(m = n, changed), edit.was)], rollOut.copies,
                        If(edit.by \in DOMAIN plans, Rejections(n, changed, Has(n), edit.by)), {}, {})
            /\ asked' = [asked EXCEPT !.undone    = (@ \ Brought) \cup meant,

@@ -143,7 +143,8 @@ Outlasting(entry, mark) ==
 (* A plan also leaves the record sets alone for which it has a rejected    *)
 (* value.                                                                  *)
 LeftOut(entry, n) ==
-    Outlasting(entry, live[n].mark) \cup {pair[1] : pair \in {it \in live[n].rejected : entry[it[1]] = it[2]}}
+    Outlasting(entry, live[n].mark)
+    \cup If(HandEditsStay, {pair[1] : pair \in {it \in live[n].rejected : entry[it[1]] = it[2]}})
 
 (* What n wants once a plan with this entry is live.                       *)
 Merged(entry, n) ==

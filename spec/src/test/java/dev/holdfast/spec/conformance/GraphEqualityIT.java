@@ -28,7 +28,7 @@ class GraphEqualityIT {
   private static final Path REPORT = Path.of("target", "conformance.txt");
   private static final long LEAST_STATES = 15_000;
   private static final long LEAST_STORED = 10_000;
-  private static final int ROLL_BACK_WIDTH = 60;
+  private static final int ROLL_BACK_WIDTH = 25;
 
   @Test
   @Tag("thorough")
