@@ -9,6 +9,9 @@ import com.google.protobuf.WireFormat;
 import com.google.protobuf.util.Timestamps;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -21,6 +24,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// converts the binary form instead. It supports the kinds of fields that the journal has.
 final class JsonLines {
   private static final int FIRST_BYTES = 256 << 10;
+  private static final long EACH_BYTE = 0x0101010101010101L;
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final Map<Descriptor, Field[]> FIELDS = new ConcurrentHashMap<>();
 
   private byte[] bytes = new byte[FIRST_BYTES];
@@ -81,6 +87,28 @@ final class JsonLines {
     text.chars()
         .forEach(it -> escaped.append(needsEscape(it) ? escape(it) : Character.toString(it)));
     return escaped.toString();
+  }
+
+  /// The place of the first byte that is a quote, a backslash or no printable ASCII; `end` if there
+  /// is none.
+  static int endOfPlain(byte[] text, int from, int end) {
+    int at = from;
+    while (at + Long.BYTES <= end && isPlain((long) WORDS.get(text, at))) {
+      at += Long.BYTES;
+    }
+    while (at < end && isPlain(EACH_BYTE * Byte.toUnsignedInt(text[at]))) {
+      at++;
+    }
+    return at;
+  }
+
+  /// Tests eight bytes at once. Each term sets the highest bit of a byte that fails one condition.
+  private static boolean isPlain(long word) {
+    long aboveTilde = word | (word + EACH_BYTE);
+    long belowSpace = word - EACH_BYTE * ' ';
+    long quote = (word ^ (EACH_BYTE * '"')) - EACH_BYTE;
+    long backslash = (word ^ (EACH_BYTE * '\\')) - EACH_BYTE;
+    return ((aboveTilde | belowSpace | quote | backslash) & (EACH_BYTE << 7)) == 0;
   }
 
   private static boolean needsEscape(int character) {
@@ -174,7 +202,7 @@ final class JsonLines {
     int end = from + length;
     in.skipRawBytes(length);
     put('"');
-    for (int at = from; at < end; at++) {
+    for (int at = endOfPlain(wire, from, end); at < end; at = endOfPlain(wire, at + 1, end)) {
       if (needsEscape(Byte.toUnsignedInt(wire[at]))) {
         put(wire, from, at - from);
         put(escape(wire[at]));

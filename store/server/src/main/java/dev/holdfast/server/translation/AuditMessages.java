@@ -26,38 +26,46 @@ public final class AuditMessages {
   /// An entry that cannot be put into words is sent as it is stored, with a note, because a failure
   /// would end every stream that covers the entry.
   public static AuditEntry entry(dev.holdfast.protocol.state.AuditEntry entry) {
-    AuditEntry stored =
-        AuditEntry.newBuilder()
-            .setSequence(entry.sequence())
-            .setAt(Times.message(entry.at()))
-            .setRevision(entry.revision())
-            .setCaller(entry.caller())
-            .setReason(entry.reason())
-            .setCommand(entry.command())
-            .addAllSubjects(entry.subjects())
-            .setAccepted(entry.accepted())
-            .setResult(entry.result())
-            .addAllRefusals(entry.refusals())
-            .build();
+    return builder(entry).build();
+  }
+
+  /// Like [#entry], for the journal to add to.
+  public static AuditEntry.Builder builder(dev.holdfast.protocol.state.AuditEntry entry) {
     try {
-      AuditEntry.Builder message = stored.toBuilder();
+      AuditEntry.Builder message = stored(entry);
       if (OF_RECORD_SETS.contains(entry.command())) {
-        message
-            .clearSubjects()
-            .addAllSubjects(entry.subjects().stream().map(TypeText::withMnemonics).toList());
+        for (int i = 0; i < message.getSubjectsCount(); i++) {
+          // The journal comes here for every write, and the replacement is slow.
+          if (message.getSubjects(i).contains("TYPE")) {
+            message.setSubjects(i, TypeText.withMnemonics(message.getSubjects(i)));
+          }
+        }
       }
       entry.facts().ifPresentOrElse(facts -> add(facts, message), () -> addFromText(message));
-      return message.build();
+      return message;
     } catch (RuntimeException failure) {
       LOG.error("Audit entry {} cannot be shown in full", entry.sequence(), failure);
-      return stored.toBuilder()
+      return stored(entry)
           .addAllRefusals(
               entry.facts().map(Facts::refusals).orElse(List.of()).stream()
                   .map(Object::toString)
                   .toList())
-          .setResult(entry.result() + "; this entry cannot be shown in full, see the node's log")
-          .build();
+          .setResult(entry.result() + "; this entry cannot be shown in full, see the node's log");
     }
+  }
+
+  private static AuditEntry.Builder stored(dev.holdfast.protocol.state.AuditEntry entry) {
+    return AuditEntry.newBuilder()
+        .setSequence(entry.sequence())
+        .setAt(Times.message(entry.at()))
+        .setRevision(entry.revision())
+        .setCaller(entry.caller())
+        .setReason(entry.reason())
+        .setCommand(entry.command())
+        .addAllSubjects(entry.subjects())
+        .setAccepted(entry.accepted())
+        .setResult(entry.result())
+        .addAllRefusals(entry.refusals());
   }
 
   private static void add(Facts facts, AuditEntry.Builder message) {

@@ -138,6 +138,27 @@ class JournalTest {
   }
 
   @Test
+  void printsEveryOctetOfATextAsTheApiDoes() {
+    List<String> expected = new ArrayList<>();
+    for (int octet = 0; octet < 256; octet++) {
+      Rdata text =
+          RdataText.parse(
+              RecordType.TXT,
+              "\"%s\\%03dbcd\" \"\" \"e\"".formatted("a".repeat(octet % 13), octet));
+      apply(
+          new Command.PutRecordSets(
+              List.of(new Command.Put(name("a"), RecordSet.of(RecordType.TXT, 60, text))),
+              List.of(),
+              List.of()));
+      expected.add(RdataText.print(RecordType.TXT, text));
+    }
+
+    assertThat(page(about("a").setLimit(1_000)).getEntriesList())
+        .map(it -> it.getChanges(0).getAfter().getRecordSets(0).getValues(0))
+        .isEqualTo(expected);
+  }
+
+  @Test
   void selectsByTimeWordsAndSubtree() {
     put("a", 1);
     put("x.y.a", 2);
