@@ -43,7 +43,7 @@ public final class PlanEdits {
     List<Plan> alike = new ArrayList<>(List.of(plan));
     for (Plan earlier :
         state.plans().byGeneration().headMap(plan.generation(), false).descendingMap().values()) {
-      if (wasSealed(earlier) && repeats(alike.getLast(), earlier)) {
+      if (wasSealed(plan) && wasSealed(earlier) && repeats(alike.getLast(), earlier)) {
         alike.add(earlier);
       } else if (wasSealed(earlier) && haveSameMaker(plan, earlier)) {
         break;
@@ -182,6 +182,7 @@ public final class PlanEdits {
   private boolean isCarried(NameState name, SetEdit edit) {
     long generation = plan().generation();
     return edit.generation() > generation
+        && wasSealed(plan())
         && state
             .plans()
             .find(edit.generation())
