@@ -111,7 +111,12 @@ class CommandLineTest {
   void theHelpGroupsCommandsByTaskAndListsTheClustersOptionsApart() {
     assertThat(Cli.run("--help").out())
         .containsSubsequence(
-            "Act in an incident:\n  drain ", "Check and measure Holdfast:", "\n  check ")
+            "Act in an incident:\n  plan rollback ",
+            "\n  rollout abort ",
+            "\n  drain ",
+            "Protect zones:",
+            "Check and measure Holdfast:",
+            "\n  check ")
         .doesNotContain("warm-up");
     assertThat(Cli.run("records", "put", "--help").out())
         .containsSubsequence(

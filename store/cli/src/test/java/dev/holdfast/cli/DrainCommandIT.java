@@ -81,6 +81,7 @@ class DrainCommandIT {
     assertThat(preview.out())
         .containsPattern("web.site.test. +192.0.2.1 +becomes 198.51.100.1\n")
         .containsPattern("spare.site.test. +192.0.2.1, 192.0.2.2 +becomes 198.51.100.9\n")
+        .contains("web.site.test. A, TTL 30\n  - 192.0.2.1\n")
         .contains("would change 2 names, and 5 would keep a drained address");
     assertThat(done("drains").out()).contains("Nothing is drained.");
 
@@ -107,7 +108,9 @@ class DrainCommandIT {
     givesTheEditedNameBack();
 
     assertThat(run("undrain", "192.0.2.1").err()).contains("more than you named");
-    assertThat(done("undrain", SITE).out()).contains("Drain " + id + " of " + SITE);
+    assertThat(done("undrain", SITE, "--dry-run").out()).contains("  + 192.0.2.1");
+    assertThat(done("undrain", SITE).out())
+        .contains("Drain " + id + " of " + SITE, "  + 192.0.2.1");
     await().atMost(Duration.ofMinutes(2)).until(() -> live("web").contains("192.0.2.1"));
 
     Cli whole =
@@ -132,7 +135,9 @@ class DrainCommandIT {
   private String startDrain(String network) {
     return done("drain", network, "--reason", "power work", "--for", "2h", "--no-wait")
         .out()
-        .strip()
+        .lines()
+        .findFirst()
+        .orElseThrow()
         .replaceFirst(".* ", "");
   }
 

@@ -51,7 +51,8 @@ class OperatorCommandsIT {
     assertThat(put.err()).contains("frozen by ada", "half of it is down");
     assertThat(live()).doesNotContain("192.0.2.9");
     assertThat(SharedNode.done("freezes", api).out()).contains(api, "ada", "half of it is down");
-    assertThat(SharedNode.done("unfreeze", api).out()).contains("not frozen any more");
+    assertThat(SharedNode.done("unfreeze", api).out())
+        .contains("The freeze of %s ends.".formatted(api));
     SharedNode.done("records", "put", api, "60", "A", "192.0.2.9");
     assertThat(SharedNode.run("unfreeze", api).err()).contains("not-frozen");
   }
@@ -84,14 +85,15 @@ class OperatorCommandsIT {
     Cli back =
         SharedNode.done("plan", "rollback", api, "--to", first, "--reason", "new ones are down");
 
-    assertThat(back.out()).contains("Frozen. To unfreeze: holdfast unfreeze " + api);
-    assertThat(back.err()).contains("do not fail over");
+    assertThat(back.out()).contains("  - 192.0.2.4", "A freeze keeps all plans from " + api);
     assertThat(live()).contains("192.0.2.1", "192.0.2.2").doesNotContain("192.0.2.4");
     assertThat(SharedNode.done("records", "history", api).out())
         .contains("(live)", "ada", "set up", "192.0.2.3", "rolled back: new ones are down");
     SharedNode.done("unfreeze", api);
     assertThat(SharedNode.done("plan", "rollback", api, "--leave-unfrozen").out())
-        .contains("Not frozen");
+        .contains("  + 192.0.2.4")
+        .doesNotContain("freeze");
+    assertThat(SharedNode.done("freezes", api).out()).contains("No freeze applies");
     put("192.0.2.5");
   }
 
@@ -103,7 +105,7 @@ class OperatorCommandsIT {
     put("192.0.2.4");
     assertThat(SharedNode.done("records", "history", api).out())
         .contains("192.0.2.3", "keeps 1 earlier version of each endpoint")
-        .doesNotContain("192.0.2.1");
+        .containsPattern("\\[\\d+] .* 192.0.2.1\n");
     Cli run = SharedNode.run("zone", "keep-history", zone, "101");
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("0..100");
@@ -111,7 +113,7 @@ class OperatorCommandsIT {
 
   @Test
   void aFreezeWarnsThatFailOverStops() {
-    assertThat(SharedNode.done("freeze", api, "--reason", "looking").err())
+    assertThat(SharedNode.done("freeze", api, "--reason", "looking").out())
         .contains("do not fail over");
     SharedNode.done("unfreeze", api);
   }

@@ -76,7 +76,9 @@ class PlanCommandsIT {
     assertThat(
             SharedNode.done("plan", "rollback", "--plan", generation, "--leave-unfrozen").lines())
         .contains(
-            "Restored: api." + zone, "Left as they are, because the plan added them: new." + zone);
+            "  - pool b: 127.0.0.3",
+            "  + pool b: 127.0.0.2",
+            "Left as they are, because the plan added them: new." + zone);
     plan(file);
     assertThat(SharedNode.done("plan", "diff", folder.toString()).out())
         .contains("would change 0 endpoints");
@@ -242,9 +244,9 @@ class PlanCommandsIT {
     SharedNode.done("plan", "enact", submit());
 
     assertThat(SharedNode.done("plan", "rollback", "--plan", wrong).lines())
-        .endsWith(
-            "Restored: www." + zone,
-            "Not restored, because they were changed again after the plan: api." + zone);
+        .contains(
+            "www.%s A, TTL 3600".formatted(zone),
+            "Warning: Not restored, because they were changed again after the plan: api." + zone);
     assertThat(SharedNode.done("records", "get", "db." + zone).out()).contains("192.0.2.51");
     assertThat(SharedNode.done("freezes").out())
         .contains("www." + zone)

@@ -44,7 +44,7 @@ class RecordCommandsIT {
   void textKeepsItsSpacesAndIsPrintedAsStored() {
     Cli put = SharedNode.done("records", "put", "spf.records.test.", "60", "txt", "v=spf1 mx -all");
 
-    assertThat(put.lines()).endsWith("  60 TXT \"v=spf1 mx -all\"");
+    assertThat(put.lines()).endsWith("  + \"v=spf1 mx -all\"");
     assertThat(put.err()).isEmpty();
     assertThat(SharedNode.done("records", "get", "spf.records.test.").out())
         .contains("\"v=spf1 mx -all\"");

@@ -115,12 +115,13 @@ class UndoCommandsIT {
         .contains("  - " + WRONG, "  + " + RIGHT, "are rejected at");
     awaitAnswer(WWW, RIGHT);
     assertThat(done("freezes")).containsPattern("ada +plans +rolled back");
+    assertThat(done("status")).doesNotContain("Nothing changes or fails over");
     assertThat(act("unfreeze", WWW)).contains("Values stay rejected");
     Cli again = submit(hosts(66, "www"));
     assertThat(again.exitCode()).isOne();
     assertThat(again.out() + again.err()).contains("which ada has rolled back");
     assertThat(done("drift")).containsPattern(WWW + " +\\S+ +rolled back +" + plan);
-    assertThat(done("status")).contains("rolled back");
+    assertThat(done("status")).contains("Drift at 1 name: rolled back");
 
     assertThat(act("records", "give-back", "--plan", plan)).contains("The rejection ends");
     submit(hosts(66, "www")).succeeded();

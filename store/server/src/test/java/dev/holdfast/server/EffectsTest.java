@@ -30,7 +30,9 @@ import static dev.holdfast.v1.EffectKind.EFFECT_KIND_UNKNOWN;
 import static dev.holdfast.v1.EffectKind.EFFECT_KIND_ZONE_HELD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.contract.Failure;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -75,6 +77,7 @@ import io.grpc.Channel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -258,15 +261,7 @@ class EffectsTest {
   @Test
   void aRepairAnAbortAndAResumptionShowWhatBecomesOfTheRollOut() {
     act(put("db.example.", 60, FIRST));
-    var policy = SetRollOutPolicyRequest.newBuilder().setZone("example.");
-    policy
-        .getPolicyBuilder()
-        .addStagePercents(50)
-        .addStagePercents(100)
-        .setGate(GateKind.GATE_KIND_APPROVAL)
-        .getWaitBuilder()
-        .setSeconds(60);
-    RollOutServiceGrpc.newBlockingStub(channel).setRollOutPolicy(policy.build());
+    setStages();
     long plan =
         one.planner().seal(address(API, WRONG), address("db.example.", WRONG), address(WEB, WRONG));
     one.planner().enact(plan, EnactMode.ENACT_MODE_INDEPENDENT, API, "db.example.");
@@ -364,6 +359,37 @@ class EffectsTest {
   }
 
   @Test
+  void aRetryGetsTheEffectOfAnAttemptThatWasAppliedAfterItsCallHadFailed() {
+    var put = put(API, 60, SECOND);
+    put.getPutBuilder().getHeaderBuilder().setRequestId("slow");
+    CompletableFuture<Request> inLog = new CompletableFuture<>();
+    one.replica()
+        .fail(request ->
+            request
+                .key()
+                .filter(_ -> inLog.complete(request))
+                .map(_ -> CompletableFuture.failedFuture(new TimeoutException())));
+    Failures.of(Failure.OutcomeUnknown.class, () -> send(put));
+    one.replica().submit(inLog.join()).join();
+
+    ResponseHeader retry = send(put);
+
+    assertThat(retry.getRepeat()).isTrue();
+    assertThat(retry.getEffect().getChangedCount()).isOne();
+  }
+
+  @Test
+  void aRollBackThatChangesOnlyWhatAnAbortRestoresShowsThat() {
+    long wrong = one.planner().seal(address(API, WRONG));
+    one.planner().enactAll(wrong);
+    setStages();
+    one.planner().enactAll(one.planner().seal(address(API, SECOND)));
+
+    assertThat(kinds(act(rollBack(wrong))))
+        .containsExactly(EFFECT_KIND_NOT_RESTORED, EFFECT_KIND_REJECTED);
+  }
+
+  @Test
   void aPreviewIsRefusedLikeItsActUntilTheFormatIsRaised() {
     one.replica().continueFrom(state().with(Rules.of(7)));
     var pin = put(WEB, 30, FIRST, SECOND);
@@ -400,6 +426,18 @@ class EffectsTest {
     return IntStream.range(0, count)
         .mapToObj(i -> pooled("n" + i + ".example.", pool))
         .toArray(Command.Desired[]::new);
+  }
+
+  private void setStages() {
+    var policy = SetRollOutPolicyRequest.newBuilder().setZone("example.");
+    policy
+        .getPolicyBuilder()
+        .addStagePercents(50)
+        .addStagePercents(100)
+        .setGate(GateKind.GATE_KIND_APPROVAL)
+        .getWaitBuilder()
+        .setSeconds(60);
+    RollOutServiceGrpc.newBlockingStub(channel).setRollOutPolicy(policy.build());
   }
 
   private State state() {

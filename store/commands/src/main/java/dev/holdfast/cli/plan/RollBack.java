@@ -10,6 +10,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.OperatorAction;
+import dev.holdfast.v1.PlanRollBackScope;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.RollBackResponse;
 import java.util.ArrayList;
@@ -106,8 +107,19 @@ public final class RollBack extends ClusterCommand {
         "Rolled back %s: the earlier records are live as generation %d."
             .formatted(
                 Texts.counted(response.getRolledBackCount(), "endpoint"), response.getGeneration());
-    return response.getFrozen() && !response.getHeader().hasEffect()
-        ? text + " Frozen, also for fail-over; 'holdfast freezes' lists what to unfreeze."
-        : text;
+    return response.getHeader().hasEffect() ? text : text + withoutEffect(response);
+  }
+
+  /// A leader of an older release reports only these facts.
+  private static String withoutEffect(RollBackResponse response) {
+    PlanRollBackScope scope = response.getScope();
+    long left = scope.getAddedCount() + scope.getChangedAgainCount() + scope.getUnknownCount();
+    return (response.getFrozen()
+            ? " Frozen, also for fail-over; 'holdfast freezes' lists what to unfreeze."
+            : "")
+        + (left == 0
+            ? ""
+            : " Not restored: %s that the plan has added, or that may have changed again."
+                .formatted(Texts.counted(left, "endpoint")));
   }
 }

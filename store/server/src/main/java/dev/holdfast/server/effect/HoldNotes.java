@@ -92,6 +92,16 @@ final class HoldNotes {
   }
 
   private void addRollOut(DomainName apex, RollOut was, RollOut is) {
+    if (act.command() instanceof Command.RollBack) {
+      was.copies()
+          .differences(
+              is.copies(),
+              (owner, _, _) -> {
+                if (!concerned.contains(owner)) {
+                  notes.add(Note.NOT_IN_ABORT, owner);
+                }
+              });
+    }
     if (act.outcome() instanceof Outcome.RollOutMoved moved && was != is) {
       if (is.isAborted()) {
         notes.addForZone(Note.ZONE_HELD, apex, "");
@@ -184,7 +194,9 @@ final class HoldNotes {
     } else if (is.provenance() instanceof Provenance.Planned
         && !(was.provenance() instanceof Provenance.Planned
             || was.provenance() instanceof Provenance.Unknown)) {
-      notes.add(Note.FOLLOWS_FILES, is.owner());
+      notes.add(
+          act.command() instanceof Command.GiveBack ? Note.GIVEN_BACK : Note.FOLLOWS_FILES,
+          is.owner());
     }
   }
 

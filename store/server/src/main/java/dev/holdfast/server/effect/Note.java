@@ -78,6 +78,14 @@ enum Note {
       "The plan files differ at %s. The change stays until the files change that record set, or until 'holdfast records give-back'."),
   FOLLOWS_FILES(
       EffectKind.EFFECT_KIND_FOLLOWS_FILES, Level.PLAIN, "The plan files decide again at %s."),
+  GIVEN_BACK(
+      EffectKind.EFFECT_KIND_FOLLOWS_FILES,
+      Level.PLAIN,
+      "The plan files decide again at %s. The records stay until a planner or 'holdfast plan submit' brings the next plan."),
+  NOT_IN_ABORT(
+      EffectKind.EFFECT_KIND_REJECTED,
+      Level.PLAIN,
+      "An abort of the roll-out no longer brings the plan's values back to %s."),
   REJECTED(
       EffectKind.EFFECT_KIND_REJECTED,
       Level.PLAIN,
@@ -106,7 +114,7 @@ enum Note {
   ROLL_OUT_RESTARTS(
       EffectKind.EFFECT_KIND_ROLL_OUT_RESTARTS,
       Level.PLAIN,
-      "The roll-out of zone %s returns to its first stage, because its gate no longer sees a change that it was to judge."),
+      "The roll-out of zone %s returns to its first stage, because its gate has not judged the changes that are still to come."),
   ZONE_HELD(
       EffectKind.EFFECT_KIND_ZONE_HELD,
       Level.PLAIN,

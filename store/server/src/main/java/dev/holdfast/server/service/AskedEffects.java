@@ -1,6 +1,7 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.access.Access;
+import dev.holdfast.contract.Failure;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
@@ -9,11 +10,18 @@ import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.effect.Act;
 import dev.holdfast.server.effect.Effects;
 import dev.holdfast.v1.Effect;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,20 +41,61 @@ final class AskedEffects {
   /// @param access the roles under which the effect was computed
   private record Kept(Request.Key key, long revision, Access access, Effect effect) {}
 
+  /// A large roll-back takes longer than a client waits for one attempt. Its next attempt comes
+  /// within this time.
+  private static final Duration RETRY_WAIT = Duration.ofMinutes(1);
+
+  /// Each request that waits for its next attempt may keep two states in memory.
+  private static final int MOST_AWAITING_RETRY = 8;
+
   private final Replica replica;
+  private final Set<Pending> underWay = ConcurrentHashMap.newKeySet();
   private final Deque<Kept> kept = new ArrayDeque<>();
 
   AskedEffects(Replica replica) {
     this.replica = replica;
   }
 
-  /// Begins to wait for `request`, which must not have been submitted yet.
-  Pending expect(Request request) {
-    return new Pending(request);
+  /// Submits `request` through `making`, and adds the effect to the header of the result.
+  <O extends Outcome> Changes.Accepted<O> around(
+      Request request, Supplier<Changes.Accepted<O>> making) {
+    Pending pending = new Pending(request);
+    underWay.add(pending);
+    boolean awaitsRetry = false;
+    try {
+      Changes.Accepted<O> made = making.get();
+      Effect effect = effect(request, Reply.first(made.header().getRevision(), made.outcome()));
+      return new Changes.Accepted<>(
+          made.outcome(), made.header().toBuilder().setEffect(effect).build(), made.after());
+    } catch (StatusRuntimeException failed) {
+      awaitsRetry =
+          Failure.of(failed) instanceof Failure.OutcomeUnknown
+              && request.key().isPresent()
+              && underWay.size() <= MOST_AWAITING_RETRY;
+      throw failed;
+    } finally {
+      if (awaitsRetry) {
+        CompletableFuture.delayedExecutor(RETRY_WAIT.toSeconds(), TimeUnit.SECONDS)
+            .execute(pending::close);
+      } else {
+        pending.close();
+      }
+    }
   }
 
-  /// One request that is under way.
-  final class Pending implements AutoCloseable {
+  /// An earlier attempt of the request may have caught the states, or may be computing the effect.
+  private Effect effect(Request request, Reply reply) {
+    SerialExecutor.pass();
+    return underWay.stream()
+        .filter(it -> it.request.equals(request))
+        .flatMap(it -> it.effect(reply).stream())
+        .findFirst()
+        .or(() -> find(request, reply))
+        .orElse(Effects.UNKNOWN);
+  }
+
+  /// One attempt of a request.
+  private final class Pending {
     private final Request request;
 
     /// Requests without an id can be equal, so there may be several steps.
@@ -54,7 +103,7 @@ final class AskedEffects {
 
     private final AutoCloseable listener;
 
-    private Pending(Request request) {
+    Pending(Request request) {
       this.request = request;
       this.listener = replica.listen(this::catchOwn);
     }
@@ -67,22 +116,24 @@ final class AskedEffects {
       }
     }
 
-    /// The effect of the request, which was accepted at `revision`.
-    Effect effect(long revision, Outcome outcome) {
-      return steps.stream()
-          .filter(it -> it.answered().orElseThrow().reply().equals(Reply.first(revision, outcome)))
-          .findFirst()
-          .map(step ->
-              computed(
-                  new Act(
-                      step.before(), step.after(), request.caller(), request.command(), outcome)))
-          .or(() -> request.key().flatMap(key -> find(key, revision)))
-          .orElse(Effects.UNKNOWN);
+    synchronized Optional<Effect> effect(Reply reply) {
+      return find(request, reply)
+          .or(() ->
+              steps.stream()
+                  .filter(it -> it.answered().orElseThrow().reply().equals(reply))
+                  .findFirst()
+                  .map(step ->
+                      computed(
+                          new Act(
+                              step.before(),
+                              step.after(),
+                              request.caller(),
+                              request.command(),
+                              reply.outcome()))));
     }
 
     /// The change is made, so a failure to describe it must not look like a failure of the change.
     private Effect computed(Act act) {
-      SerialExecutor.pass();
       try {
         Effect effect = Effects.of(act).effect();
         request
@@ -96,8 +147,8 @@ final class AskedEffects {
       }
     }
 
-    @Override
-    public void close() {
+    void close() {
+      underWay.remove(this);
       try {
         listener.close();
       } catch (Exception failure) {
@@ -116,11 +167,13 @@ final class AskedEffects {
   }
 
   /// After a change of roles, the caller may no longer read all names of a kept effect.
-  private synchronized Optional<Effect> find(Request.Key key, long revision) {
+  private synchronized Optional<Effect> find(Request request, Reply reply) {
     Access access = replica.applied().state().access();
     return kept.stream()
-        .filter(
-            it -> it.key().equals(key) && it.revision() == revision && it.access().equals(access))
+        .filter(it ->
+            request.key().equals(Optional.of(it.key()))
+                && it.revision() == reply.revision()
+                && it.access().equals(access))
         .map(Kept::effect)
         .findFirst();
   }

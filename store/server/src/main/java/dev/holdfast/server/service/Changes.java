@@ -117,15 +117,9 @@ final class Changes {
     var header =
         (RequestHeader) message.getField(message.getDescriptorForType().findFieldByName("header"));
     Request request = request(message, header, command);
-    if (!header.getWithEffect() || !ActionCommands.isAct(message)) {
-      return begin(request, expected).get();
-    }
-    try (AskedEffects.Pending pending = effects.expect(request)) {
-      Accepted<O> made = begin(request, expected).get();
-      var effect = pending.effect(made.header().getRevision(), made.outcome());
-      return new Accepted<>(
-          made.outcome(), made.header().toBuilder().setEffect(effect).build(), made.after());
-    }
+    return header.getWithEffect() && ActionCommands.isAct(message)
+        ? effects.around(request, () -> begin(request, expected).get())
+        : begin(request, expected).get();
   }
 
   /// Puts `command`, made from `message`, through the log, and sends a response that has nothing
