@@ -56,7 +56,7 @@ final class FoundFaults {
                     PROTOCOL + "protocol/Protocol.java",
                     "return state.requests().spent().contains(id)",
                     "return id.isEmpty()"))
-            .from(11),
+            .from(20),
         Mutation.of(
                 "a leader stamps by its own clock",
                 List.of("expiry in time"),
@@ -84,7 +84,7 @@ final class FoundFaults {
                     PROTOCOL + "protocol/zones/ZoneTransitions.java",
                     "if (!state.has(Feature.FLOORS_BY_ZONE)) {",
                     "if (last > 0) {"))
-            .from(48),
+            .from(55),
         Mutation.of(
                 "open plans are never given up",
                 List.of("no wedge"),

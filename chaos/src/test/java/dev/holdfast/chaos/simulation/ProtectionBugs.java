@@ -181,7 +181,7 @@ final class ProtectionBugs {
                     WRITE + "Writer.java",
                     "NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.WITH_REJECTED",
                     "YES, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.WITH_REJECTED"))
-            .from(25),
+            .from(40),
         Mutation.of(
                 "the zone guard judges each slice by itself",
                 CONTAINMENT,
@@ -228,7 +228,7 @@ final class ProtectionBugs {
                     WRITE + "ChangeLimit.java",
                     "Zones after = refunded(zones);",
                     "Zones after = zones;"))
-            .from(25),
+            .from(40),
         Mutation.of(
                 "a new name below a wildcard does not count",
                 CONTAINMENT,

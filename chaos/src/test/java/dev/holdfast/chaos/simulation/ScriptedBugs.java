@@ -72,7 +72,7 @@ final class ScriptedBugs {
             "containment",
             edit(
                 PROTOCOL + "protocol/plans/PlanChanges.java",
-                "|| isAsAddedBelowWildcard(state.zones().at(owner), generation)",
+                "|| isAsAddedBelowWildcard(name, edits.firstGeneration())",
                 "")),
         of(
             "aNewAliasBesideStaticAddressesCountsAsAnEdit",
