@@ -9,16 +9,13 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Routine;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.AuditMessages;
 import dev.holdfast.server.translation.DefinitionMessages;
@@ -34,16 +31,13 @@ import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.zone.NameLookup;
-import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /// Turns one applied step into the lines of its entry. Changes come from a comparison of the two
@@ -68,7 +62,7 @@ final class Entries {
 
     NameContents message() {
       NameContents.Builder message = NameContents.newBuilder();
-      records.forEach(set -> message.addRecordSets(recordSet(set)));
+      records.forEach(set -> message.addRecordSets(EndpointMessages.recordSet("", set)));
       return (definition.isEmpty()
               ? message
               : message.setDefinition(DefinitionMessages.message(definition)))
@@ -96,35 +90,7 @@ final class Entries {
 
   /// @param step one that has added an entry to the audit log
   static void write(Replica.Step step, JournalWriter writer) throws IOException {
-    Entries entries = new Entries(step, writer);
-    if (!entries.writeSinglePut()) {
-      entries.writeLines();
-    }
-  }
-
-  /// The most frequent command needs neither a comparison of the zones nor groups of names.
-  ///
-  /// @return false for any other step
-  private boolean writeSinglePut() throws IOException {
-    if (!(step.answered().orElseThrow().request().command() instanceof Command.PutRecordSets put
-        && put.puts().size() == 1
-        && step.events().size() == 1
-        && step.events().getFirst() instanceof Event.EndpointChanged event)) {
-      return false;
-    }
-    NameState before = step.before().zones().at(put.puts().getFirst().endpoint(step.before()));
-    compare(before.owner(), before.endpoint(), Optional.of(event.endpoint()));
-    if (changed.isEmpty() || !before.owner().equals(event.owner())) {
-      changed.clear();
-      return false;
-    }
-    Changed one = changed.getFirst();
-    writer.add(
-        head.setChangedNameCount(1)
-            .addChanges(change(alike(one), one).addNames(one.name().toString()))
-            .build(),
-        true);
-    return true;
+    new Entries(step, writer).writeLines();
   }
 
   private void writeLines() throws IOException {
@@ -152,36 +118,6 @@ final class Entries {
         one.after()
             .map(it -> it.live().change())
             .filter(it -> it.revision() == step.after().revision()));
-  }
-
-  private static dev.holdfast.v1.RecordSet recordSet(RecordSet set) {
-    Optional<String> text =
-        set.type().equals(RecordType.TXT) && set.rdata().size() == 1
-            ? plainText(set.rdata().getFirst().toBytes())
-            : Optional.empty();
-    return text.isEmpty()
-        ? EndpointMessages.recordSet("", set)
-        : dev.holdfast.v1.RecordSet.newBuilder()
-            .setType("TXT")
-            .setTtlSeconds(set.ttlSeconds())
-            .addValues(text.get())
-            .build();
-  }
-
-  /// A TXT value as [RdataText] prints it, if it needs no escapes. That class copies single
-  /// characters, which would take a quarter of the journal's time.
-  private static Optional<String> plainText(byte[] wire) {
-    StringJoiner strings = new StringJoiner("\" \"", "\"", "\"");
-    int start = 1;
-    while (start <= wire.length) {
-      int end = start + Byte.toUnsignedInt(wire[start - 1]);
-      if (end > wire.length || JsonLines.endOfPlain(wire, start, end) < end) {
-        return Optional.empty();
-      }
-      strings.add(new String(wire, start, end - start, StandardCharsets.ISO_8859_1));
-      start = end + 1;
-    }
-    return Optional.of(strings.toString());
   }
 
   /// Counts one more name, for which it begins a new line if the present one is full.

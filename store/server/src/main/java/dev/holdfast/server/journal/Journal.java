@@ -226,7 +226,7 @@ public final class Journal implements AutoCloseable {
       putAside();
     }
     switch (work) {
-      case Work.Write it -> Entries.write(it.step(), writer.orElseThrow());
+      case Work.Write it -> writer.orElseThrow().add(it.step());
       case Work.Skip it -> markGap(it.cause());
     }
   }

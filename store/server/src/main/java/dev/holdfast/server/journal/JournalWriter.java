@@ -1,6 +1,7 @@
 package dev.holdfast.server.journal;
 
 import com.google.protobuf.util.Timestamps;
+import dev.holdfast.replica.Replica;
 import dev.holdfast.server.journal.Block.Position;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.JournalGap;
@@ -14,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.zip.Deflater;
@@ -63,15 +65,27 @@ final class JournalWriter {
     return totalBytes;
   }
 
+  /// @param step one that has added an entry to the audit log
+  void add(Replica.Step step) throws IOException {
+    Optional<PlainPut> plain = PlainPut.of(step);
+    if (plain.isEmpty()) {
+      Entries.write(step, this);
+      return;
+    }
+    begin(Position.lastOf(step.after().audit()));
+    plain.get().print(lines);
+    addKeys(List.of(plain.get().name()));
+    if (lines.size() >= BLOCK_BYTES) {
+      flush();
+    }
+  }
+
   /// @param isWhole false if another line of the same entry follows
   void add(AuditEntry line, boolean isWhole) throws IOException {
     if (!isWhole) {
       flush();
     }
-    last = new Position(line.getSequence(), Timestamps.toMillis(line.getAt()));
-    if (lines.size() == 0) {
-      firstInBlock = last;
-    }
+    begin(new Position(line.getSequence(), Timestamps.toMillis(line.getAt())));
     lines.add(line);
     line.getChangesList().forEach(it -> addKeys(it.getNamesList()));
     line.getMentionsList().forEach(it -> addKeys(it.getNamesList()));
@@ -82,6 +96,13 @@ final class JournalWriter {
       write(Block.Kind.PART);
     } else if (isWithinEntry || lines.size() >= BLOCK_BYTES) {
       flush();
+    }
+  }
+
+  private void begin(Position entry) {
+    last = entry;
+    if (lines.size() == 0) {
+      firstInBlock = entry;
     }
   }
 

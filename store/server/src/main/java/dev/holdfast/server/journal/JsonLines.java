@@ -6,7 +6,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.WireFormat;
-import com.google.protobuf.util.Timestamps;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
@@ -33,9 +32,9 @@ final class JsonLines {
   private int size;
 
   /// The commands of one log entry have the same time.
-  private Timestamp lastTime = Timestamp.getDefaultInstance();
+  private Instant lastTime = Instant.EPOCH;
 
-  private String lastTimeText = Timestamps.toString(lastTime);
+  private String lastTimeText = lastTime.toString();
 
   /// What is needed to print a field, looked up once.
   private static final class Field {
@@ -168,7 +167,8 @@ final class JsonLines {
       in.readTag();
       string(wire, in);
     } else if (field.descriptor.getMessageType().equals(Timestamp.getDescriptor())) {
-      time(Timestamp.parseFrom(in));
+      Timestamp time = Timestamp.parseFrom(in);
+      time(Instant.ofEpochSecond(time.getSeconds(), time.getNanos()));
     } else {
       object(field.descriptor.getMessageType(), wire, in);
     }
@@ -188,10 +188,10 @@ final class JsonLines {
     }
   }
 
-  private void time(Timestamp time) {
+  void time(Instant time) {
     if (!time.equals(lastTime)) {
       lastTime = time;
-      lastTimeText = Instant.ofEpochSecond(time.getSeconds(), time.getNanos()).toString();
+      lastTimeText = time.toString();
     }
     quoted(lastTimeText);
   }
@@ -199,8 +199,17 @@ final class JsonLines {
   private void string(byte[] wire, CodedInputStream in) throws IOException {
     int length = in.readRawVarint32();
     int from = in.getTotalBytesRead();
-    int end = from + length;
     in.skipRawBytes(length);
+    string(wire, from, from + length);
+  }
+
+  void string(String text) {
+    byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+    string(encoded, 0, encoded.length);
+  }
+
+  private void string(byte[] wire, int start, int end) {
+    int from = start;
     put('"');
     for (int at = endOfPlain(wire, from, end); at < end; at = endOfPlain(wire, at + 1, end)) {
       if (needsEscape(Byte.toUnsignedInt(wire[at]))) {
@@ -219,17 +228,15 @@ final class JsonLines {
     put('"');
   }
 
-  private void commaIf(boolean hasNext) {
+  void commaIf(boolean hasNext) {
     if (hasNext) {
       put(',');
     }
   }
 
-  private void put(String ascii) {
-    reserve(ascii.length());
-    for (int i = 0; i < ascii.length(); i++) {
-      bytes[size++] = (byte) ascii.charAt(i);
-    }
+  void put(String json) {
+    byte[] text = json.getBytes(StandardCharsets.UTF_8);
+    put(text, 0, text.length);
   }
 
   private void put(char ascii) {
@@ -237,7 +244,7 @@ final class JsonLines {
     bytes[size++] = (byte) ascii;
   }
 
-  private void put(byte[] source, int from, int length) {
+  void put(byte[] source, int from, int length) {
     reserve(length);
     System.arraycopy(source, from, bytes, size, length);
     size += length;

@@ -34,12 +34,9 @@ public final class AuditMessages {
     try {
       AuditEntry.Builder message = stored(entry);
       if (OF_RECORD_SETS.contains(entry.command())) {
-        for (int i = 0; i < message.getSubjectsCount(); i++) {
-          // The journal comes here for every write, and the replacement is slow.
-          if (message.getSubjects(i).contains("TYPE")) {
-            message.setSubjects(i, TypeText.withMnemonics(message.getSubjects(i)));
-          }
-        }
+        message
+            .clearSubjects()
+            .addAllSubjects(entry.subjects().stream().map(TypeText::withMnemonics).toList());
       }
       entry.facts().ifPresentOrElse(facts -> add(facts, message), () -> addFromText(message));
       return message;

@@ -138,8 +138,15 @@ class JournalTest {
   }
 
   @Test
-  void printsEveryOctetOfATextAsTheApiDoes() {
-    List<String> expected = new ArrayList<>();
+  void aPlainPutHasTheSameLineAsByTheGeneralWay() throws IOException {
+    RecordSet two = new RecordSet(RecordType.A, 60, List.of(address(1), address(2)), List.of());
+    apply(
+        new Request(
+            Optional.empty(),
+            "ada",
+            "\"é\"",
+            new Command.PutRecordSets(
+                List.of(new Command.Put(name("a"), two)), List.of(), List.of())));
     for (int octet = 0; octet < 256; octet++) {
       Rdata text =
           RdataText.parse(
@@ -150,12 +157,19 @@ class JournalTest {
               List.of(new Command.Put(name("a"), RecordSet.of(RecordType.TXT, 60, text))),
               List.of(),
               List.of()));
-      expected.add(RdataText.print(RecordType.TXT, text));
     }
 
-    assertThat(page(about("a").setLimit(1_000)).getEntriesList())
-        .map(it -> it.getChanges(0).getAfter().getRecordSets(0).getValues(0))
-        .isEqualTo(expected);
+    List<String> quick = lines();
+    journal.close();
+    JournalWriter general = new JournalWriter(options("general"));
+    for (Replica.Step step : log) {
+      Entries.write(step, general);
+    }
+    general.flush();
+    journal = open("general");
+
+    assertThat(log).filteredOn(it -> PlainPut.of(it).isPresent()).hasSize(257);
+    assertThat(quick).isEqualTo(lines());
   }
 
   @Test
@@ -394,14 +408,17 @@ class JournalTest {
   }
 
   private Journal open(String folder) {
-    return new Journal(
-        new Journal.Options(
-            data.resolve(folder),
-            Duration.ofDays(90),
-            maxBytes,
-            queueBytes,
-            () -> spareBytes.getAsLong(),
-            () -> Instant.now().plus(ahead)));
+    return new Journal(options(folder));
+  }
+
+  private Journal.Options options(String folder) {
+    return new Journal.Options(
+        data.resolve(folder),
+        Duration.ofDays(90),
+        maxBytes,
+        queueBytes,
+        () -> spareBytes.getAsLong(),
+        () -> Instant.now().plus(ahead));
   }
 
   private void restart(List<Replica.Step> replayed) {
