@@ -121,7 +121,7 @@ class UndoCommandsIT {
     assertThat(again.exitCode()).isOne();
     assertThat(again.out() + again.err()).contains("which ada has rolled back");
     assertThat(done("drift")).containsPattern(WWW + " +\\S+ +rolled back +" + plan);
-    assertThat(done("status")).contains("Drift at 1 name: rolled back");
+    assertThat(done("status")).contains("A roll-back has rejected values of plan " + plan);
 
     assertThat(act("records", "give-back", "--plan", plan)).contains("The rejection ends");
     submit(hosts(66, "www")).succeeded();
