@@ -88,7 +88,7 @@ final class Mutations {
                     PROTOCOL + "protocol/write/CountedRemovals.java",
                     "of(name).within(limit.window(), state.clock())",
                     "0"))
-            .from(66),
+            .from(91),
         Mutation.of(
                 "enactors leave out a zone whose guards would let the plan pass",
                 List.of("as wanted or listed"),
