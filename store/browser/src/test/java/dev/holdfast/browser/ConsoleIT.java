@@ -502,9 +502,9 @@ class ConsoleIT {
         assertThat(region(name, "Edits")).containsText("192.0.2.77");
         press(name, "Roll back");
         assertThat(name.locator("dialog")).containsText("stay out of the answers: 192.0.2.3");
+        confirm(name, "Roll back");
       }
       new ExampleData(client).reportBackends();
-      new ExampleData(client).definePool();
 
       page.keyboard().press("1");
       assertThat(region(page, "Nodes")).isVisible();

@@ -187,7 +187,7 @@ class NightIT {
     look("plan", "waiting for approval");
     look(page.locator("tbody a").first().getAttribute("href").substring(2), "192.0.2.99");
     look("pools", "counts as down");
-    look("audit", "power failure");
+    look("audit/power", "power failure");
     look("drift", "waiting for a stage");
     look("", "waits for approval");
     awaitQueries(region(page, "Nodes"));

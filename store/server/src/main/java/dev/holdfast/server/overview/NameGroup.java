@@ -176,11 +176,9 @@ final class NameGroup {
   private String sentence(NameCondition.Obstacle obstacle) {
     return switch (obstacle) {
       case NONE ->
-          switch (names.firstKey()) {
-            case UNCHECKED -> "No planner reports a check, or an ALIAS has no addresses.";
-            case STATIC -> "A change by hand has replaced a pool or an ALIAS.";
-            case NORMAL, DEGRADED, ON_FALLBACK, ANSWERS_DRAINED, ANSWERS_DEAD, WITHDRAWN -> "";
-          };
+          names.containsKey(NameCondition.Kind.UNCHECKED)
+              ? "No planner reports a check, or an ALIAS has no addresses."
+              : "";
       case REFRESH_DUE -> "Answers are about to change.";
       case FROZEN -> "A freeze keeps answers as they are.";
       case GUARD -> "A guard limits the removals (%s).".formatted(String.join(", ", guards));
