@@ -238,7 +238,7 @@ final class EditJudge {
 
   /// Whether the last edit is the plan's own, was carried by a later plan while this one waited, or
   /// comes from a direct predecessor that the plan has only repeated.
-  private boolean mustRestore(long generation, Slot slot) {
+  private boolean mustRestore(long generation, Slot slot, View view) {
     long author = planned.get(slot).generation;
     Chronicle.Sealed plan = chronicle.plans().get(generation);
     if (author == generation) {
@@ -248,7 +248,12 @@ final class EditJudge {
       return false;
     }
     if (author < generation) {
-      return chronicle.onlyRepeats(plan, author);
+      // A plan that would overwrite what its predecessor has left alone is a change of its own.
+      return chronicle.onlyRepeats(plan, author)
+          && plan.slots().stream()
+              .allMatch(it ->
+                  view.at(it.owner()).fence() < author
+                      || it.in(view).equals(it.in(plan.plan().files())));
     }
     return !plan.plan().isManual()
         && !slot.in(plan.plan().atOpening()).equals(slot.in(plan.plan().files()))
@@ -266,7 +271,7 @@ final class EditJudge {
   private void judgeRollBack(Act act, Command.RollBack back, long generation) {
     List<Slot> slots =
         planned.keySet().stream()
-            .filter(slot -> mustRestore(generation, slot) && back.covers(slot.type()))
+            .filter(slot -> mustRestore(generation, slot, act.before()) && back.covers(slot.type()))
             .toList();
     if (slots.isEmpty()
         || act.outcome().refusals().stream()
