@@ -103,7 +103,7 @@ final class Findings {
 
   private static String words(Drift drift) {
     return drift.cause() == Drift.Cause.CHANGED_BY_HAND
-        ? "was changed by hand, and stays so until its file entry changes or it is given back"
+        ? "was changed by hand, and stays so until the files change that record set or it is given back"
         : "is not as its files say";
   }
 
