@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.plans;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.SetEdit;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
@@ -217,7 +218,10 @@ public final class PlanEdits {
   /// another record set has overtaken, or that an abort has undone.
   public SortedMap<RecordType, Wanted> unreached(NameState name) {
     SortedMap<RecordType, Wanted> values =
-        whole().map(it -> awaited(it, name)).orElseGet(TreeMap::new);
+        whole()
+            .filter(_ -> !followsLaterFiles(name))
+            .map(it -> awaited(it, name))
+            .orElseGet(TreeMap::new);
     if (!Fence.admits(plan().generation(), name)) {
       values
           .keySet()
@@ -229,6 +233,18 @@ public final class PlanEdits {
                       .isPresent());
     }
     return values;
+  }
+
+  /// Whether later files are live at the name as they are, so that no planner still wants this
+  /// plan.
+  private boolean followsLaterFiles(NameState name) {
+    return name.generation() > plan().generation()
+        && name.provenance() instanceof Provenance.Planned planned
+        && state
+            .plans()
+            .find(name.generation())
+            .filter(it -> it.origin().followsFiles() && it.origin().files().equals(planned.files()))
+            .isPresent();
   }
 
   /// The types that `plan` would change at the name, each with what the name would want then.
