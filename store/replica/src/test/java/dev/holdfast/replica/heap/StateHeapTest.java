@@ -10,6 +10,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Story;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.List;
@@ -111,7 +112,7 @@ class StateHeapTest {
 
   /// Without live names, the head has nothing to share its names with.
   @ParameterizedTest
-  @ValueSource(ints = {100_000, 0})
+  @ValueSource(ints = {400_000, 0})
   @Tag("thorough")
   void coversTheNamesOfAHead(int liveNames) {
     new Plans().addToHead(0, 1);
@@ -120,7 +121,7 @@ class StateHeapTest {
     long countedBefore = StateHeap.of(plans.state());
     long before = used();
 
-    plans.addToHead(0, 100_000);
+    plans.addToHead(0, 400_000);
 
     long counted = StateHeap.of(plans.state()) - countedBefore;
     assertThat((double) counted / (used() - before)).isBetween(0.8, 2.0);
@@ -132,6 +133,10 @@ class StateHeapTest {
     for (int collection = 0; collection < 4; collection++) {
       System.gc();
     }
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    // The present use would also count the allocation buffers that threads have taken meanwhile.
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
   }
 }
