@@ -34,7 +34,7 @@ CONSTANTS
 
 VARIABLES
     lastGeneration,
-    live,            \* name -> [generation, address, before, pool, tick]
+    live,            \* name -> [generation, address, before, pool, tick, planned, rejected]
     plans,           \* generation -> [wish, names, changed, overtaken, added]
     frozen,
     spent,           \* the names changed in each tick of the window, newest first
@@ -132,10 +132,15 @@ IsOverBudget(g, slice) ==
 
 IsHeld(g, slice) == IsTooBroad(g, slice) \/ IsOverBudget(g, slice)
 
+(* The names at which a roll-back has rejected the address of plan g.      *)
+(* Undo.tla has the reasons.                                               *)
+Rejecting(g) ==
+    LET w == Wish(plans[g].wish) IN {n \in Names : w.from = "files" /\ w.address \in live[n].rejected}
+
 (* The names of a slice at which plan g goes live in an independent        *)
 (* enactment.                                                              *)
 Accepted(g, slice, override) ==
-    LET open   == (slice \cap Ahead(g)) \ frozen
+    LET open   == (slice \cap Ahead(g)) \ (frozen \cup Rejecting(g))
         judged == {n \in open : IsJudged(Wish(plans[g].wish), n)}
     IN  IF override \/ judged = {} \/ ~IsHeld(g, slice) THEN open
         ELSE IF RefusalIsLocal THEN open \ judged
@@ -145,13 +150,19 @@ Accepted(g, slice, override) ==
 (* The commands *)
 
 (* `tick` is the place in `spent` of the name's last change, or 0 if a     *)
-(* roll-back refunds nothing for it.                                       *)
-Written(n, g, address, pool, tick) ==
+(* roll-back refunds nothing for it.  `planned` is whether the files have  *)
+(* brought the address.                                                    *)
+Written(n, g, address, pool, tick, from) ==
     [generation |-> g,
      address    |-> address,
      before     |-> IF address = live[n].address THEN live[n].before ELSE live[n].address,
      pool       |-> pool,
-     tick       |-> IF address = live[n].address THEN live[n].tick ELSE tick]
+     tick       |-> IF address = live[n].address THEN live[n].tick ELSE tick,
+     planned    |-> IF address = live[n].address THEN live[n].planned ELSE from = "files",
+     rejected   |-> CASE from = "files" -> {}
+                      [] from = "roll-back" /\ live[n].planned ->
+                             (live[n].rejected \cup {live[n].address}) \ {address}
+                      [] OTHER -> live[n].rejected \ {address}]
 
 (* The true effect of a wish, for the witnesses.  No switch applies to it. *)
 Alters(w, n) ==
@@ -191,7 +202,8 @@ Enact(g, slice, mode, override) ==
            /\ mode = "atomic" => \A n \in slice \ names : live[n].generation = g
            /\ live' = [n \in Names |->
                  IF n \notin names THEN live[n]
-                 ELSE Written(n, g, w.address, IF w.from = "files" THEN w.pool ELSE live[n].pool, Now)]
+                 ELSE Written(n, g, w.address, IF w.from = "files" THEN w.pool ELSE live[n].pool,
+                              Now, w.from)]
            /\ plans' = [h \in DOMAIN plans |->
                  IF h = g THEN [plans[h] EXCEPT !.changed = @ \cup counted, !.added = @ + added]
                  ELSE IF h < g
@@ -208,12 +220,12 @@ Enact(g, slice, mode, override) ==
                          ELSE VerdictsExcept(g)
     /\ UNCHANGED <<lastGeneration, frozen>>
 
-WriteDirectly(names, AddressAt(_), tick) ==
+WriteDirectly(names, AddressAt(_), tick, from) ==
     /\ CanDraw
     /\ names \cap frozen = {}
     /\ lastGeneration' = Drawn
     /\ live' = [n \in Names |->
-          IF n \in names THEN Written(n, Drawn, AddressAt(n), live[n].pool, tick) ELSE live[n]]
+          IF n \in names THEN Written(n, Drawn, AddressAt(n), live[n].pool, tick, from) ELSE live[n]]
     /\ verdict' = VerdictsExcept(0)
     /\ UNCHANGED <<plans, frozen>>
 
@@ -223,7 +235,7 @@ Put(names) ==
     LET counted == Cardinality({n \in names \cap Guarded : live[n].address \notin {None, Wrong}})
     IN  /\ \A n \in names : live[n].address # Wrong
         /\ counted = 0 \/ Fits(counted, Share(Answering))
-        /\ WriteDirectly(names, LAMBDA n : Wrong, Now)
+        /\ WriteDirectly(names, LAMBDA n : Wrong, Now, "put")
         /\ spent'  = IF PutsSpend THEN Plus(spent, counted) ELSE spent
         /\ recent' = Plus(recent, counted)
 
@@ -239,7 +251,7 @@ Refunded(ticks, names) ==
 RollBack(names) ==
     /\ HaveAPast(names)
     /\ RollBackIsFree \/ Fits(Cardinality(names \cap Guarded), Share(Answering))
-    /\ WriteDirectly(names, LAMBDA n : live[n].before, 0)
+    /\ WriteDirectly(names, LAMBDA n : live[n].before, 0, "roll-back")
     /\ spent'  = Refunded(spent, names)
     /\ recent' = Refunded(recent, names)
 
@@ -270,6 +282,8 @@ Init ==
            address    |-> IF n \in New THEN None ELSE Primary,
            before     |-> None,
            tick       |-> 0,
+           planned    |-> FALSE,
+           rejected   |-> {},
            pool       |-> IF n \in New THEN {} ELSE {Primary, Spare}]]
     /\ plans = <<>>
     /\ frozen = {}
