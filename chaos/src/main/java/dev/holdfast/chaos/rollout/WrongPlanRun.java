@@ -13,6 +13,7 @@ import dev.holdfast.chaos.rollout.WrongPlanReport.Damage;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.Watch;
 import dev.holdfast.v1.GetRollOutRequest;
+import dev.holdfast.v1.GiveBackRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.RecordSet;
@@ -140,8 +141,7 @@ public final class WrongPlanRun {
     }
   }
 
-  /// The operator is as fast as anyone can be, and only lets the plan finish, because a roll-back
-  /// restores just the names that the plan has reached.
+  /// The operator acts as soon as the whole plan is live.
   private Damage withoutStages() throws IOException, InterruptedException, TimeoutException {
     print(
         "Without stages: an operator rolls the plan back as soon as it is live and monitoring fails.");
@@ -151,7 +151,10 @@ public final class WrongPlanRun {
     client
         .plans()
         .rollBack(RollBackRequest.newBuilder().setAllOfPlan(plan).setLeaveUnfrozen(true).build());
-    return repaired();
+    Damage damage = repaired();
+    // The next part submits the same plan, which the roll-back has rejected.
+    client.recordSets().giveBack(GiveBackRequest.newBuilder().setRejectedOfPlan(plan).build());
+    return damage;
   }
 
   private Damage withStages() throws IOException, InterruptedException, TimeoutException {
