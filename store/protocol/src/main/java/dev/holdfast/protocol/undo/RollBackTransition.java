@@ -61,6 +61,11 @@ public final class RollBackTransition {
         || earlier.withoutAdded().size() == earlier.all().size()) {
       return whole;
     }
+    // A roll-back that a freeze keeps from restoring anything must not report success.
+    if (earlier.withoutAdded().isEmpty()
+        && whole.outcome().refusals().stream().anyMatch(Refusal.Frozen.class::isInstance)) {
+      return whole;
+    }
     // New names that cannot give way to their wildcard must not keep the others wrong.
     Transition rest = restore(earlier.withoutAdded());
     return rest.outcome() instanceof Outcome.Refused ? whole : rest;
