@@ -17,8 +17,8 @@ import java.util.List;
 
 /// Runs the writes of `holdfast bench` in turn on three nodes with a journal and on three without.
 public final class JournalCost {
-  private static final int ROUNDS = 10;
-  private static final Duration WARM_UP = Duration.ofSeconds(60);
+  private static final int ROUNDS = 15;
+  private static final Duration WARM_UP = Duration.ofSeconds(150);
   private static final Duration MEASURED = Duration.ofSeconds(5);
 
   private JournalCost() {}
