@@ -16,11 +16,19 @@
 
   <properties>
     <integration.compiler>-XX:TieredStopAtLevel=1</integration.compiler>
-    <!-- Each test runs a cluster and a browser, beside the tests of store/cli. -->
+    <!-- Each test runs a cluster and a browser. -->
     <tests.jvms>1</tests.jvms>
   </properties>
 
   <dependencies>
+    <dependency>
+      <!-- This only makes Maven finish store/cli first. Together, the tests of both modules overload two processors. -->
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-chaos</artifactId>

@@ -188,7 +188,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Here, for this module is built last. -->
+            <!-- Here, because only the optional tests in a browser run after this module. -->
             <id>slowest-tests</id>
             <goals>
               <goal>exec</goal>
