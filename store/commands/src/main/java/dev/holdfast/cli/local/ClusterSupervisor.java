@@ -39,6 +39,13 @@ final class ClusterSupervisor {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
+  /// Starts the warm-up, unless the cluster is being stopped.
+  synchronized void warmUp(PrintWriter err) {
+    if (!stateFile.isEnding()) {
+      new BackgroundWarmUp(folder).startIfWanted(err);
+    }
+  }
+
   /// The cluster runs on without this process.
   void leave() {
     Runtime.getRuntime().removeShutdownHook(hook);
@@ -95,6 +102,7 @@ final class ClusterSupervisor {
     ended = true;
     stateFile.markEnding();
     print("Stopping the enactors and the planner, then the nodes.");
+    new BackgroundWarmUp(folder).stop();
     new ProcessStopper(grace, this::print).end(cluster.running().processes());
     stateFile.delete();
     print("The cluster has stopped. The data is kept in %s.".formatted(folder));

@@ -57,6 +57,7 @@ public final class Down implements Callable<Integer> {
           "There is no data folder %s. Give the one that 'holdfast up' was started with: --data FOLDER."
               .formatted(folder));
     }
+    new BackgroundWarmUp(folder).stop();
     StateFile stateFile = folder.stateFile();
     Optional<RunningCluster> running = stateFile.read();
     if (running.isEmpty()) {

@@ -83,8 +83,13 @@ final class Jvm {
       options.add("-XX:+ExitOnOutOfMemoryError");
     }
     options.addAll(optionsOfUser());
+    return startInBackground(JavaCommand.of(options, Main.class, arguments), log);
+  }
+
+  /// Starts a program that the signals of the terminal do not reach.
+  static ChildProcess startInBackground(List<String> program, Path log) throws IOException {
     List<String> command = new ArrayList<>(List.of("sh", "-c", IGNORE_SIGNALS, "holdfast"));
-    command.addAll(JavaCommand.of(options, Main.class, arguments));
+    command.addAll(program);
     return Program.of(command).withoutInput().logTo(log).start();
   }
 

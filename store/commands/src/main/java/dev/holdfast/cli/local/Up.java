@@ -109,6 +109,7 @@ public final class Up implements Callable<Integer> {
       }
       ports.refuseUsed();
       if (fresh) {
+        new BackgroundWarmUp(folder).stop();
         furnishing.deleteAll();
       }
       Marker marker = furnishing.prepare(ports);
@@ -139,6 +140,7 @@ public final class Up implements Callable<Integer> {
       // The user stopped the start, so its failure is not reported.
       return ExitCode.UNREACHABLE.code();
     }
+    duty.warmUp(spec.commandLine().getErr());
     StartupSummary banner =
         new StartupSummary(
             start.folder(),

@@ -106,7 +106,7 @@ public final class WarmUpRun {
   }
 
   /// Runs typical commands in another JVM, which records the classes that they load. The launcher
-  /// builds a class cache from that record.
+  /// builds a class cache from that record, which it expects in the folder for temporary files.
   private static void recordCommands(Path folder, String server)
       throws IOException, InterruptedException {
     Path home = Path.of(System.getProperty("holdfast.home"));
@@ -125,7 +125,7 @@ public final class WarmUpRun {
             "HOLDFAST_JAVA_OPTIONS",
             "-XX:AOTMode=record -XX:AOTConfiguration=commands.aot.seen");
     Program.of(home.resolve("bin/holdfast").toString(), "warm-up", "--commands")
-        .in(home.resolve("cache"))
+        .in(folder.getParent())
         .withVariables(variables)
         .discardOutput()
         .run();

@@ -30,6 +30,12 @@ public record DataFolder(Path path) {
     return StateFile.in(path);
   }
 
+  /// The file that names the process which makes the class cache. That process is no part of the
+  /// cluster, and ends by itself.
+  public StateFile warmUpFile() {
+    return new StateFile(path.resolve("warm-up").resolve("running"));
+  }
+
   /// The configuration of a node.
   public Path config(String node) {
     return path.resolve(node).resolve("node.yaml");
