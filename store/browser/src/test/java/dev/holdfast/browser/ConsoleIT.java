@@ -477,7 +477,14 @@ class ConsoleIT {
     try (HoldfastClient client = cluster.client("planner-1")) {
       new ExampleData(client).reportManyBackends(10_001);
       try (Page page = open("pools")) {
-        assertThat(page.locator(".cut")).containsText("first 10000 backends");
+        assertThat(page.locator(".cut").first()).containsText("first 10000 backends");
+        assertThat(page.locator(".cut").last()).containsText("Only 200 of");
+        assertThat(page.locator(".health")).hasCount(200);
+
+        page.getByRole(AriaRole.SEARCHBOX).fill("Backend 7654");
+        page.keyboard().press("Enter");
+        assertThat(page.locator(".health")).hasCount(1);
+        assertThat(page.locator("tbody").last()).containsText("backend 7654");
       }
     }
   }

@@ -3,25 +3,30 @@ import { LOCAL, all } from './api.js';
 import { poll } from './polling.js';
 import { conditionList, readConditions } from './conditions.js';
 import { drained, readDrains } from './drains.js';
+import { field, filterForm, filters } from './filters.js';
 import { badge, cut, grid, loaded, part, tags, when } from './parts.js';
 const { div, h1, span } = tags;
 
 const EVERY = 3000;
 const MINUTE = 60 * 1000;
 const MINUTES = 60;
-const SHOWN = 10000;
+const READ = 10000;
+
+// The page is drawn again after every read, and thousands of rows would keep the browser busy all the time.
+const ROWS = 200;
 
 export function start(_, set) {
+  set({ filter: () => set({}) });
   const polls = [
     poll(readConditions, (conditions, conditionsError) => set({ conditions, conditionsError }), EVERY),
     poll(readDrains, (drains, drainsError) => set({ drains, drainsError }), EVERY),
-    poll(() => all('BackendService/ListBackends', { read: LOCAL }, 'backends', SHOWN),
+    poll(() => all('BackendService/ListBackends', { read: LOCAL }, 'backends', READ),
       (found, error) => set({ backends: found?.entries, more: found?.more, error }), EVERY),
   ];
   return () => polls.forEach(one => one.stop());
 }
 
-// One mark for each minute of the last hour. The node knows only what it has seen since its start.
+// The last hour, with one mark for each run of equal minutes. The node knows only what it has seen since its start.
 function health({ changes = [] }) {
   const times = changes.map(change => ({ at: Date.parse(change.at), down: change.down }));
   const marks = Array.from({ length: MINUTES }, (_, i) => {
@@ -30,8 +35,9 @@ function health({ changes = [] }) {
     return earlier.length === 0 ? 'unknown' : earlier.at(-1).down || earlier.some(({ at, down }) => down && at > end - MINUTE) ? 'down' : 'up';
   });
   const down = marks.filter(mark => mark === 'down').length;
+  const starts = [...marks.keys()].filter(i => marks[i] !== marks[i - 1]);
   return span({ class: 'health', role: 'img', 'aria-label': `down in ${down} of the last ${MINUTES} minutes` },
-    marks.map(mark => span({ class: mark })));
+    starts.map((start, i) => span({ class: marks[start], style: { flexGrow: (starts[i + 1] ?? MINUTES) - start } })));
 }
 
 function state({ down, old, unchecked }) {
@@ -55,30 +61,33 @@ const VOTES = { VOTE_STATE_SILENT: ' (silent)', VOTE_STATE_UNCONFIRMED: ' (not c
 const reports = ({ results = [], notCounted = [] }) => [...results, ...notCounted].map(({ planner, down, problem, since, vote }) => div({},
   `${planner}: ${vote === 'VOTE_STATE_LOST' ? 'without a vote' : down ? problem || 'down' : 'up'}`, since && [' since ', when(since)], VOTES[vote]));
 
-// The pools in the order of their names, each with its backends.
-function byPool(backends) {
-  const pools = new Map();
-  for (const backend of backends) {
-    for (const pool of backend.pools || ['no pool']) {
-      if (!pools.has(pool)) {
-        pools.set(pool, []);
-      }
-      pools.get(pool).push(backend);
-    }
-  }
-  return [...pools.keys()].sort().map(pool => [pool, pools.get(pool)]);
+// Each backend once for each of its pools, if the pool or the check contains `text`. Pools with a backend that is down come first.
+function rows(backends, text = '') {
+  const found = backends.flatMap(backend => (backend.pools || ['no pool']).map(pool => ({ pool, backend })))
+    .filter(({ pool, backend }) => `${pool} ${backend.check}`.toLowerCase().includes(text.toLowerCase()));
+  const harmed = new Set(found.filter(({ backend }) => backend.down).map(({ pool }) => pool));
+  return found.sort((a, b) => harmed.has(b.pool) - harmed.has(a.pool) || (a.pool > b.pool) - (a.pool < b.pool)
+    || Boolean(b.backend.down) - Boolean(a.backend.down));
 }
 
-export const view = ({ backends, more, error, conditions, conditionsError, drains, drainsError }) => div({},
-  h1({}, 'Pools'),
-  conditionList(conditions, conditionsError),
-  Boolean(drainsError || drains && drains.entries.length) && drained(drains, drainsError),
-  loaded(backends, error, () => [
-    cut(more, `Only the first ${backends.length} backends are shown, so pools may be missing or incomplete. 'holdfast health' lists all.`),
-    backends.length === 0 && grid('Pools', [], [], 'No planner reports backends'),
-    byPool(backends).map(([pool, members]) => part(pool,
-      grid(pool, ['check', 'state', 'last hour', 'weight', 'reports', 'next'], members.map(backend => [
+function poolList(backends, more) {
+  const found = rows(backends, filters().text);
+  const shown = found.slice(0, ROWS);
+  return [
+    cut(more, `This page reads only the first ${backends.length} backends, so pools may be missing or incomplete. 'holdfast health' lists all.`),
+    cut(found.length > ROWS, `Only ${ROWS} of ${found.length} rows are shown. Search for a pool or an address to see others.`),
+    found.length === 0 && grid('Pools', [], [], backends.length === 0 ? 'No planner reports backends' : 'No pool or check contains this text'),
+    [...new Set(shown.map(({ pool }) => pool))].map(pool => part(pool,
+      grid(pool, ['check', 'state', 'last hour', 'weight', 'reports', 'next'], shown.filter(row => row.pool === pool).map(({ backend }) => [
         backend.check, state(backend), health(backend),
         backend.weight || '–', reports(backend), next(backend),
       ])))),
-  ]));
+  ];
+}
+
+export const view = ({ backends, more, error, conditions, conditionsError, drains, drainsError, filter }) => div({},
+  h1({}, 'Pools'),
+  conditionList(conditions, conditionsError),
+  Boolean(drainsError || drains && drains.entries.length) && drained(drains, drainsError),
+  filterForm('Search', filter, field('Part of a pool or check', 'text', { type: 'search' })),
+  loaded(backends, error, () => poolList(backends, more)));
