@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The addresses an endpoint lost recently, for the guard `velocity`. Stored only where that guard
 /// is set.
@@ -31,6 +32,14 @@ public record Removals(List<Removal> oldestFirst) {
         .filter(removal -> removal.at().isAfter(start))
         .mapToInt(Removal::addresses)
         .sum();
+  }
+
+  /// The first time after `now` at which a removal leaves the window.
+  public Optional<Instant> nextExpiry(Duration window, Instant now) {
+    return oldestFirst.stream()
+        .map(removal -> removal.at().plus(window))
+        .filter(now::isBefore)
+        .findFirst();
   }
 
   /// These removals without the latest `addresses`.

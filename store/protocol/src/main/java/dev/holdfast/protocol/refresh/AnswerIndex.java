@@ -20,13 +20,11 @@ import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,16 +41,11 @@ public final class AnswerIndex {
   /// The most names in one refresh. Other writes go between the slices.
   public static final int SLICE = 1_000;
 
-  /// How soon the index notices that `velocity` allows the next step.
-  public static final Duration GUARD_PAUSE = Duration.ofSeconds(2);
-
   private final Consumer<RuntimeException> onFailure;
   private final DefinedNames defined = new DefinedNames();
   private final UnusedChecks unused = new UnusedChecks(defined);
   private final RefreshQueue due = new RefreshQueue();
-
-  /// The names that a freeze or a guard holds.
-  private final Set<DomainName> held = new LinkedHashSet<>();
+  private final HeldNames held = new HeldNames();
 
   /// The names that may lack their [LiveDefinition], each with the checks that are on trial there.
   private final Map<DomainName, Definition> undefined = new LinkedHashMap<>();
@@ -62,7 +55,6 @@ public final class AnswerIndex {
   private SortedTable<DomainName, NameCondition> abnormal = SortedTable.empty();
   private State state = State.EMPTY;
   private List<DomainName> proposed = List.of();
-  private Instant heldSeenAt = Instant.EPOCH;
 
   /// An index that throws if it cannot select an answer.
   public AnswerIndex() {
@@ -262,12 +254,7 @@ public final class AnswerIndex {
     if (before.zones().apexes() != state.zones().apexes()) {
       names.addAll(defined.where(Definition::hasTargets));
     }
-    if (before.freezes() != state.freezes()
-        || before.overrides() != state.overrides()
-        || Duration.between(heldSeenAt, state.clock()).abs().compareTo(GUARD_PAUSE) >= 0) {
-      heldSeenAt = state.clock();
-      names.addAll(held);
-    }
+    names.addAll(held.affected(before, state, due.names()));
     return names;
   }
 
@@ -299,16 +286,10 @@ public final class AnswerIndex {
       List<DomainName> batch = new ArrayList<>();
       for (DomainName owner : cause) {
         if (seen.add(owner)) {
-          Obstacle obstacle = examine(owner);
-          if (obstacle == Obstacle.REFRESH_DUE) {
+          if (examine(owner) == Obstacle.REFRESH_DUE) {
             batch.add(owner);
           } else {
             due.remove(owner);
-          }
-          if (obstacle == Obstacle.FROZEN || obstacle == Obstacle.GUARD) {
-            held.add(owner);
-          } else if (!held.isEmpty()) {
-            held.remove(owner);
           }
         }
       }
@@ -349,7 +330,9 @@ public final class AnswerIndex {
               .filter(_ -> isDefined)
               .map(this::condition)
               .filter(it -> !it.isNormal());
+      held.remove(owner);
       if (condition.isPresent()) {
+        held.addIfHeld(name, condition.get(), state.clock());
         found.add(Map.entry(owner, condition.get()));
       } else if (abnormal.containsKey(owner)) {
         abnormal = abnormal.minus(owner);

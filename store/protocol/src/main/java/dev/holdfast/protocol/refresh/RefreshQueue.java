@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The names whose refresh is due, in one batch for each cause. The smallest batches go first, so a
 /// fail-over waits for one slice of a large one and not for all of it.
@@ -71,6 +72,10 @@ final class RefreshQueue {
     }
     Collections.sort(first);
     return List.copyOf(first);
+  }
+
+  Set<DomainName> names() {
+    return batchOf.keySet();
   }
 
   int size() {
