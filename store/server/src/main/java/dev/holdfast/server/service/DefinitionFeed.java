@@ -7,30 +7,24 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.controls.Permissions;
-import dev.holdfast.protocol.reports.BackendHealth;
-import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.LiveDefinition;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Rdata;
-import dev.holdfast.record.RecordSet;
-import dev.holdfast.record.RecordSets;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOut;
+import dev.holdfast.server.drift.DrainScopes;
 import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.v1.DefinedName;
 import dev.holdfast.v1.FollowDefinitionsResponse;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +35,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Gives planners the definitions whose backends they have to check: those that are live, that wait
@@ -138,25 +133,37 @@ public final class DefinitionFeed {
   private static final class Cursor {
     private final String caller;
     private final NavigableSet<DomainName> unsent = new TreeSet<>();
-
-    /// By the target of an ALIAS, the names that were sent with it.
-    private final Map<DomainName, Target> targets = new HashMap<>();
-
+    private final OutsideTargets targets = new OutsideTargets();
     private State seen = State.EMPTY;
     private String position = "";
 
-    private record Target(boolean isOutside, Set<DomainName> owners) {}
+    /// Whether a name was left out because the caller lost its role in the middle of a list.
+    private boolean hasGap;
 
     Cursor(String caller) {
       this.caller = caller;
     }
 
-    /// Other roles or zones change which names the caller may read, and which zone each is in. A
+    /// The list starts again if the caller has other roles, or has lost names to another zone. A
     /// list that has begun is completed first, or frequent changes would keep it from ever ending.
     boolean canReach(State state) {
-      return seen.zones().apexes() == state.zones().apexes()
-              && BackendHealth.Voters.of(seen).equals(BackendHealth.Voters.of(state))
-          || !unsent.isEmpty();
+      return !unsent.isEmpty() || (!hasGap && hasSameRoles(state) && !losesNames(state));
+    }
+
+    private boolean hasSameRoles(State state) {
+      return seen.access() == state.access()
+          || DrainScopes.scopesOf(seen, caller, Role.PLANNER)
+              .equals(DrainScopes.scopesOf(state, caller, Role.PLANNER));
+    }
+
+    private boolean losesNames(State state) {
+      List<Area> apexes = new ArrayList<>();
+      if (seen.zones().apexes() != state.zones().apexes()) {
+        seen.zones()
+            .byName()
+            .differences(state.zones().byName(), (apex, _, _) -> apexes.add(new Area.Name(apex)));
+      }
+      return apexes.stream().anyMatch(apex -> mayPlan(seen, apex) && !mayPlan(state, apex));
     }
 
     List<Defined> next(State state) {
@@ -168,14 +175,14 @@ public final class DefinitionFeed {
           seen.plans().sealedNewestFirst().stream()
               .filter(plan -> !plan.contents().intents().isEmpty())
               .toList();
-      boolean plansEverywhere = mayPlan(state, Area.store());
+      boolean plansEverywhere = mayPlan(seen, Area.store()) && mayPlan(state, Area.store());
       Set<Definition> counted = Collections.newSetFromMap(new IdentityHashMap<>());
       List<Defined> names = new ArrayList<>();
       LiveDefinition inherited = new LiveDefinition(seen);
       long bytes = 0;
       while (bytes < PAGE_BYTES && !unsent.isEmpty()) {
         DomainName owner = unsent.removeFirst();
-        if (plansEverywhere || mayPlan(state, new Area.Name(owner))) {
+        if (plansEverywhere || maySend(state, new Area.Name(owner))) {
           Defined name = defined(owner, plans, inherited);
           names.add(name);
           bytes += owner.wireLength();
@@ -185,6 +192,15 @@ public final class DefinitionFeed {
         }
       }
       return names;
+    }
+
+    private boolean maySend(State newest, Area name) {
+      if (!mayPlan(seen, name)) {
+        return false;
+      }
+      boolean isStillAllowed = newest == seen || mayPlan(newest, name);
+      hasGap |= !isStillAllowed;
+      return isStillAllowed;
     }
 
     private boolean mayPlan(State state, Area area) {
@@ -212,22 +228,11 @@ public final class DefinitionFeed {
     private Definition withoutInnerAliases(DomainName owner, Definition definition) {
       Definition rest = definition;
       for (Alias alias : definition.aliases()) {
-        Target target =
-            targets.computeIfAbsent(
-                alias.target(), it -> new Target(isOutside(it), new HashSet<>()));
-        target.owners().add(owner);
-        if (!target.isOutside()) {
+        if (!targets.isOutside(alias.target(), owner)) {
           rest = rest.only(type -> !type.equals(alias.type()));
         }
       }
       return rest;
-    }
-
-    private boolean isOutside(DomainName target) {
-      return AliasResolver.of(
-              seen.zones(),
-              RecordSets.of(RecordSet.of(RecordType.CNAME, 0, Rdata.of(target.toWire()))))
-          .outside();
     }
 
     private void moveTo(State state) {
@@ -242,13 +247,54 @@ public final class DefinitionFeed {
         before
             .zones()
             .byName()
-            .differences(state.zones().byName(), (_, was, is) -> addChanges(was, is, plans));
-        for (DomainName target : List.copyOf(targets.keySet())) {
-          if (targets.get(target).isOutside() != isOutside(target)) {
-            unsent.addAll(targets.remove(target).owners());
-          }
-        }
+            .differences(
+                state.zones().byName(),
+                (apex, was, is) -> {
+                  addChanges(was, is, plans);
+                  if (was.isPresent() != is.isPresent()) {
+                    addOfOuterZone(before, apex);
+                    addOfOuterZone(state, apex);
+                  }
+                  if (was.isEmpty()
+                      || is.isEmpty()
+                      || was.get().floor() != is.get().floor()
+                      || !was.get().floorsBelow().equals(is.get().floorsBelow())) {
+                    plans.forEach(plan -> addMovedWaiting(before, plan, apex));
+                  }
+                });
+        unsent.addAll(targets.moveTo(state.zones()));
       }
+    }
+
+    /// Adds the names of the zone around `apex` that a zone at `apex` hides.
+    private void addOfOuterZone(State state, DomainName apex) {
+      Optional<Zone> outer = state.zones().zoneAbove(apex);
+      defining(endpoints(outer), apex, it -> it.live().definition()).forEach(unsent::add);
+      defining(copies(outer), apex, RollOut.Copy::definition).forEach(unsent::add);
+    }
+
+    /// Adds the names within `apex` that wait for `plan` in another zone than before, or no longer
+    /// wait.
+    private void addMovedWaiting(State before, Plan.Sealed plan, DomainName apex) {
+      defining(plan.contents().intents(), apex, Intent::definition)
+          .filter(owner ->
+              !waitsIn(plan, before.zones().at(owner))
+                  .equals(waitsIn(plan, seen.zones().at(owner))))
+          .forEach(unsent::add);
+    }
+
+    private static Optional<DomainName> waitsIn(Plan.Sealed plan, NameState name) {
+      return Optional.of(name.zone().map(Zone::name).orElse(DomainName.ROOT))
+          .filter(_ -> Fence.admits(plan.generation(), name));
+    }
+
+    /// The names at and below `apex` whose values have a definition.
+    private static <V> Stream<DomainName> defining(
+        SortedTable<DomainName, V> table, DomainName apex, Function<V, Definition> definition) {
+      return table.tailMap(apex, true).entrySet().stream()
+          .takeWhile(it -> it.getKey().isWithin(apex))
+          .filter(it -> !definition.apply(it.getValue()).isEmpty())
+          .map(Map.Entry::getKey);
     }
 
     /// Adds the names that wait for the plans which only `one` has sealed.

@@ -1,0 +1,180 @@
+package dev.holdfast.server;
+
+import static dev.holdfast.server.BareState.plain;
+import static dev.holdfast.server.PooledNames.alias;
+import static dev.holdfast.server.PooledNames.pooled;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.access.Grant;
+import dev.holdfast.access.Principal;
+import dev.holdfast.access.Role;
+import dev.holdfast.access.Scope;
+import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.server.service.DefinitionFeed;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Goal: a planner that reads only changes has the same definitions as one that reads all, and a
+/// change costs only what it concerns.
+class DefinitionFeedTest {
+
+  private static final List<String> ZONES =
+      List.of("example.", "a.example.", "b.a.example.", "other.");
+  private static final List<String> NAMES =
+      ZONES.stream()
+          .flatMap(zone -> Stream.of("", "*.", "x.", "y.x.", "z.x.").map(label -> label + zone))
+          .toList();
+
+  private final BareState store = new BareState();
+
+  private final class Reader {
+    final DefinitionFeed feed = new DefinitionFeed();
+    final Map<DomainName, DefinitionFeed.Defined> known = new TreeMap<>();
+    String position = "";
+
+    DefinitionFeed.Page readPage() {
+      DefinitionFeed.Page page = feed.read(store.state(), "pat", "one", position);
+      position = page.position();
+      if (page.isFromStart()) {
+        known.clear();
+      }
+      page.names()
+          .forEach(name ->
+              known.compute(name.owner(), (_, _) -> name.definitions().isEmpty() ? null : name));
+      return page;
+    }
+
+    Map<DomainName, DefinitionFeed.Defined> readAll() {
+      while (readPage().hasMore()) {}
+      return known;
+    }
+  }
+
+  private static Grant grant(String caller, Role role, Scope scope) {
+    return new Grant(new Principal(caller), role, scope);
+  }
+
+  private static Scope zone(String apex) {
+    return new Scope.OneZone(DomainName.of(apex));
+  }
+
+  @BeforeEach
+  void enableAccess() {
+    store.createZone("example.");
+    store.apply(new Command.GrantRole(grant("root", Role.ADMIN, Scope.STORE)));
+    store.apply(new Command.GrantRole(grant("pat", Role.PLANNER, zone("example."))));
+    store.apply(new Command.EnableAccess());
+  }
+
+  private void sealAliases(int count) {
+    store.seal(
+        IntStream.range(0, count)
+            .mapToObj(i -> alias("n" + i + ".example.", "n" + i + ".invalid."))
+            .toList());
+  }
+
+  @Test
+  void otherWritesZonesAndRolesCostNoWorkForEachDefinition() {
+    int names = 3_000;
+    sealAliases(names);
+    Reader reader = new Reader();
+    assertThat(reader.readAll()).hasSize(names);
+
+    long bytes =
+        BareState.cost(
+            turn -> {
+              store.enact(List.of(plain("new" + turn + ".example.", RecordType.A, "192.0.2.1")));
+              store.createZone("zone" + turn + ".");
+              store.apply(
+                  new Command.GrantRole(grant("bob", Role.PLANNER, zone("zone" + turn + "."))));
+            },
+            () -> assertThat(reader.readPage().names()).isEmpty());
+
+    assertThat(bytes).isLessThan(10L * names);
+  }
+
+  @Test
+  void aListStartsAgainIfTheRoleWasMissingInItsMiddle() {
+    sealAliases(8_000);
+    Reader reader = new Reader();
+    assertThat(reader.readPage().hasMore()).isTrue();
+    store.apply(new Command.RevokeRole(grant("pat", Role.PLANNER, zone("example."))));
+    assertThat(reader.readPage().names()).isEmpty();
+
+    store.apply(new Command.GrantRole(grant("pat", Role.PLANNER, zone("example."))));
+    assertThat(reader.readAll().size()).isEqualTo(8_000);
+  }
+
+  static IntStream seeds() {
+    return IntStream.range(0, 100);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void theChangesAddUpToAllDefinitions(int seed) {
+    Random random = new Random(seed);
+    if (seed % 3 > 0) {
+      store.apply(new Command.GrantRole(grant("pat", Role.PLANNER, Scope.STORE)));
+    }
+    store.apply(
+        new Command.GrantOverride(
+            List.of(NeverEmpty.RULE),
+            NAMES.stream().map(DomainName::of).toList(),
+            Duration.ofHours(1),
+            1_000,
+            true));
+    Reader reader = new Reader();
+    for (int turn = 0; turn < 100; turn++) {
+      do {
+        change(random);
+      } while (random.nextInt(3) == 0);
+      assertThat(reader.readAll()).as("turn %d", turn).isEqualTo(new Reader().readAll());
+    }
+  }
+
+  private void change(Random random) {
+    String zone = ZONES.get(random.nextInt(ZONES.size()));
+    switch (random.nextInt(20)) {
+      case 0, 1 -> store.createZone(zone);
+      case 2 ->
+          store.apply(
+              new Command.DeleteZone(DomainName.of(zone), List.of(store.state().lastOverride())));
+      case 3 -> {
+        Grant grant = grant("pat", Role.PLANNER, zone(zone));
+        store.apply(
+            random.nextBoolean() ? new Command.GrantRole(grant) : new Command.RevokeRole(grant));
+      }
+      case 4, 5, 6 -> store.seal(List.of(entry(random)));
+      default -> store.enact(List.of(entry(random)));
+    }
+  }
+
+  private static Command.Desired entry(Random random) {
+    String name = NAMES.get(random.nextInt(NAMES.size()));
+    String target = NAMES.get(random.nextInt(NAMES.size())).replace("*", "any");
+    return switch (random.nextInt(10)) {
+      case 0 -> pooled(name, "192.0.2." + random.nextInt(3));
+      case 1 -> plain(name, RecordType.CNAME, target);
+      case 2, 3 -> plain(name, RecordType.CNAME, "far.invalid.");
+      case 4 ->
+          plain(name, random.nextBoolean() ? RecordType.NS : RecordType.DNAME, "far.invalid.");
+      case 5, 6 -> new Command.Desired(DomainName.of(name), RecordSets.NONE);
+      default -> alias(name, target);
+    };
+  }
+}
