@@ -24,7 +24,7 @@ public final class SortedTable<K extends Comparable<? super K>, V> extends Abstr
 
   private final Node<K, V> root;
 
-  private SortedTable(Node<K, V> root) {
+  SortedTable(Node<K, V> root) {
     this.root = root;
   }
 

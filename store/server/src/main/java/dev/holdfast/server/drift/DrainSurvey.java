@@ -1,6 +1,7 @@
 package dev.holdfast.server.drift;
 
 import dev.holdfast.access.Scope;
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.protocol.refresh.AnswerIndex;
@@ -24,8 +25,8 @@ import java.util.function.Predicate;
 
 /// The names that answer with an address of one drain, in one state. For one thread.
 ///
-/// The store has no index of addresses, so a summary reads every endpoint of the zones in scope. It
-/// keeps only those that still have an address.
+/// A summary reads the endpoints that the [AddressIndex] cannot rule out. It keeps only those that
+/// still have an address.
 public final class DrainSurvey {
 
   /// A position in the list of names.
@@ -102,14 +103,16 @@ public final class DrainSurvey {
         after.map(place -> zones.byName().tailMap(place.zone(), true)).orElse(zones.byName());
     for (Zone zone : later.values()) {
       if (found.size() < most && touches(scopes, zone) && touches(readable, zone)) {
-        scan(
-            zone,
-            after
-                .filter(place -> place.zone().equals(zone.name()))
-                .map(place -> zone.endpoints().tailMap(place.owner(), false))
-                .orElse(zone.endpoints()),
-            found,
-            most);
+        Optional<Place> start = after.filter(place -> place.zone().equals(zone.name()));
+        for (SortedTable<DomainName, Endpoint> part : AddressIndex.candidates(zone, drain)) {
+          if (found.size() < most) {
+            scan(
+                zone,
+                start.map(place -> part.tailMap(place.owner(), false)).orElse(part),
+                found,
+                most);
+          }
+        }
       }
     }
     listed = found;

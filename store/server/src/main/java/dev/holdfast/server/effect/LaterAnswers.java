@@ -1,6 +1,8 @@
 package dev.holdfast.server.effect;
 
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
+import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.refresh.Conditions;
@@ -9,6 +11,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.AffectedAliases;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.drift.AddressIndex;
 import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
@@ -58,8 +61,10 @@ record LaterAnswers(State state, List<DomainName> onlyCounted) {
       Predicate<Live> isDefined = live -> !live.definition().isEmpty();
       return switch (held) {
         case Command.Held.Endpoints(var names) -> names;
-        case Command.Held.WholeZone(var apex) -> where(zones.find(apex).stream(), isDefined);
-        case Command.Held.WholeStore() -> where(zones.all().stream(), isDefined);
+        case Command.Held.WholeZone(var apex) ->
+            where(zones.find(apex).stream().map(Zone::endpoints), isDefined);
+        case Command.Held.WholeStore() ->
+            where(zones.all().stream().map(Zone::endpoints), isDefined);
       };
     }
     return act.drain()
@@ -74,18 +79,23 @@ record LaterAnswers(State state, List<DomainName> onlyCounted) {
   }
 
   /// The names in the scopes of `drain` whose live contents pass `test`.
+  ///
+  /// @param test may accept only names with targets or with an address of the drain
   static List<DomainName> inScope(State state, Drain drain, Predicate<Live> test) {
     return where(
-            state.zones().all().stream().filter(zone -> Drain.reaches(drain.scopes(), zone.name())),
+            state.zones().all().stream()
+                .filter(zone -> Drain.reaches(drain.scopes(), zone.name()))
+                .flatMap(zone -> AddressIndex.candidates(zone, drain).stream()),
             test)
         .stream()
         .filter(owner -> drain.covers(owner, state.zones()))
         .toList();
   }
 
-  private static List<DomainName> where(Stream<Zone> zones, Predicate<Live> test) {
-    return zones
-        .flatMap(zone -> zone.endpoints().entrySet().stream())
+  private static List<DomainName> where(
+      Stream<SortedTable<DomainName, Endpoint>> tables, Predicate<Live> test) {
+    return tables
+        .flatMap(table -> table.entrySet().stream())
         .filter(it -> test.test(it.getValue().live()))
         .map(Map.Entry::getKey)
         .toList();
