@@ -31,7 +31,9 @@ final class Difference<K extends Comparable<? super K>, V> {
       values(before, after);
     } else {
       for (int slot = 0; slot < before.width(); slot++) {
-        between(before.child(slot), after.child(slot));
+        if (!before.sharesSlotOf(after, slot)) {
+          between(before.child(slot), after.child(slot));
+        }
       }
     }
   }

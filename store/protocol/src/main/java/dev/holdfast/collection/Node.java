@@ -82,6 +82,12 @@ final class Node<K extends Comparable<? super K>, V> {
     return keys == other.keys;
   }
 
+  /// Whether `other` has the same object in this slot. Unlike a cast, this does not load that
+  /// object from memory.
+  boolean sharesSlotOf(Node<K, V> other, int slot) {
+    return slots[slot] == other.slots[slot];
+  }
+
   /// What lies in a slot of a leaf.
   @SuppressWarnings("unchecked")
   V value(int slot) {

@@ -86,16 +86,17 @@ public record Endpoint(
   /// The oldest entry goes first, but edits keep half of the room. Otherwise a flapping backend
   /// would push out everything that a roll-back could restore.
   private static int leastNeeded(List<Live> past, int limit) {
+    int oldest = past.size() - 1;
+    int oldestRefresh = oldest;
     int edits = 0;
-    int oldestRefresh = past.size() - 1;
-    for (int i = 0; i < past.size(); i++) {
+    for (int i = 0; i <= oldest; i++) {
       if (past.get(i).change().isRefresh()) {
         oldestRefresh = i;
-      } else {
-        edits++;
+      } else if (++edits > Math.max(2, limit / 2)) {
+        return oldest;
       }
     }
-    return edits <= Math.max(2, limit / 2) ? oldestRefresh : past.size() - 1;
+    return oldestRefresh;
   }
 
   /// This endpoint with its edits and only the newest `most` fail-overs in its history.

@@ -188,6 +188,9 @@ public final class Provenances {
   /// Whether a planner may have found the endpoint as it wants it, without ever writing it. Zones
   /// without planners are spared the memory for a provenance.
   private boolean hasPlanner(NameState name) {
+    if (state.planners().byKey().isEmpty() && state.sources().byZone().isEmpty()) {
+      return false;
+    }
     return name.endpoint().isPresent()
         && (PlannerScope.reportsOn(state, name.zone().orElseThrow().name()).findAny().isPresent()
             || state.sources().over(name).stream().anyMatch(it -> it.hasOrHad(name.owner())));

@@ -16,6 +16,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Splits a state into independent items, and finds the items in which two states differ. Shared
@@ -191,6 +192,14 @@ final class StateItems {
     int gone = 0;
     int added = 0;
     while (gone < count(was) && added < count(is)) {
+      // This comparison needs no cast, so it does not load the whole history from memory.
+      if (gone > 0
+          && added > 0
+          && Objects.equals(was.get().history().get(gone - 1), is.get().history().get(added - 1))) {
+        gone++;
+        added++;
+        continue;
+      }
       Live before = content(was.get(), gone);
       Live after = content(is.get(), added);
       if (before == after) {

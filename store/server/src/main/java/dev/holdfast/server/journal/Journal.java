@@ -31,8 +31,9 @@ public final class Journal implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
   /// The thread collects steps for this long, because waking it for each would slow the writes
-  /// down.
-  private static final Duration BATCH = Duration.ofMillis(50);
+  /// down. In a longer time their data would leave the processor's cache, and more of it would
+  /// outlive a collection.
+  private static final Duration BATCH = Duration.ofMillis(10);
 
   private static final Duration FLUSH_EVERY = Duration.ofSeconds(1);
   private static final Duration LOSS_REPORTED_FOR = Duration.ofMinutes(10);
@@ -108,6 +109,7 @@ public final class Journal implements AutoCloseable {
   private volatile long startedAt;
   private volatile long bytes;
   private volatile boolean isClosed;
+  private volatile boolean isIdle;
 
   /// Touches no file before the first step or [#begin], when the node has locked its data folder.
   public Journal(Options options) {
@@ -154,7 +156,7 @@ public final class Journal implements AutoCloseable {
         long held = Math.min(heldBytes(step), options.queueBytes() / 2);
         queue.add(new Work.Write(step, held));
         queuedBytes += held;
-        if (queuedBytes > options.queueBytes() / 4) {
+        if (isIdle || queuedBytes > options.queueBytes() / 4) {
           LockSupport.unpark(thread);
         }
       }
@@ -193,10 +195,21 @@ public final class Journal implements AutoCloseable {
     attempt(this::maintain);
     while (!isClosed) {
       drain();
-      LockSupport.parkNanos(BATCH.toNanos());
+      awaitWork();
     }
     drain();
     attempt(this::maintain);
+  }
+
+  private void awaitWork() {
+    LockSupport.parkNanos(BATCH.toNanos());
+    synchronized (queue) {
+      isIdle = queue.isEmpty() && !isClosed;
+    }
+    if (isIdle) {
+      LockSupport.parkNanos(flushedNanos + FLUSH_EVERY.toNanos() - System.nanoTime());
+      isIdle = false;
+    }
   }
 
   private void drain() {

@@ -2,6 +2,7 @@ package dev.holdfast.server.journal;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.AuditLog;
@@ -11,7 +12,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Replica;
-import dev.holdfast.zone.NameState;
+import dev.holdfast.wanted.Wanted;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +29,7 @@ record PlainPut(
         && event.owner().equals(put.puts().getFirst().endpoint(step.before())))) {
       return Optional.empty();
     }
-    NameState was = step.before().zones().at(event.owner());
+    Wanted was = replaced(event, step);
     Live is = event.endpoint().live();
     AuditLog audit = step.after().audit();
     PlainPut plain =
@@ -46,6 +47,17 @@ record PlainPut(
             && arePlain(plain.before)
             && arePlain(plain.after);
     return isPlain ? Optional.of(plain) : Optional.empty();
+  }
+
+  /// Prefers the history of the name, which saves a search of the zone.
+  private static Wanted replaced(Event.EndpointChanged event, Replica.Step step) {
+    Endpoint endpoint = event.endpoint();
+    boolean isInHistory =
+        !endpoint.history().isEmpty()
+            && endpoint.live().change().revision() == step.after().revision();
+    return isInHistory
+        ? endpoint.history().getFirst().wanted()
+        : step.before().zones().at(event.owner()).wanted();
   }
 
   private static boolean arePlain(List<RecordSet> sets) {

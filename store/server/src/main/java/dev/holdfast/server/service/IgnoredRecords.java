@@ -7,7 +7,9 @@ import dev.holdfast.signing.Signing;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Warns about records that a change left out, because the nodes make such records themselves for
 /// the zones that they sign.
@@ -20,12 +22,14 @@ final class IgnoredRecords {
     if (command instanceof Command.EnactPlan) {
       return List.of();
     }
-    return WrittenSet.of(command, after)
-        .filter(written -> isOfSigning(written.set().type()))
-        .filter(written -> isLeftOut(written, after))
-        .map(written -> text(written, after))
-        .distinct()
-        .toList();
+    Set<String> warnings = new LinkedHashSet<>();
+    WrittenSet.of(command, after)
+        .forEach(written -> {
+          if (isOfSigning(written.set().type()) && isLeftOut(written, after)) {
+            warnings.add(text(written, after));
+          }
+        });
+    return List.copyOf(warnings);
   }
 
   private static boolean isOfSigning(RecordType type) {
