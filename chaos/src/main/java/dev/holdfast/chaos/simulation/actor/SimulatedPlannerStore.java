@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -170,7 +171,8 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
         page.reportedZones(),
         page.position(),
         page.isFromStart(),
-        page.hasMore());
+        page.hasMore(),
+        OptionalLong.empty());
   }
 
   @Override

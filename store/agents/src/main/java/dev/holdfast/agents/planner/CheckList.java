@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,6 +45,7 @@ final class CheckList {
   private boolean isFromStart;
   private String position = "";
   private volatile boolean hasAsked;
+  private volatile OptionalLong revision = OptionalLong.empty();
   private volatile Optional<String> trouble = Optional.empty();
 
   CheckList(String planner, PlannerStore store, PoolHealth health) {
@@ -57,6 +59,7 @@ final class CheckList {
   ///
   /// @return whether more parts are waiting
   boolean followStore() {
+    revision = OptionalLong.empty();
     PlannerStore.Definitions part;
     try {
       part = store.definitions(planner, position);
@@ -77,6 +80,7 @@ final class CheckList {
     }
     incoming.addAll(part.names());
     position = part.position();
+    revision = part.revision();
     trouble = Optional.empty();
     hasAsked = true;
     if (!part.hasMore()) {
@@ -186,6 +190,11 @@ final class CheckList {
   /// Whether the store has answered once, so that a new report may replace the last one.
   boolean hasAsked() {
     return hasAsked;
+  }
+
+  /// The store's revision at the latest call; empty while a call runs, and after one has failed.
+  OptionalLong revision() {
+    return revision;
   }
 
   Optional<String> trouble() {

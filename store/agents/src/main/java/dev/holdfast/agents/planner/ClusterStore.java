@@ -59,6 +59,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -267,7 +268,7 @@ public final class ClusterStore implements PlannerStore {
     } catch (BrokenException failure) {
       // While a node of an earlier release runs, the format of the store has no definitions.
       if (failure.code() == Status.Code.UNIMPLEMENTED) {
-        return new Definitions(List.of(), List.of(), "", false, false);
+        return new Definitions(List.of(), List.of(), "", false, false, OptionalLong.empty());
       }
       throw failure;
     }
@@ -290,7 +291,8 @@ public final class ClusterStore implements PlannerStore {
         response.getReportedZonesList().stream().map(DomainName::of).toList(),
         response.getPosition(),
         response.getFromStart(),
-        response.getMore());
+        response.getMore(),
+        OptionalLong.of(response.getHeader().getRevision()));
   }
 
   @Override

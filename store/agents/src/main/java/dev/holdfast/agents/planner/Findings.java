@@ -8,11 +8,13 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -32,6 +34,10 @@ final class Findings {
   /// For causes that end with a change of the files or the live contents.
   private static final Duration SELDOM = Duration.ofMinutes(1);
 
+  /// How many of the names that wait for one plan are compared [#SOON]. The others rest until one
+  /// of these stops waiting, or for as long as settled names do.
+  static final int SAMPLE = 50;
+
   /// A roll-back can leave a hundred thousand names changed by hand.
   private static final int LINES_PER_MINUTE = 100;
 
@@ -39,8 +45,24 @@ final class Findings {
 
   private record Due(Instant at, DomainName owner) {}
 
+  /// @param awaited the plan that is all that the name lacks
   private record Unsettled(
-      Due due, Optional<Drift> drift, Optional<Long> ownPlan, boolean isWaiting) {}
+      Due due,
+      Optional<Drift> drift,
+      Optional<Long> ownPlan,
+      Optional<Long> awaited,
+      boolean isWaiting) {
+
+    Unsettled with(Due next) {
+      return new Unsettled(next, drift, ownPlan, awaited, isWaiting);
+    }
+  }
+
+  /// The names that wait for one plan.
+  private static final class Waiters {
+    int sampled;
+    Set<DomainName> resting = new HashSet<>();
+  }
 
   private final InstantSource clock;
   private final DriftReport report;
@@ -50,6 +72,8 @@ final class Findings {
 
   /// By generation, how many names wait for each plan of this planner.
   private final NavigableMap<Long, Integer> ownPlans = new TreeMap<>();
+
+  private final Map<Long, Waiters> waiters = new HashMap<>();
 
   private Instant minuteEnds = Instant.MIN;
   private int lines;
@@ -61,22 +85,29 @@ final class Findings {
 
   synchronized void put(DomainName owner, Verdict verdict) {
 
+    Optional<Long> awaited =
+        verdict.action() instanceof Verdict.Action.Await(long plan, _) && verdict.drift().isEmpty()
+            ? Optional.of(plan)
+            : Optional.empty();
     Unsettled before = unsettled.remove(owner);
     if (before != null) {
       schedule.remove(before.due());
+      before.awaited().ifPresent(plan -> removeWaiter(plan, owner, awaited));
       before
           .ownPlan()
           .ifPresent(
               plan -> ownPlans.computeIfPresent(plan, (_, names) -> names == 1 ? null : names - 1));
     }
     if (!verdict.isSettled()) {
-      Due due = new Due(clock.instant().plus(pause(verdict)), owner);
+      Duration pause = awaited.map(plan -> addWaiter(plan, owner)).orElseGet(() -> pause(verdict));
+      Due due = new Due(clock.instant().plus(pause), owner);
       Optional<Long> ownPlan =
           verdict.action() instanceof Verdict.Action.Await(long plan, boolean isOwn) && isOwn
               ? Optional.of(plan)
               : Optional.empty();
       ownPlan.ifPresent(plan -> ownPlans.merge(plan, 1, Integer::sum));
-      unsettled.put(owner, new Unsettled(due, verdict.drift(), ownPlan, verdict.isWaiting()));
+      unsettled.put(
+          owner, new Unsettled(due, verdict.drift(), ownPlan, awaited, verdict.isWaiting()));
       schedule.add(due);
     }
     Optional<Drift> was = before == null ? Optional.empty() : before.drift();
@@ -86,6 +117,45 @@ final class Findings {
           .drift()
           .ifPresent(drift -> warn("%s %s. %s.".formatted(owner, words(drift), drift.detail())));
     }
+  }
+
+  /// Returns the time until the name's next comparison.
+  private Duration addWaiter(long plan, DomainName owner) {
+    Waiters names = waiters.computeIfAbsent(plan, _ -> new Waiters());
+    if (names.sampled < SAMPLE) {
+      names.sampled++;
+      return SOON;
+    }
+    names.resting.add(owner);
+    return Planner.FULL_COMPARISON_PAUSE;
+  }
+
+  /// @param next the plan for which the name waits from here on
+  private void removeWaiter(long plan, DomainName owner, Optional<Long> next) {
+    Waiters names = waiters.get(plan);
+    if (names.resting.remove(owner)) {
+      return;
+    }
+    names.sampled--;
+    if (!next.equals(Optional.of(plan))) {
+      wake(names);
+    }
+    if (names.sampled == 0 && names.resting.isEmpty()) {
+      waiters.remove(plan);
+    }
+  }
+
+  private void wake(Waiters names) {
+    Instant soon = clock.instant().plus(SOON);
+    for (DomainName owner : names.resting) {
+      Unsettled found = unsettled.get(owner);
+      Due due = new Due(soon, owner);
+      schedule.remove(found.due());
+      schedule.add(due);
+      unsettled.put(owner, found.with(due));
+    }
+    names.sampled += names.resting.size();
+    names.resting = new HashSet<>();
   }
 
   private Duration pause(Verdict verdict) {

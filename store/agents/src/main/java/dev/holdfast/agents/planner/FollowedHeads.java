@@ -28,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -130,6 +131,15 @@ final class FollowedHeads {
     FollowedZone zone = zones.computeIfAbsent(name, FollowedZone::new);
     unjudged.add(zone);
     return zone;
+  }
+
+  /// Whether [#follow] would find nothing new in a store at this revision, and no offer waits.
+  boolean isSettledAt(OptionalLong revision) {
+    return membership.isPresent()
+        && revision.equals(OptionalLong.of(base))
+        && unjudged.isEmpty()
+        && refused.isEmpty()
+        && unoffered.isEmpty();
   }
 
   /// Reads the heads, and has the store judge the versions that have changed.

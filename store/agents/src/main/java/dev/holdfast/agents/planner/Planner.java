@@ -162,7 +162,9 @@ public final class Planner {
     }
     takeInChanges();
     withdraw();
-    heads.follow();
+    if (!isIdle()) {
+      heads.follow();
+    }
 
     if (leavesToPeer(needy.size(), Long.MAX_VALUE)) {
       return false;
@@ -182,6 +184,15 @@ public final class Planner {
       continueFullComparison();
     }
     return heads.sendOffers() || hasPlanningWork() || changed.size() > 0;
+  }
+
+  /// An idle planner saves the call for the heads, because its calls for definitions show that the
+  /// store has not changed.
+  private boolean isIdle() {
+    return !hasPlanningWork()
+        && changed.size() == 0
+        && !isFullComparisonDue()
+        && heads.isSettledAt(checks.revision());
   }
 
   private boolean hasPlanningWork() {
@@ -394,9 +405,13 @@ public final class Planner {
     }
   }
 
-  private void continueFullComparison() {
+  private boolean isFullComparisonDue() {
     Duration pause = isWatching ? FULL_COMPARISON_PAUSE : POLLING_PAUSE;
-    if (comparedUpTo.isEmpty() && clock.instant().isBefore(lastFullComparison.plus(pause))) {
+    return comparedUpTo.isPresent() || !clock.instant().isBefore(lastFullComparison.plus(pause));
+  }
+
+  private void continueFullComparison() {
+    if (!isFullComparisonDue()) {
       return;
     }
     var endpoints = files.contents().endpoints();

@@ -9,6 +9,7 @@ import dev.holdfast.source.Offer;
 import dev.holdfast.wanted.Definition;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// The operations of the store that a planner uses. Its threads call them at the same time. A
@@ -40,12 +41,14 @@ public interface PlannerStore extends AutoCloseable {
 
   /// @param reportedZones with `isFromStart`, the zones in the planner's last report
   /// @param isFromStart whether this part and the following ones replace all earlier names
+  /// @param revision of the store at the time of the call, if the store has stated it
   record Definitions(
       List<Defined> names,
       List<DomainName> reportedZones,
       String position,
       boolean isFromStart,
-      boolean hasMore) {}
+      boolean hasMore,
+      OptionalLong revision) {}
 
   /// The next names whose definitions have changed, among those at which the planner may plan.
   ///

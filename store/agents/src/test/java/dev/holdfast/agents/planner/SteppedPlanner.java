@@ -23,6 +23,8 @@ import dev.holdfast.v1.ListSourceNamesRequest;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.wanted.HealthCheck;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,6 +81,7 @@ final class SteppedPlanner implements AutoCloseable {
 
   int opened;
   int inspected;
+  int sourceCalls;
   long missed;
 
   /// @param folder to make the planner's own folder in
@@ -329,7 +332,18 @@ final class SteppedPlanner implements AutoCloseable {
 
     @Override
     public SourceStore sources() {
-      return cluster.sources();
+      return (SourceStore)
+          Proxy.newProxyInstance(
+              SourceStore.class.getClassLoader(),
+              new Class<?>[] {SourceStore.class},
+              (_, method, arguments) -> {
+                sourceCalls++;
+                try {
+                  return method.invoke(cluster.sources(), arguments);
+                } catch (InvocationTargetException failed) {
+                  throw failed.getCause();
+                }
+              });
     }
 
     @Override
