@@ -124,4 +124,18 @@ final class RequestTableTest {
     assertThat(rebuilt.spent().contains("old")).isTrue();
     assertThat(rebuilt.forgottenBefore(Instant.MAX)).contains(fixture.now());
   }
+
+  @Test
+  void findsNoTimeInOtherIds() {
+    assertThat(DatedId.madeAt("0000000A-00fF-7000-B000-")).contains(Instant.ofEpochMilli(0xa00ff));
+    assertThat(
+            List.of(
+                "",
+                "0000000a-00ff-7000-b000",
+                "0000000a-00ff-4000-b000-0",
+                "0000000a-00ff-7000-c000-0",
+                "0000000x-00ff-7000-b000-0",
+                "0000000a.00ff-7000-b000-0"))
+        .allMatch(id -> DatedId.madeAt(id).isEmpty());
+  }
 }
