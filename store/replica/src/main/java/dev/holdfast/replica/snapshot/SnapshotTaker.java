@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -143,6 +144,8 @@ public final class SnapshotTaker implements AutoCloseable {
       // The last entry of the snapshot stays in the log, because a leader has to name the entry
       // before those that it sends.
       dropLog.accept(needed.first() - 1);
+    } catch (CancellationException _) {
+      LOG.info("Abandoned the snapshot at {}, because the node stops", header.at());
     } catch (IOException | RuntimeException e) {
       tally.updateAndGet(SnapshotCounts::withFailed);
       LOG.error(
@@ -182,9 +185,11 @@ public final class SnapshotTaker implements AutoCloseable {
     return tally.get();
   }
 
+  /// Abandons a snapshot that is being written. For a large state, its completion would take longer
+  /// than a node may take to stop, and the log still has all of its changes.
   @Override
   public void close() {
-    pace.hurry();
+    pace.cancel();
     writer.shutdown();
     try {
       if (!writer.awaitTermination(10, TimeUnit.SECONDS)) {

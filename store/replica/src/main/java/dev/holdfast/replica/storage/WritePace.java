@@ -5,9 +5,10 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 
 /// Limits the processor time of large writes, to leave some for serving: the writer pauses between
-/// pieces until [#hurry] is called.
+/// pieces. It can also be cancelled there.
 public final class WritePace {
 
   /// How long a rest is, against the work before it.
@@ -16,7 +17,8 @@ public final class WritePace {
   /// On a busy machine a piece takes long by itself, so long pauses are not needed.
   private static final Duration LONGEST_REST = Duration.ofMillis(10);
 
-  private volatile boolean hurried;
+  private final boolean hurried;
+  private volatile boolean cancelled;
 
   private WritePace(boolean hurried) {
     this.hurried = hurried;
@@ -32,9 +34,9 @@ public final class WritePace {
     return new WritePace(true);
   }
 
-  /// No rests from now on.
-  public void hurry() {
-    hurried = true;
+  /// Lets the writer fail at its next piece, with a [CancellationException].
+  public void cancel() {
+    cancelled = true;
   }
 
   /// Wraps `out`, with a pause after each piece.
@@ -44,6 +46,9 @@ public final class WritePace {
 
       @Override
       public void write(byte[] octets, int offset, int length) throws IOException {
+        if (cancelled) {
+          throw new CancellationException("the write was cancelled");
+        }
         out.write(octets, offset, length);
         rest(System.nanoTime() - begun);
         begun = System.nanoTime();

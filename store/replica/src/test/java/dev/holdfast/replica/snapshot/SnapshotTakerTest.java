@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.ReplicaConfig;
+import dev.holdfast.replica.SnapshotCounts;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.SnapshotFolder;
 import java.io.IOException;
@@ -65,6 +66,19 @@ class SnapshotTakerTest {
     assertThat(taken("c", SMALL, DUE / 3 - 1)).isZero();
     assertThat(taken("c", SMALL, DUE / 3)).isEqualTo(1);
     assertThat(taken("c", 3 << 20, 1)).isEqualTo(1);
+  }
+
+  @Test
+  void aSnapshotThatMeetsTheStopIsAbandonedWithoutAFileOrAFailure() {
+    SnapshotTaker taker = taker("a", SnapshotFolder.open(folder, "test"));
+    taker.applied(new LogPosition(1, 1), State.EMPTY, DUE, SMALL, 0, Map.of());
+
+    taker.close();
+    taker.look();
+
+    assertThat(folder).isEmptyDirectory();
+    assertThat(taker.announce()).isEmpty();
+    assertThat(taker.tally()).isEqualTo(SnapshotCounts.NONE);
   }
 
   /// A node replays the entries after a snapshot by the rules of the snapshot's format, even if a

@@ -52,8 +52,7 @@ class WritePaceTest {
         .isThrownBy(() -> out.write(new byte[1], 0, 1));
     assertThat(Thread.currentThread().isInterrupted()).isTrue();
 
-    pace.hurry();
-    out.write(new byte[1], 0, 1);
+    WritePace.hurried().over(OutputStream.nullOutputStream()).write(new byte[1], 0, 1);
     assertThat(Thread.interrupted()).isTrue();
   }
 }
