@@ -2,16 +2,20 @@ package dev.holdfast.distribution;
 
 import static java.util.Comparator.naturalOrder;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.process.Program;
 import dev.holdfast.verification.VerificationCommands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -100,10 +104,17 @@ class DistributionIT {
   void theFirstUpMakesACacheThatWorksInAMovedCopyUntilAJarChanges() throws Exception {
     var unpacked = copy();
     assertThat(originOfMain(unpacked)).startsWith("file:");
-    var up =
-        Script.at(unpacked.resolve("bin/holdfast")).in(elsewhere).run("up", "--base-port", "70000");
-    assertThat(up.err()).startsWith("Making the class cache, once");
-    assertThat(up.exitCode()).isEqualTo(2);
+    var terminal = new Terminal(unpacked.resolve("bin/holdfast"), elsewhere);
+    try {
+      downStopsTheWarmUp(terminal);
+      assertThat(unpacked.resolve("cache")).isEmptyDirectory();
+      upWithWarmUp(terminal).onExit().join();
+      assertThat(terminal.done("up", "--detach").err())
+          .as(Files.readString(terminal.data().resolve("logs/warm-up.log")))
+          .isEmpty();
+    } finally {
+      terminal.end();
+    }
     assertThat(unpacked.resolve("cache"))
         .isDirectoryContaining("glob:**/holdfast.aot")
         .isDirectoryContaining("glob:**/commands.aot");
@@ -118,6 +129,48 @@ class DistributionIT {
       Files.setLastModifiedTime(last.orElseThrow(), FileTime.from(Instant.EPOCH));
     }
     assertThat(originOfMain(copy)).startsWith("file:");
+  }
+
+  private void downStopsTheWarmUp(Terminal terminal) throws Exception {
+    var warmUp = upWithWarmUp(terminal);
+    var jvm =
+        await()
+            .atMost(Duration.ofMinutes(2))
+            .until(
+                () -> warmUp.children().filter(DistributionIT::isJvm).findAny(),
+                Optional::isPresent)
+            .orElseThrow();
+    // A suspended JVM cannot finish before `down` arrives.
+    Program.of("sh", "-c", "kill -STOP " + jvm.pid()).output();
+    terminal.done("down");
+    assertThat(List.of(warmUp, jvm)).noneMatch(ProcessHandle::isAlive);
+  }
+
+  private static boolean isJvm(ProcessHandle process) {
+    return process.info().command().orElse("").endsWith("/java");
+  }
+
+  /// Returns the process of the warm-up. A script replaces `nice`, so that the warm-up begins only
+  /// after `up` has returned, and so that other tests cannot starve it.
+  private ProcessHandle upWithWarmUp(Terminal terminal) throws Exception {
+    var bin = Files.createTempDirectory(elsewhere, "bin");
+    var nice =
+        Files.writeString(
+            bin.resolve("nice"),
+            "#!/bin/sh\nwhile [ -e \"$0\" ]; do echo $$ >>\"$0.pid\"; sleep 1; done; exec \"$@\"\n");
+    assertThat(nice.toFile().setExecutable(true)).isTrue();
+    var up =
+        Script.at(terminal.launcher())
+            .in(elsewhere)
+            .with("PATH", bin + ":" + System.getenv("PATH"))
+            .run("up", "--detach", "--base-port", Integer.toString(terminal.basePort()));
+    assertThat(up.exitCode()).as("%s", up).isZero();
+    assertThat(up.err()).contains("Making the class cache in the background");
+    var pid = bin.resolve("nice.pid");
+    await().atMost(Duration.ofMinutes(2)).until(() -> pid.toFile().length() > 0);
+    var warmUp = ProcessHandle.of(Long.parseLong(Files.readAllLines(pid).getFirst())).orElseThrow();
+    Files.delete(nice);
+    return warmUp;
   }
 
   @Test

@@ -36,9 +36,6 @@ class ProductAloneEndToEnd {
   void aClusterRunsAndChanges() throws Exception {
     if (TestSize.isFull()) {
       terminal.done("warm-up", "--load", "1s");
-    } else {
-      // With this folder, `up` makes no class cache.
-      Files.createDirectory(folder.resolve("product/cache"));
     }
     terminal.done("up", "--detach", "--base-port", Integer.toString(terminal.basePort()));
     assertThat(terminal.done("status").out()).contains("node-1", "node-2", "node-3", "leader");

@@ -83,9 +83,8 @@ class UpAndDownEndToEnd {
     assertThat(terminal.done("up").out())
         .contains("these have ended: node-2.", "All processes are running");
     terminal.answers(2, "new.eu.example.", "192.0.2.3");
-    Script.Run again = terminal.holdfast("up", "--detach");
-    assertThat(again.exitCode()).isEqualTo(1);
-    assertThat(again.err()).contains("is already running", "holdfast down");
+    aRunningClusterIsShownAndNotChanged();
+    oneFailingAgentLeavesTheOthersRunning();
 
     killed = terminal.process("node-2");
     killed.destroyForcibly();
@@ -95,6 +94,41 @@ class UpAndDownEndToEnd {
         .contains("node-2 (process %d) had already ended".formatted(killed.pid()));
     terminal.nothingRuns();
     assertThat(terminal.done("down").out()).contains("No cluster");
+  }
+
+  private void aRunningClusterIsShownAndNotChanged() throws Exception {
+    assertThat(terminal.done("up", "--detach").out())
+        .contains("is already running", "4 of its 4", "127.0.0.1:" + (terminal.basePort() + 13));
+    for (String command :
+        List.of("up", "up --detach --fresh", "up --detach --trace", "up --detach --insecure")) {
+      Script.Run again = terminal.holdfast(command.split(" "));
+      assertThat(again.exitCode()).as(command).isEqualTo(1);
+      assertThat(again.err()).contains("is already running", "holdfast down");
+    }
+  }
+
+  private void oneFailingAgentLeavesTheOthersRunning() throws Exception {
+    ProcessHandle agents = terminal.process("agents");
+    agents.destroyForcibly();
+    agents.onExit().join();
+    Files.delete(terminal.data().resolve("certs/enactor-2.key"));
+    Files.writeString(
+        terminal.data().resolve("plans/eu.example.yaml"),
+        "api: {type: A, ttl: 60, values: [203.0.113.1, 203.0.113.3]}\n");
+
+    assertThat(terminal.done("up").out()).contains("these have ended: agents.");
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .untilAsserted(() -> {
+          terminal.everyNodeAnswers("api.eu.example.", "203.0.113.1", "203.0.113.3");
+          assertThat(terminal.done("up", "--detach").out()).contains("enactor-2 has failed");
+        });
+    Path logs = terminal.data().resolve("logs");
+    assertThat(logs.resolve("enactor-2.log")).content().contains("enactor-2.key");
+    assertThat(logs.resolve("planner.log"))
+        .content()
+        .contains("is sealed")
+        .doesNotContain("enactor-2.key");
   }
 
   private void plaintextCallsFailWithAClearError() throws Exception {

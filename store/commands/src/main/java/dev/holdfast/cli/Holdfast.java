@@ -25,6 +25,7 @@ import dev.holdfast.cli.guard.GuardCommands;
 import dev.holdfast.cli.health.ShowHealth;
 import dev.holdfast.cli.local.Down;
 import dev.holdfast.cli.local.RunExampleBackends;
+import dev.holdfast.cli.local.RunLocalAgents;
 import dev.holdfast.cli.local.Up;
 import dev.holdfast.cli.member.MemberCommands;
 import dev.holdfast.cli.outside.TargetCommands;
@@ -158,6 +159,7 @@ final class Holdfast {
                 CleanUp.class,
                 Completion.class,
                 RunExampleBackends.class,
+                RunLocalAgents.class,
                 HelpTexts.class,
                 WarmUp.class)),
         new Task("Check and measure Holdfast", checking));

@@ -14,7 +14,7 @@ public final class Main {
 
   /// Commands that run as servers and write a log.
   private static final Set<String> LOGGING =
-      Set.of("node", "planner", "enactor", "example-backends", "zone follow");
+      Set.of("node", "planner", "enactor", "example-backends", "local-agents", "zone follow");
 
   private Main() {}
 
@@ -30,7 +30,12 @@ public final class Main {
       System.err.println(PrintableWriter.printable(invalid.getMessage()));
       System.exit(ExitCode.USAGE.code());
     }
-    System.exit(CommandLines.onStandardOutput(arguments).execute(arguments));
+    System.exit(execute(arguments));
+  }
+
+  /// Runs one command in this JVM, and returns its exit code.
+  public static int execute(String... arguments) {
+    return CommandLines.onStandardOutput(arguments).execute(arguments);
   }
 
   /// A node reads its log settings together with the rest of its configuration.

@@ -54,12 +54,15 @@ final class ClusterSupervisor {
   /// Returns when all processes have ended.
   ExitCode keep() throws InterruptedException {
     Set<RunningProcess> reported = new HashSet<>();
+    AgentStatus agents = new AgentStatus(folder);
+    Set<String> failures = new HashSet<>();
     while (reported.size() < cluster.running().processes().size()) {
       Thread.sleep(GLANCE);
       if (stateFile.isEnding()) {
         return awaitEnd();
       }
       cluster.running().dead().stream().filter(reported::add).forEach(this::report);
+      agents.failures().stream().filter(failures::add).forEach(this::print);
     }
     endQuietly();
     return ExitCode.REFUSED;

@@ -93,6 +93,11 @@ final class DataFolderSetup {
     Files.setLastModifiedTime(file, FileTime.from(Instant.now().minusSeconds(1)));
   }
 
+  /// Whether the nodes were last started with traces.
+  boolean wasTraced() throws IOException {
+    return Files.readString(folder.config("node-1")).contains(TRACE);
+  }
+
   Path exampleZone() {
     return folder.path().resolve(ZONE_FILE);
   }

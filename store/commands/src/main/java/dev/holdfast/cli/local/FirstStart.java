@@ -11,15 +11,10 @@ import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.RequestHeader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
-/// The steps of the first start only: imports the example zone, and waits until the example plan is
-/// live.
+/// The calls that prepare the store of a local cluster.
 final class FirstStart implements AutoCloseable {
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration GLANCE = Duration.ofMillis(100);
 
   private final HoldfastClient client;
 
@@ -38,21 +33,7 @@ final class FirstStart implements AutoCloseable {
         .run(ZoneFileReader.read(zoneFile), "the example zone");
   }
 
-  /// Waits for a limited time only, because the user may have changed the plan files.
-  ///
-  /// @return whether a plan of the planner is live
-  boolean awaitFirstPlan() throws InterruptedException {
-    long began = System.nanoTime();
-    while (!plannersPlanIsLive()) {
-      if (System.nanoTime() - began > TIMEOUT.toNanos()) {
-        return false;
-      }
-      Thread.sleep(GLANCE);
-    }
-    return true;
-  }
-
-  private boolean plannersPlanIsLive() {
+  boolean plannersPlanIsLive() {
     ListPlansRequest request =
         ListPlansRequest.newBuilder().addStates(PlanState.PLAN_STATE_SEALED).build();
     return client

@@ -22,18 +22,17 @@ final class LocalCluster {
   private static final String NODE_HEAP = "512m";
 
   /// Enough for plan files with 500 000 endpoints. The heap grows only as needed.
-  private static final String PLANNER_HEAP = "700m";
+  private static final String AGENTS_HEAP = "1g";
 
-  private static final String AGENT_HEAP = "256m";
+  /// The name of the process that runs all programs except the nodes.
+  static final String AGENTS = "agents";
 
   private static final String BACKENDS = "backends";
-  private static final String BACKENDS_HEAP = "64m";
 
   private final DataFolder folder;
   private final Ports ports;
   private final List<String> servers;
   private final boolean isProtected;
-  private final Jvm jvm = new Jvm();
   private final List<RunningProcess> processes = new ArrayList<>();
 
   /// @param isProtected whether callers authenticate with the certificates in the folder
@@ -50,14 +49,28 @@ final class LocalCluster {
     }
   }
 
-  void startAgents() throws IOException {
-    if (ExampleBackends.exist(folder)) {
-      startBackends();
+  /// @param isFirst whether the store still lacks the example zone
+  void startAgents(boolean isFirst) throws IOException {
+    List<String> arguments = new ArrayList<>(agents());
+    if (isProtected) {
+      arguments.add("--grant-roles");
     }
-    startAgent(CertificateSetup.PLANNER);
-    for (String enactor : CertificateSetup.enactors()) {
-      startAgent(enactor);
+    if (isFirst) {
+      arguments.add("--example");
     }
+    startAgentProcess(AGENTS, arguments);
+  }
+
+  static List<String> allAgents() {
+    List<String> all = new ArrayList<>(List.of(BACKENDS, CertificateSetup.PLANNER));
+    all.addAll(CertificateSetup.enactors());
+    return all;
+  }
+
+  private List<String> agents() {
+    return allAgents().stream()
+        .filter(name -> !name.equals(BACKENDS) || ExampleBackends.exist(folder))
+        .toList();
   }
 
   /// Takes over the processes of an earlier `up`, and restarts those that have ended.
@@ -66,10 +79,11 @@ final class LocalCluster {
     for (RunningProcess ended : running.dead()) {
       if (ended.isNode()) {
         startNode(ended.name());
-      } else if (ended.name().equals(BACKENDS)) {
-        startBackends();
+      } else if (ended.name().equals(AGENTS)) {
+        startAgentProcess(AGENTS, agents());
       } else {
-        startAgent(ended.name());
+        // Release 0.3.0 starts a process for each agent.
+        startAgentProcess(ended.name(), List.of(ended.name()));
       }
     }
   }
@@ -78,18 +92,25 @@ final class LocalCluster {
     start(name, NODE_HEAP, List.of("node", "--config", folder.config(name).toString()));
   }
 
-  private void startBackends() throws IOException {
-    start(
-        BACKENDS,
-        BACKENDS_HEAP,
-        List.of(
-            "example-backends",
-            ExampleBackends.folder(folder).toString(),
-            "--port",
-            Integer.toString(ports.backends())));
+  private void startAgentProcess(String name, List<String> arguments) throws IOException {
+    List<String> all = new ArrayList<>(List.of("local-agents", "--data", folder.toString()));
+    all.addAll(arguments);
+    if (!isProtected) {
+      all.add("--insecure");
+    }
+    new AgentStatus(folder).reach(AgentStatus.Step.STARTING);
+    start(name, AGENTS_HEAP, all);
   }
 
-  private void startAgent(String name) throws IOException {
+  /// The arguments of `holdfast` that run this agent.
+  List<String> commandOf(String name) {
+    if (name.equals(BACKENDS)) {
+      return List.of(
+          "example-backends",
+          ExampleBackends.folder(folder).toString(),
+          "--port",
+          Integer.toString(ports.backends()));
+    }
     List<String> all = new ArrayList<>(List.of(name.replaceAll("-.*", "")));
     if (name.equals(CertificateSetup.PLANNER)) {
       all.add(folder.plans().toString());
@@ -107,12 +128,12 @@ final class LocalCluster {
                     own.certificate().toString(),
                     "--key",
                     own.key().toString())));
-    start(name, name.equals(CertificateSetup.PLANNER) ? PLANNER_HEAP : AGENT_HEAP, all);
+    return all;
   }
 
   private synchronized void start(String name, String heap, List<String> arguments)
       throws IOException {
-    ChildProcess process = jvm.start(heap, folder.log(name), arguments);
+    ChildProcess process = new Jvm().start(heap, folder.log(name), arguments);
     ProcessIdentity identity =
         ProcessIdentity.of(process.handle())
             .orElseThrow(() -> new IOException(name + " ended as soon as it was started"));
@@ -124,10 +145,6 @@ final class LocalCluster {
   /// The credentials of this program or user.
   Credentials credentials(String name) {
     return isProtected ? Credentials.of(folder.certificates().of(name)) : Credentials.NONE;
-  }
-
-  boolean isProtected() {
-    return isProtected;
   }
 
   List<String> servers() {

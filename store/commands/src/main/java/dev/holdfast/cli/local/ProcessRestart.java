@@ -18,7 +18,8 @@ record ProcessRestart(DataFolder folder, Ports ports, RunningCluster running) {
   /// Returns when all is ready.
   ///
   /// @throws dev.holdfast.cli.console.CommandException if something ended again or took too long
-  ExitCode run(PrintWriter out, PrintWriter err) throws IOException, InterruptedException {
+  ExitCode run(StartupSummary summary, PrintWriter out, PrintWriter err)
+      throws IOException, InterruptedException {
     out.println(
         "The cluster is already running on %s: %s. Starting the ended processes again; the logs are in %s."
             .formatted(folder, running.standing(), folder.logs()));
@@ -27,7 +28,10 @@ record ProcessRestart(DataFolder folder, Ports ports, RunningCluster running) {
     cluster.startAgain(running);
     Readiness readiness = new Readiness(folder, ports, cluster, 0, err);
     readiness.awaitNodes();
+    readiness.awaitAgents();
     readiness.refuseDead();
+    new BackgroundWarmUp(folder).startIfWanted(err);
+    out.println(summary.addresses());
     out.println("All processes are running. To stop them: holdfast down");
     return ExitCode.DONE;
   }

@@ -2,6 +2,7 @@ package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Progress;
+import dev.holdfast.cli.local.AgentStatus.Step;
 import dev.holdfast.cli.running.DataFolder;
 import dev.holdfast.cli.running.LocalCertificates;
 import dev.holdfast.cli.running.RunningProcess;
@@ -22,22 +23,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/// Waits until the nodes are ready.
+/// Waits until the processes of a local cluster are ready, for as long as they make progress.
 final class Readiness {
 
-  /// A start has no time limit, but it fails after this time without progress.
-  private static final Duration LONGEST = Duration.ofSeconds(60);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
-  /// Processor time that a node which only waits does not use in the longest time.
-  private static final Duration WORK = Duration.ofSeconds(5);
+  /// How often a line is printed where there is no terminal to show progress.
+  private static final Duration LINE_INTERVAL = Duration.ofSeconds(15);
 
-  private static final Duration GLANCE = Duration.ofMillis(100);
+  private static final int ANSWER_TIMEOUT_MILLIS = 20_000;
   private static final int LOG_LINES = 5;
 
   private final DataFolder folder;
@@ -47,12 +48,27 @@ final class Readiness {
   private final int dispensable;
   private final Progress progress;
   private final Set<String> missing = new TreeSet<>();
+  private final AgentStatus agents;
+  private final StallDetector stalls = new StallDetector();
+  private final long began = System.nanoTime();
+  private Duration nextSample = Duration.ZERO;
+  private Duration nextLine = LINE_INTERVAL;
+
+  /// The reason why a process is not ready.
+  ///
+  /// @param step stays the same while only details of the text change
+  private record Obstacle(String step, String text) {}
+
+  private interface Check {
+    Optional<Obstacle> obstacle() throws IOException;
+  }
 
   /// @param dispensable how many nodes may end while they start, and the others go on
   Readiness(
       DataFolder folder, Ports ports, LocalCluster cluster, int dispensable, PrintWriter err) {
     this.progress = new Progress(err);
     this.folder = folder;
+    this.agents = new AgentStatus(folder);
     this.ports = ports;
     this.cluster = cluster;
     this.dispensable = dispensable;
@@ -71,50 +87,93 @@ final class Readiness {
   }
 
   void awaitNodes() throws InterruptedException, IOException {
-    long began = System.nanoTime();
+    for (int node : IntStream.rangeClosed(1, Ports.NODES).toArray()) {
+      require("node-" + node, () -> obstacle(node));
+    }
+  }
+
+  /// Waits until the store is prepared and the agents have been started.
+  void awaitAgents() throws InterruptedException, IOException {
+    require(LocalCluster.AGENTS, () -> stepBefore(Step.PLAN));
+  }
+
+  /// Returns whether a plan of the planner has become live. The cluster is usable without one, and
+  /// the user may have changed the plan files.
+  boolean awaitFirstPlan() throws InterruptedException, IOException {
+    boolean isLive = await(LocalCluster.AGENTS, () -> stepBefore(Step.DONE)).isEmpty();
+    agents.reach(Step.DONE);
+    return isLive;
+  }
+
+  private Optional<Obstacle> stepBefore(Step goal) throws IOException {
+    return Optional.of(agents.step())
+        .filter(step -> step.compareTo(goal) < 0)
+        .map(step -> new Obstacle(step.name(), step.text));
+  }
+
+  private void require(String name, Check check) throws InterruptedException, IOException {
+    Optional<Obstacle> left = await(name, check);
+    if (left.isPresent()) {
+      throw CommandException.unreachable(
+          "The start has made no progress for %d s while it waited for %s: %s. The log is %s."
+              .formatted(
+                  StallDetector.WINDOW.toSeconds(), name, left.get().text(), folder.log(name)));
+    }
+  }
+
+  /// Returns the obstacle at which the start has stalled, if it has.
+  private Optional<Obstacle> await(String name, Check check)
+      throws InterruptedException, IOException {
+    Duration since = elapsed();
     try {
-      for (int node = 1; node <= Ports.NODES; node++) {
-        await(node, began);
+      while (!missing.contains(name)) {
+        Optional<Obstacle> obstacle = check.obstacle();
+        if (obstacle.isEmpty() || isStalled(name + " " + obstacle.get().step())) {
+          return obstacle;
+        }
+        show(
+            "waiting for %s, %d s: %s"
+                .formatted(name, elapsed().toSeconds(), obstacle.get().text()));
+        Thread.sleep(pauseAfter(elapsed().minus(since)));
+        refuseDead();
       }
+      return Optional.empty();
     } finally {
       progress.clear();
     }
   }
 
-  private void await(int node, long began) throws InterruptedException, IOException {
-    String name = "node-" + node;
-    String obstacle = obstacle(node);
-    String known = obstacle;
-    Duration worked = worked(name);
-    long moved = System.nanoTime();
-    while (!obstacle.isEmpty() && !missing.contains(name)) {
-      refuseDead();
-      if (!obstacle.equals(known) || worked(name).minus(worked).compareTo(WORK) >= 0) {
-        known = obstacle;
-        worked = worked(name);
-        moved = System.nanoTime();
-      }
-      if (System.nanoTime() - moved > LONGEST.toNanos()) {
-        throw CommandException.unreachable(
-            "%s is not ready and has made no progress for %d s: %s. Its log is %s."
-                .formatted(name, LONGEST.toSeconds(), obstacle, folder.log(name)));
-      }
-      progress.show(
-          "waiting for %s, %d s: %s"
-              .formatted(name, Duration.ofNanos(System.nanoTime() - began).toSeconds(), obstacle));
-      Thread.sleep(GLANCE);
-      obstacle = obstacle(node);
+  /// The pause between two checks. It grows, because the checks themselves keep a node busy.
+  static Duration pauseAfter(Duration waited) {
+    return Duration.ofMillis(Math.clamp(waited.toMillis() / 30, 100, 2000));
+  }
+
+  /// The work of any process counts, because each one also waits for the others.
+  private boolean isStalled(String state) {
+    Duration now = elapsed();
+    if (now.compareTo(nextSample) < 0) {
+      return false;
+    }
+    nextSample = now.plus(SAMPLE_INTERVAL);
+    return stalls.isStalled(
+        now,
+        state,
+        cluster.running().processes().stream()
+            .flatMap(process -> process.identity().process().stream())
+            .map(ProcessActivity::of)
+            .toList());
+  }
+
+  private void show(String line) {
+    progress.show(line);
+    if (elapsed().compareTo(nextLine) >= 0) {
+      nextLine = elapsed().plus(LINE_INTERVAL);
+      progress.print(line);
     }
   }
 
-  /// The processor time that a process has used.
-  private Duration worked(String name) {
-    return cluster.running().processes().stream()
-        .filter(process -> process.name().equals(name))
-        .flatMap(process -> process.identity().process().stream())
-        .flatMap(process -> process.info().totalCpuDuration().stream())
-        .findFirst()
-        .orElse(Duration.ZERO);
+  private Duration elapsed() {
+    return Duration.ofNanos(System.nanoTime() - began);
   }
 
   /// A message on nodes that ended during the start while the others go on.
@@ -128,7 +187,7 @@ final class Readiness {
   }
 
   /// The reason the node gives for not being ready; empty if it is ready.
-  private String obstacle(int node) {
+  private Optional<Obstacle> obstacle(int node) {
     try {
       String scheme = tls.isPresent() ? "https" : "http";
       HttpURLConnection page =
@@ -139,16 +198,17 @@ final class Readiness {
       if (page instanceof HttpsURLConnection secured) {
         tls.ifPresent(secured::setSSLSocketFactory);
       }
-      page.setConnectTimeout(1000);
-      page.setReadTimeout(1000);
+      page.setConnectTimeout(ANSWER_TIMEOUT_MILLIS);
+      page.setReadTimeout(ANSWER_TIMEOUT_MILLIS);
       if (page.getResponseCode() == HttpURLConnection.HTTP_OK) {
-        return "";
+        return Optional.empty();
       }
       try (InputStream body = page.getErrorStream()) {
-        return new String(body.readAllBytes(), StandardCharsets.UTF_8).strip();
+        String reason = new String(body.readAllBytes(), StandardCharsets.UTF_8).strip();
+        return Optional.of(new Obstacle("answers", reason));
       }
     } catch (IOException silent) {
-      return "it does not answer yet";
+      return Optional.of(new Obstacle("silent", "it does not answer yet"));
     }
   }
 

@@ -25,8 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Runs the web servers behind the example pool. All share a process, which costs less than one for
-/// each.
+/// Runs the web servers behind the example pool.
 @Command(
     name = "example-backends",
     hidden = true,
@@ -57,6 +56,8 @@ public final class RunExampleBackends implements Callable<Integer> {
         followFiles();
         changes.take().pollEvents();
       } while (key.reset());
+    } finally {
+      Set.copyOf(servers.keySet()).forEach(this::stop);
     }
     return ExitCode.DONE.code();
   }

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.running.DataFolder;
-import dev.holdfast.cli.running.LocalCertificates;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -26,45 +25,19 @@ record Start(
     Readiness readiness =
         new Readiness(folder, ports, cluster, marker.furnished() ? DISPENSABLE : 0, err);
     cluster.startNodes();
-    if (marker.furnished()) {
-      cluster.startAgents();
-      readiness.awaitNodes();
-      establishRoles();
-    } else {
-      readiness.awaitNodes();
-      furnish(marker);
-    }
-    readiness.refuseDead();
-    return readiness.missing();
-  }
-
-  private void establishRoles() {
-    if (cluster.isProtected()) {
-      try (FirstStart start = connect()) {
-        start.establishRoles();
-      }
-    }
-  }
-
-  private FirstStart connect() {
-    return new FirstStart(cluster.servers(), cluster.credentials(LocalCertificates.OPERATOR));
-  }
-
-  /// The planner comes after the zone: its plan would find none to go live in.
-  private void furnish(Marker marker) throws IOException, InterruptedException {
-    try (FirstStart first = connect()) {
-      if (cluster.isProtected()) {
-        first.establishRoles();
-      }
-      first.importExample(furnishing.exampleZone());
+    cluster.startAgents(!marker.furnished());
+    readiness.awaitNodes();
+    readiness.awaitAgents();
+    if (!marker.furnished()) {
       Marker furnished = new Marker(marker.basePort(), true);
       furnished.write(folder);
       furnishing.writeConfigs(furnished);
-      cluster.startAgents();
-      if (!first.awaitFirstPlan()) {
+      if (!readiness.awaitFirstPlan()) {
         err.println("The plan files are not live yet. 'holdfast drift' shows why.");
         err.flush();
       }
     }
+    readiness.refuseDead();
+    return readiness.missing();
   }
 }

@@ -16,15 +16,7 @@ record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean is
   String text(Duration taken, boolean detached) {
     return """
     Holdfast is up after %.1f s: three nodes, a planner and three enactors.
-
     %s
-
-    data   %s
-    logs   %s
-    plans  %s (the planner watches this folder)
-    web    %s
-    %s
-
     Try:
       dig @127.0.0.1 -p %d api.eu.example. A
       %s status%s
@@ -36,12 +28,7 @@ record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean is
     """
         .formatted(
             taken.toMillis() / 1000.0,
-            table().toString().indent(2).stripTrailing(),
-            folder,
-            folder.logs().resolve("*.log"),
-            folder.plans(),
-            console(),
-            certificates(),
+            addresses(),
             ports.base() + 11,
             invoked,
             servers(),
@@ -54,6 +41,29 @@ record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean is
                 ? "The cluster runs in the background. To stop it: %s down%s"
                     .formatted(invoked, data())
                 : "Press Ctrl-C to stop the cluster. The data is kept.");
+  }
+
+  /// The addresses and folders of the cluster, and its agents that have failed.
+  String addresses() {
+    return """
+
+    %s
+
+    data   %s
+    logs   %s
+    plans  %s (the planner watches this folder)
+    web    %s
+    %s
+    %s\
+    """
+        .formatted(
+            table().toString().indent(2).stripTrailing(),
+            folder,
+            folder.logs().resolve("*.log"),
+            folder.plans(),
+            console(),
+            certificates(),
+            String.join("\n", new AgentStatus(folder).failures()).indent(0));
   }
 
   /// How to see a health check at work, if the folder has the example.

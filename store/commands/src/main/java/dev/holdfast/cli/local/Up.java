@@ -23,7 +23,8 @@ import picocli.CommandLine.Spec;
     name = "up",
     description = {
       "Starts three nodes, a planner and three enactors on this machine.",
-      "Each of them is a separate process, and the command prints the addresses of the"
+      "Each node is a separate process, and the other programs share a fourth one. The"
+          + " command waits as long as they make progress, and then prints the addresses of the"
           + " nodes. The first start imports an example zone and an example plan. If the"
           + " cluster is already running but some of its processes have stopped, the command"
           + " starts those again."
@@ -64,7 +65,8 @@ public final class Up implements Callable<Integer> {
 
   @Option(
       names = "--detach",
-      description = "Run the cluster in the background. 'holdfast down' stops it.")
+      description =
+          "Run the cluster in the background. 'holdfast down' stops it. If the cluster is already running, print its addresses.")
   private boolean detach;
 
   @Option(
@@ -92,6 +94,9 @@ public final class Up implements Callable<Integer> {
     DataFolder folder = DataFolder.of(data);
     DataFolderSetup furnishing = new DataFolderSetup(folder, traced, !insecure);
     furnishing.refuseForeign();
+    if (detach && !fresh && showIfRunning(folder, furnishing)) {
+      return ExitCode.DONE.code();
+    }
     Files.createDirectories(folder.path());
     try (FileChannel lock =
         FileChannel.open(folder.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -141,12 +146,7 @@ public final class Up implements Callable<Integer> {
       return ExitCode.UNREACHABLE.code();
     }
     duty.warmUp(spec.commandLine().getErr());
-    StartupSummary banner =
-        new StartupSummary(
-            start.folder(),
-            start.ports(),
-            System.getProperty("holdfast.invoked", "holdfast"),
-            !insecure);
+    StartupSummary banner = summary(start.folder(), start.ports(), !insecure);
     out.print(banner.text(Duration.ofNanos(System.nanoTime() - began), detach));
     out.flush();
     if (detach) {
@@ -156,12 +156,46 @@ public final class Up implements Callable<Integer> {
     return duty.keep().code();
   }
 
+  /// Prints the addresses of a cluster that has finished its start, has all its processes, and has
+  /// the requested options. Returns whether there is such a cluster.
+  private boolean showIfRunning(DataFolder folder, DataFolderSetup furnishing) throws IOException {
+    Optional<RunningCluster> running =
+        folder.stateFile().read().filter(cluster -> cluster.dead().isEmpty());
+    if (running.isEmpty()
+        || folder.stateFile().isEnding()
+        || new AgentStatus(folder).step() != AgentStatus.Step.DONE) {
+      return false;
+    }
+    boolean isProtected = running.get().isProtected();
+    if (insecure && isProtected) {
+      throw runsAlready(folder, "it was started without --insecure");
+    }
+    if (traced && !furnishing.wasTraced()) {
+      throw runsAlready(folder, "it was started without --trace");
+    }
+    Ports ports = new Ports(furnishing.basePort(basePort, false));
+    new BackgroundWarmUp(folder).startIfWanted(spec.commandLine().getErr());
+    PrintWriter out = spec.commandLine().getOut();
+    out.printf("The cluster is already running on %s: %s.%n", folder, running.get().standing());
+    out.print(summary(folder, ports, isProtected).addresses());
+    out.flush();
+    return true;
+  }
+
+  private static StartupSummary summary(DataFolder folder, Ports ports, boolean isProtected) {
+    return new StartupSummary(
+        folder, ports, System.getProperty("holdfast.invoked", "holdfast"), isProtected);
+  }
+
   /// Starts the processes again that have ended, and leaves the others alone.
   private ExitCode mend(ProcessRestart mending) throws IOException, InterruptedException {
     if (fresh || !mending.isWanted()) {
       throw runsAlready(mending.folder(), mending.running().standing());
     }
-    return mending.run(spec.commandLine().getOut(), spec.commandLine().getErr());
+    return mending.run(
+        summary(mending.folder(), mending.ports(), mending.running().isProtected()),
+        spec.commandLine().getOut(),
+        spec.commandLine().getErr());
   }
 
   private static CommandException runsAlready(DataFolder folder, String detail) {

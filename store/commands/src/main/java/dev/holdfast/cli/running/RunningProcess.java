@@ -2,7 +2,7 @@ package dev.holdfast.cli.running;
 
 /// One process that `up` has started.
 ///
-/// @param name `node-1`, `planner`, `enactor-2` ...
+/// @param name such as `node-1` or `agents`
 public record RunningProcess(String name, ProcessIdentity identity) {
 
   public boolean isNode() {
