@@ -66,6 +66,7 @@ final class NewerFields {
           field("BackendReport.is_tentative", ANY),
           field("FreezeRequest.purpose", ANY),
           field("GetPlanRequest.names_only", ANY),
+          field("GetPlanRequest.progress_in", ANY),
           field("GetPlanRequest.waiting_only", ANY),
           field("ImportZoneRequest.endpoints", ANY),
           field("InspectEndpointsRequest.with_definitions", ANY),

@@ -71,6 +71,10 @@ final class Run implements Scenario.Play<Situation> {
     return story.lines();
   }
 
+  Store store() {
+    return store;
+  }
+
   @Override
   public void play() {
     if (disturbsPlanners) {

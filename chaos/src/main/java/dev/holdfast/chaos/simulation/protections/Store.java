@@ -67,6 +67,7 @@ final class Store {
   private final Map<Long, Act.Submitted> plans = new HashMap<>();
   private final List<Long> enacted = new ArrayList<>();
   private State state = State.EMPTY;
+  private Consumer<State> observer = _ -> {};
   private AnswerIndex index = new AnswerIndex();
   private long events;
   private long revisionBefore;
@@ -166,6 +167,11 @@ final class Store {
     apply(part.planner().caller(), command, Optional.of(part));
   }
 
+  /// `next` gets the state after each command.
+  void observe(Consumer<State> next) {
+    observer = next;
+  }
+
   Reply apply(String caller, Command command) {
     return apply(caller, command, Optional.empty());
   }
@@ -186,6 +192,7 @@ final class Store {
             planOf(command),
             overridesOf(command.enactedPlan()));
     view = next;
+    observer.accept(state);
     story.log(caller, () -> words(act));
     world.count(Situation.COMMAND);
     events += isEvent(act) ? 1 : 0;

@@ -1,8 +1,10 @@
 package dev.holdfast.chaos.simulation.sources;
 
+import dev.holdfast.access.Scope;
 import dev.holdfast.format.Feature;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.NameConditions;
 import java.util.Comparator;
@@ -87,8 +89,9 @@ final class RestJudge {
 
   private List<String> details(DomainName owner) {
     DriftSurvey survey = survey();
-    return survey.byCause(key -> key.name().equals(owner)).values().stream()
-        .flatMap(List::stream)
+    return survey.byCause(List.of(new Scope.Suffix(owner))).values().stream()
+        .flatMap(Merged::stream)
+        .filter(it -> it.name().equals(owner))
         .map(it -> survey.message(it).getDetail())
         .toList();
   }

@@ -15,6 +15,7 @@ import dev.holdfast.v1.Verdict;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,6 +59,9 @@ public final class EnactorPass {
 
   /// The plans that have been processed completely since the last call of [#run].
   private final Set<Long> processed = new HashSet<>();
+
+  /// The plans that any pass has processed completely.
+  private final Set<Long> known = new HashSet<>();
 
   /// The plans of which every endpoint has been written or refused once.
   private final Set<Long> tried = new HashSet<>();
@@ -128,6 +132,7 @@ public final class EnactorPass {
             return last;
           }
           processed.add(generation);
+          known.add(generation);
         } catch (OutcomeUnknownException failure) {
           // The pass fails only at its end, because the writes of other plans may be answered.
           Interruption.check();
@@ -154,6 +159,7 @@ public final class EnactorPass {
     refusals.retain(generations);
     begun.keySet().retainAll(generations);
     processed.retainAll(generations);
+    known.retainAll(generations);
     tried.retainAll(generations);
     failed.retainAll(generations);
     refusedTogether.keySet().retainAll(generations);
@@ -172,7 +178,8 @@ public final class EnactorPass {
         leaveTo(newer, begun.get(generation));
         return writeSlices(newer, generation, hasNewPlan);
       }
-      return write(newer, generation, hasNewPlan);
+      return (!failedBefore && hasNoWork(generation, hasNewPlan))
+          || write(newer, generation, hasNewPlan);
     } catch (PlanGoneException gone) {
       log.info("Skipped plan {}: newer plans have replaced it. {}", generation, gone.getMessage());
       begun.remove(generation);
@@ -190,6 +197,23 @@ public final class EnactorPass {
       failed.add(generation);
       return true;
     }
+  }
+
+  /// Whether the store finds that reading and previewing the plan again would lead to no write.
+  private boolean hasNoWork(long generation, BooleanSupplier hasNewPlan) {
+    if (!known.contains(generation)) {
+      return false;
+    }
+    SealedPlans.Progress progress =
+        plans.progress(generation, options.atomic() && !plans.isFailOver(generation), hasNewPlan);
+    // A newer plan that this enactor cannot write takes no endpoints from this one.
+    return Collections.disjoint(progress.newer(), failed)
+        && switch (progress.kind()) {
+          case PLAN_PROGRESS_DONE -> true;
+          // The first write is sent anyway, so that its refusals are logged.
+          case PLAN_PROGRESS_BLOCKED -> tried.contains(generation);
+          case PLAN_PROGRESS_DUE, PLAN_PROGRESS_UNSPECIFIED, UNRECOGNIZED -> false;
+        };
   }
 
   private boolean write(List<Long> newer, long generation, BooleanSupplier hasNewPlan)

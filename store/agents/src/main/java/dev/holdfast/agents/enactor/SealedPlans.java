@@ -1,7 +1,9 @@
 package dev.holdfast.agents.enactor;
 
 import dev.holdfast.v1.CleanUpResponse;
+import dev.holdfast.v1.PlanProgress;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// The operations of the store that a pass uses. The methods that read or enact a plan's contents
 /// throw [PlanGoneException] if clean-up has deleted them.
@@ -30,6 +32,20 @@ public interface SealedPlans {
   /// Those of `endpoints` at which enacting the plan would change something now: it is not live
   /// there, and no rule refuses it.
   Due due(long generation, List<String> endpoints);
+
+  /// What a write could do at the endpoints that wait for the plan and for no newer one, without
+  /// reading them.
+  ///
+  /// @param together whether they would be written in one step
+  /// @param hasNewPlan ends a long search early, with an unknown result
+  default Progress progress(long generation, boolean together, BooleanSupplier hasNewPlan) {
+    return Progress.UNKNOWN;
+  }
+
+  /// @param newer the plans that wait at the other endpoints
+  record Progress(PlanProgress kind, List<Long> newer) {
+    static final Progress UNKNOWN = new Progress(PlanProgress.PLAN_PROGRESS_UNSPECIFIED, List.of());
+  }
 
   /// Whether clean-up may find work: there are more than `keepNewest` sealed plans, or an open plan
   /// that may have been given up.

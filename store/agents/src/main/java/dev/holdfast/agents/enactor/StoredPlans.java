@@ -19,6 +19,7 @@ import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.PlanProgress;
 import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.PlannedEndpoint;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -118,6 +120,38 @@ public final class StoredPlans implements SealedPlans {
     return new Waiting(
         page.getEndpointsList().stream().map(PlannedEndpoint::getName).toList(),
         page.getNextPageToken());
+  }
+
+  /// An atomic enactor tries again only if some endpoint would pass by itself, so it asks for that
+  /// first.
+  @Override
+  public Progress progress(long generation, boolean together, BooleanSupplier hasNewPlan) {
+    GetPlanResponse found = search(generation, EnactMode.ENACT_MODE_INDEPENDENT, hasNewPlan);
+    if (together && found.getProgress() == PlanProgress.PLAN_PROGRESS_DUE) {
+      found = search(generation, EnactMode.ENACT_MODE_ATOMIC, hasNewPlan);
+    }
+    if (found.getProgress() == PlanProgress.PLAN_PROGRESS_BLOCKED) {
+      waits.add(generation, found.getWaitingForBackendsList());
+    }
+    return new Progress(found.getProgress(), found.getNewerGenerationsList());
+  }
+
+  private GetPlanResponse search(long generation, EnactMode mode, BooleanSupplier hasNewPlan) {
+    // A node of an earlier release ignores the mode. With `waiting_only`, it does not count the
+    // endpoints instead.
+    GetPlanRequest.Builder request =
+        GetPlanRequest.newBuilder()
+            .setGeneration(generation)
+            .setProgressIn(mode)
+            .setWaitingOnly(true)
+            .setRead(read());
+    while (true) {
+      GetPlanResponse found = unlessGone(() -> client.plans().page(request.build()));
+      if (found.getNextPageToken().isEmpty() || hasNewPlan.getAsBoolean()) {
+        return found;
+      }
+      request.setPage(page(found.getNextPageToken()));
+    }
   }
 
   private static PageRequest page(String token) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Finds the checks that differ between two states.
-final class CheckNews {
+public final class CheckNews {
 
   /// All that selection reads of a ballot.
   private record Seen(
@@ -20,6 +20,11 @@ final class CheckNews {
       boolean isOld) {}
 
   private CheckNews() {}
+
+  /// Whether some check may give its names other facts.
+  public static boolean exist(State before, State after) {
+    return touched(before, after).stream().anyMatch(it -> matters(it, before, after));
+  }
 
   /// The checks of which a ballot has changed, or a result has changed or expired.
   static Set<String> touched(State before, State after) {

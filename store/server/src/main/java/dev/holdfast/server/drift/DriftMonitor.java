@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -17,15 +17,18 @@ import org.slf4j.LoggerFactory;
 
 /// Surveys the drift of the whole store for the status and the metrics, on a thread of its own.
 ///
-/// A survey takes many seconds while plans wait at hundreds of thousands of names. A node whose
-/// status or metrics took that long would count as dead. So a reader waits only briefly for a new
-/// survey, and otherwise gets the result of the last one together with its age.
+/// The first survey after a plan of hundreds of thousands of names was sealed can take seconds. A
+/// node whose status or metrics took that long would count as dead. So a reader waits only briefly
+/// for a new survey, and otherwise gets the result of the last one together with its age.
 public final class DriftMonitor implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(DriftMonitor.class);
 
   /// A client waits 3 s for the status of a node.
   private static final Duration READER_TIMEOUT = Duration.ofSeconds(1);
+
+  /// The index keeps an old state in memory for at most this long.
+  private static final Duration FOLLOW_EVERY = Duration.ofSeconds(1);
 
   /// The findings of a [DriftSurvey], without the state that it refers to.
   public record Result(
@@ -39,7 +42,7 @@ public final class DriftMonitor implements AutoCloseable {
   private record Finished(Optional<Result> result, long beganNanos) {}
 
   private final Supplier<DriftSurvey> surveys;
-  private final ExecutorService thread;
+  private final ScheduledExecutorService thread;
   private volatile Finished last = new Finished(Optional.empty(), System.nanoTime());
 
   /// The end of the survey that has been requested but has not begun. All readers that arrive
@@ -49,20 +52,37 @@ public final class DriftMonitor implements AutoCloseable {
   /// @param surveys surveys the newest state
   public DriftMonitor(String node, Supplier<DriftSurvey> surveys) {
     this.surveys = surveys;
-    this.thread = Executors.newSingleThreadExecutor(new DaemonThreads("drift at " + node));
+    this.thread = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("drift at " + node));
   }
 
   public static DriftMonitor of(
       String node, Replica replica, WaitingNames waiting, Refresher refresher) {
-    return new DriftMonitor(
-        node,
-        () ->
-            new DriftSurvey(
-                waiting,
-                refresher.currentConditions(),
-                replica.applied().state(),
-                replica.clock().now(),
-                Optional.empty()));
+    DriftMonitor monitor =
+        new DriftMonitor(
+            node,
+            () ->
+                new DriftSurvey(
+                    waiting,
+                    refresher.currentConditions(),
+                    replica.applied().state(),
+                    replica.clock().now(),
+                    Optional.empty()));
+    var _ =
+        monitor.thread.scheduleWithFixedDelay(
+            () -> follow(replica, waiting),
+            FOLLOW_EVERY.toMillis(),
+            FOLLOW_EVERY.toMillis(),
+            TimeUnit.MILLISECONDS);
+    return monitor;
+  }
+
+  private static void follow(Replica replica, WaitingNames waiting) {
+    try {
+      waiting.follow(replica.applied().state(), replica.clock().now());
+    } catch (RuntimeException failure) {
+      LOG.error(
+          "The index of waiting names cannot follow the store; the node tries again", failure);
+    }
   }
 
   /// Requests a survey, and waits for it for at most a second.

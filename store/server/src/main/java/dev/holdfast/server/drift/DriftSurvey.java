@@ -1,5 +1,7 @@
 package dev.holdfast.server.drift;
 
+import dev.holdfast.access.Area;
+import dev.holdfast.access.Scope;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.Orphans;
@@ -16,9 +18,8 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.rejection.Rejection;
-import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
-import dev.holdfast.server.drift.WaitingNames.Waiting;
+import dev.holdfast.server.drift.NameRange.Group;
 import dev.holdfast.server.refresh.NameConditions;
 import dev.holdfast.server.translation.ConditionMessages;
 import dev.holdfast.server.translation.Disclosure;
@@ -43,14 +44,20 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The drift in one state, of the whole store or of one zone. For one thread.
+///
+/// Most entries come from the index of [WaitingNames]. The survey adds those of whole zones,
+/// orphans and held answers.
 public final class DriftSurvey {
   /// A summary begins no further dry run after this many names, so that it stays cheap while a
   /// large plan is enacted.
@@ -58,6 +65,12 @@ public final class DriftSurvey {
 
   /// All planners of one response together list this many zones by name.
   private static final int LISTED_ZONES = 10_000;
+
+  private static final Comparator<Entry> BY_KEY = Comparator.comparing(Entry::key);
+  private static final Comparator<Entry> OLDEST_FIRST =
+      Comparator.comparing(Entry::since).thenComparing(BY_KEY);
+  private static final Comparator<Entry> PREFERRED_FIRST =
+      BY_KEY.thenComparingInt(DriftSurvey::rank).thenComparing(Entry::since);
 
   /// What drifts: one name, or all names of a zone. A zone stands before its apex.
   ///
@@ -94,16 +107,40 @@ public final class DriftSurvey {
     Key key();
 
     Instant since();
+
+    default DomainName name() {
+      return key().name();
+    }
   }
 
-  /// @param planned the newest plan of a planner or a source at the name
+  /// What the names have in common that wait for the same plans.
+  ///
+  /// @param planned the plan that the entry is about. For drift, that is the newest one of a
+  ///   planner or a source
   /// @param newest the newest plan of anybody, which is the one that enactors write there
-  /// @param slice of `newest`
-  private record Planned(
-      Key key, Instant since, Waiting planned, Waiting newest, PlanTrials.Slice slice)
-      implements Entry {}
+  /// @param obvious a cause that needs no dry run
+  /// @param ofRollOut present if the zone's roll-out decides when the newest plan goes live
+  record Wait(
+      Instant since,
+      long planned,
+      long newest,
+      Optional<DriftCause> obvious,
+      Optional<DriftCause> ofRollOut) {}
 
-  private record Reported(Key key, Instant since, Drift drift, String planner, boolean isSilent)
+  /// @param listedAs the name as the newest plan lists it
+  record Planned(DomainName name, DomainName listedAs, Wait waits) implements Entry {
+    @Override
+    public Key key() {
+      return Key.of(name);
+    }
+
+    @Override
+    public Instant since() {
+      return waits.since();
+    }
+  }
+
+  record Reported(Key key, Instant since, Drift drift, String planner, boolean isSilent)
       implements Entry {}
 
   /// A freeze or a guard keeps the answer from following health checks and drains.
@@ -115,7 +152,7 @@ public final class DriftSurvey {
       implements Entry {}
 
   /// A rejection outlasts its plan, and needs no planner to report it.
-  private record RolledBack(Key key, Instant since, List<Rejection> rejections) implements Entry {}
+  record RolledBack(Key key, Instant since, List<Rejection> rejections) implements Entry {}
 
   private record OfSource(Key key, Instant since, SourceDrift.Finding finding) implements Entry {
     OfSource(SourceDrift.Finding finding) {
@@ -135,11 +172,15 @@ public final class DriftSurvey {
   private final Optional<DomainName> zone;
   private final PlanTrials trials;
   private final HeadSurvey heads;
-  private final List<Entry> entries = new ArrayList<>();
-  private final List<Planned> differing = new ArrayList<>();
+  private final NameRanges ranges;
+
+  /// The entries that the index does not have, in their order.
+  private final List<Entry> added = new ArrayList<>();
+
+  /// The names at which an added entry takes the place of the indexed one.
+  private final NavigableSet<DomainName> replaced = new TreeSet<>();
+
   private long unlistedOrphans;
-  private Instant waitingSince;
-  private Instant unfrozenWaitingSince;
 
   /// @param zone the only zone of interest, if there is one
   public DriftSurvey(
@@ -149,18 +190,16 @@ public final class DriftSurvey {
       Instant now,
       Optional<DomainName> zone) {
     this.conditions = conditions;
-    this.state = state;
-    this.now = now.isAfter(state.clock()) ? now : state.clock();
+    this.ranges = names.at(state, now);
+    this.state = ranges.state();
+    this.now = this.state.clock();
     this.zone = zone;
-    this.trials = new PlanTrials(state, this.now);
-    this.waitingSince = this.now;
-    this.unfrozenWaitingSince = this.now;
-    List<Waiting> waiting = names.in(state);
-    List<Entry> found = planned(waiting);
-    this.heads = new HeadSurvey(state.at(this.now), waiting, zone);
-    state.planners().byKey().forEach((planner, status) -> addReported(planner, status, found));
+    this.trials =
+        new PlanTrials(ranges, plan -> ranges.partsOf(plan).map(NameRange.OfPlan::own).toList());
+    this.heads = new HeadSurvey(ranges, zone);
+    List<Entry> found = new ArrayList<>();
+    state.planners().byKey().forEach((planner, status) -> addFileErrors(planner, status, found));
     addOrphans(found);
-    addRolledBack(found);
     state
         .sources()
         .all()
@@ -175,32 +214,79 @@ public final class DriftSurvey {
                     Key.of(owner), earlier(this.now, since), conditions.abnormal().get(owner)));
           }
         });
-    found.sort(
-        Comparator.comparing(Entry::key)
-            .thenComparingInt(DriftSurvey::rank)
-            .thenComparing(Entry::since));
+    oneForEachKey(found).forEach(this::addIfPreferred);
+    SourceDrift ofSources = new SourceDrift(heads);
+    added.addAll(
+        Stream.concat(ofSources.ofPlanners(), ofSources.ofHeads(this::isExplained))
+            .map(OfSource::new)
+            .toList());
+    added.sort(BY_KEY);
+  }
+
+  /// Sorts `found`, and returns the preferred entry of each key.
+  static List<Entry> oneForEachKey(List<Entry> found) {
+    found.sort(PREFERRED_FIRST);
+    List<Entry> entries = new ArrayList<>(found.size());
     for (Entry entry : found) {
       if (entries.isEmpty() || !entries.getLast().key().equals(entry.key())) {
         entries.add(entry);
       }
     }
-    SourceDrift ofSources = new SourceDrift(heads);
-    entries.addAll(
-        Stream.concat(ofSources.ofPlanners(), ofSources.ofHeads(this::isExplained))
-            .map(OfSource::new)
-            .toList());
-    entries.sort(Comparator.comparing(Entry::key));
+    return entries;
   }
 
-  private void addRolledBack(List<Entry> found) {
-    state
-        .rejections()
-        .byName()
-        .forEach((owner, rejections) -> {
-          if (isWanted(owner)) {
-            found.add(new RolledBack(Key.of(owner), rejections.getFirst().by().at(), rejections));
-          }
-        });
+  private void addIfPreferred(Entry entry) {
+    List<Entry> indexed =
+        NameRange.from(entry.name(), listing(ranges.of(entry.name())).byName(), Entry::name);
+    if (indexed.isEmpty() || !indexed.getFirst().key().equals(entry.key())) {
+      added.add(entry);
+    } else if (PREFERRED_FIRST.compare(entry, indexed.getFirst()) < 0) {
+      added.add(entry);
+      replaced.add(entry.name());
+    }
+  }
+
+  private NameRange.Listing listing(NameRange range) {
+    return zone.isPresent() ? range.ofZones() : range.ofStore();
+  }
+
+  private List<NameRange> wantedRanges() {
+    return ranges.within(zone.orElse(DomainName.ROOT));
+  }
+
+  /// The entries of a group that belong to this survey, and lie in `scopes`.
+  private List<Entry> wanted(Group<?, Entry> group, List<Scope> scopes) {
+    if (zone.isEmpty() || zone.equals(group.apex())) {
+      return group.within(scopes, Entry::name);
+    }
+    return group.apex().isPresent()
+        ? List.of()
+        : group.within(scopes, Entry::name).stream()
+            .filter(it -> isWanted(it.name(), group.apex()))
+            .toList();
+  }
+
+  /// The entries from the name `least` on, in their order.
+  ///
+  /// @param some the ranges in which the caller is interested
+  private Stream<Entry> from(DomainName least, List<NameRange> some) {
+    Merged<Entry> all = new Merged<>(BY_KEY);
+    all.add(NameRange.from(least, added, Entry::name));
+    for (NameRange range : some) {
+      if (zone.isEmpty()
+          || listing(range).groups().stream()
+              .anyMatch(it -> it.apex().isEmpty() || it.apex().equals(zone))) {
+        all.add(NameRange.from(least, listing(range).byName(), Entry::name));
+      }
+    }
+    return all.stream()
+        .filter(entry ->
+            switch (entry) {
+              case Planned _, Reported _, RolledBack _ ->
+                  entry.key().isZone()
+                      || (isWanted(entry.name()) && !replaced.contains(entry.name()));
+              case Held _, Orphaned _, OfSource _ -> true;
+            });
   }
 
   private static String detail(List<Rejection> rejections) {
@@ -214,7 +300,8 @@ public final class DriftSurvey {
 
   /// Whether the entry of one of its names shows why a head is not wholly live.
   private boolean isExplained(SourceZone stored) {
-    return HeadSurvey.within(stored.zone(), entries, entry -> entry.key().name())
+    return from(stored.zone(), ranges.within(stored.zone()))
+        .takeWhile(entry -> entry.name().isWithin(stored.zone()))
         .filter(entry -> !entry.key().isZone() && stored.hasOrHad(entry.key().name()))
         .anyMatch(entry ->
             switch (entry) {
@@ -272,62 +359,11 @@ public final class DriftSurvey {
     };
   }
 
-  private List<Entry> planned(List<Waiting> all) {
-    // The sort is stable, so the newest plan of each name stays first.
-    all.sort(Comparator.comparing(Waiting::owner));
-    List<Entry> found = new ArrayList<>();
-    int end = 0;
-    while (end < all.size()) {
-      int start = end++;
-      while (end < all.size() && all.get(end).owner().equals(all.get(start).owner())) {
-        end++;
-      }
-      addPlanned(all.subList(start, end), found);
-    }
-    return found;
-  }
-
-  /// @param plans all that wait at one name, the newest first
-  private void addPlanned(List<Waiting> plans, List<Entry> found) {
-    Waiting newest = plans.getFirst();
-    PlanTrials.Slice slice = trials.add(newest);
-    if (!isWanted(newest.name())) {
-      return;
-    }
-    if (newest.differs()) {
-      Instant since = differsSince(plans);
-      waitingSince = earlier(waitingSince, since);
-      differing.add(new Planned(Key.of(newest.owner()), since, newest, newest, slice));
-      if (!isFrozen(newest.name()) && !isRejected(newest) && rollOutCause(newest).isEmpty()) {
-        unfrozenWaitingSince = earlier(unfrozenWaitingSince, since);
-      }
-    }
-    for (int i = 0; i < plans.size(); i++) {
-      Waiting waiting = plans.get(i);
-      if (waiting.plan().origin().followsFiles()) {
-        if (waiting.differs()) {
-          Instant since = differsSince(plans.subList(i, plans.size()));
-          found.add(new Planned(Key.of(waiting.owner()), since, waiting, newest, slice));
-        }
-        return;
-      }
-    }
-  }
-
-  /// A plan that replaces a waiting one does not make the drift younger.
-  private Instant differsSince(List<Waiting> newestFirst) {
-    Instant since = now;
-    for (int i = 0; i < newestFirst.size() && newestFirst.get(i).differs(); i++) {
-      since = earlier(since, newestFirst.get(i).plan().sealed().at());
-    }
-    return since;
-  }
-
-  private static Instant earlier(Instant one, Instant other) {
+  static Instant earlier(Instant one, Instant other) {
     return other.isBefore(one) ? other : one;
   }
 
-  private void addReported(String planner, PlannerStatus status, List<Entry> found) {
+  private void addFileErrors(String planner, PlannerStatus status, List<Entry> found) {
     boolean isSilent = status.isSilent(now);
     // The survey of the whole store also shows what a planner wants outside its role, so that
     // somebody notices.
@@ -338,7 +374,7 @@ public final class DriftSurvey {
           if (!files.problem().isEmpty()
               && zone.map(apex::equals).orElse(true)
               && scope.map(it -> it.reaches(apex)).orElse(true)
-              && !(isSilent && hasReportingPlanner(apex))) {
+              && !(isSilent && hasReportingPlanner(state, apex))) {
             Drift drift = new Drift(Drift.Cause.FILE_ERROR, files.problem());
             found.add(
                 new Reported(
@@ -347,17 +383,6 @@ public final class DriftSurvey {
                     drift,
                     planner,
                     isSilent));
-          }
-        });
-    status
-        .names()
-        .forEach((owner, drifting) -> {
-          Optional<DomainName> apex = state.zones().enclosing(owner).map(Zone::name);
-          if (isWanted(owner, apex)
-              && scope.map(it -> it.covers(owner)).orElse(true)
-              && !(isSilent && apex.filter(this::hasReportingPlanner).isPresent())) {
-            Key key = Key.of(owner);
-            found.add(new Reported(key, drifting.since(), drifting.drift(), planner, isSilent));
           }
         });
   }
@@ -378,7 +403,7 @@ public final class DriftSurvey {
                       && seen.add(list.names().stream().map(Orphans.Name::owner).toList())) {
                     var fates =
                         OldOrphanVotes.survey(
-                                state.at(now), list, new Change("", "", now, state.revision() + 1))
+                                state, list, new Change("", "", now, state.revision() + 1))
                             .fates();
                     fates.forEach((owner, fate) ->
                         found.add(
@@ -394,16 +419,13 @@ public final class DriftSurvey {
   }
 
   /// The last report of a silent planner only counts for zones that have no other planner.
-  private boolean hasReportingPlanner(DomainName apex) {
-    return PlannerScope.reportsOn(state, apex).anyMatch(it -> !it.getValue().isSilent(now));
+  static boolean hasReportingPlanner(State state, DomainName apex) {
+    return PlannerScope.reportsOn(state, apex)
+        .anyMatch(it -> !it.getValue().isSilent(state.clock()));
   }
 
   private boolean isWanted(DomainName owner) {
     return zone.isEmpty() || isWanted(owner, state.zones().enclosing(owner).map(Zone::name));
-  }
-
-  private boolean isWanted(NameState name) {
-    return zone.isEmpty() || isWanted(name.owner(), name.zone().map(Zone::name));
   }
 
   /// A zone that has not been created yet has the names below it that are in no zone.
@@ -411,12 +433,8 @@ public final class DriftSurvey {
     return zone.isEmpty() || (apex.isPresent() ? apex.equals(zone) : owner.isWithin(zone.get()));
   }
 
-  private boolean isRejected(Waiting waiting) {
-    return WaitingNames.isRejected(state, waiting.plan(), waiting.name());
-  }
-
-  private boolean isFrozen(NameState name) {
-    return name.zone().flatMap(in -> state.freezes().holding(in.name(), name.owner())).isPresent();
+  public NameRanges index() {
+    return ranges;
   }
 
   /// The time of the survey, which is never before the store's.
@@ -426,17 +444,36 @@ public final class DriftSurvey {
 
   /// When the oldest plan of anybody was sealed that would still change a name; else [#now].
   public Instant waitingSince() {
-    return waitingSince;
+    return oldest(_ -> true);
   }
 
   /// As [#waitingSince], for names that are not held by a freeze, a rejection or a roll-out.
   public Instant unfrozenWaitingSince() {
-    return unfrozenWaitingSince;
+    return oldest(it ->
+        it.ofRollOut().isEmpty()
+            && it.obvious()
+                .filter(cause -> cause != DriftCause.DRIFT_CAUSE_NO_SUCH_ZONE)
+                .isEmpty());
+  }
+
+  private Instant oldest(Predicate<Wait> counts) {
+    Instant since = now;
+    for (NameRange range : wantedRanges()) {
+      for (Group<Long, Entry> group : range.differing()) {
+        if (group.items().getFirst() instanceof Planned first
+            && first.since().isBefore(since)
+            && counts.test(first.waits())
+            && !wanted(group, List.of(Scope.STORE)).isEmpty()) {
+          since = first.since();
+        }
+      }
+    }
+    return since;
   }
 
   /// The entries in their order.
   public Iterator<Entry> entries(Optional<Key> after) {
-    return entries.stream()
+    return from(after.map(Key::name).orElse(DomainName.ROOT), wantedRanges())
         .dropWhile(entry -> after.isPresent() && entry.key().compareTo(after.get()) <= 0)
         .iterator();
   }
@@ -490,20 +527,20 @@ public final class DriftSurvey {
   }
 
   private void explain(Planned entry, DriftEntry.Builder message) {
-    Plan.Sealed plan = entry.planned().plan();
-    Waiting newest = entry.newest();
-    Optional<Refusal> refusal = entry.slice().refusal(newest);
-    String why = refusal.map(found -> sentence(found, newest.name())).orElse("");
-    String replaced =
-        newest == entry.planned()
+    Plan.Sealed plan = ranges.plan(entry.waits().planned());
+    long newest = entry.waits().newest();
+    Optional<Refusal> refusal = trials.refusal(newest, entry.listedAs());
+    String why =
+        refusal.map(found -> sentence(found, state.zones().at(entry.listedAs()))).orElse("");
+    String instead =
+        newest == plan.generation()
             ? ""
-            : "Plan %d, which no planner made, is newer and is enacted instead. "
-                .formatted(newest.plan().generation());
+            : "Plan %d, which no planner made, is newer and is enacted instead. ".formatted(newest);
     message
         .setGeneration(plan.generation())
         .setPlanner(plan.origin().planner())
         .setRule(refusal.map(Refusal::rule).orElse(""))
-        .setDetail((replaced + why + gate(newest)).strip());
+        .setDetail((instead + why + gate(entry)).strip());
   }
 
   /// The caller may have no role for another zone, so its names and size are left out.
@@ -523,6 +560,17 @@ public final class DriftSurvey {
   }
 
   private DriftCause cause(Entry entry) {
+    return entry instanceof Planned planned && needsTrial(planned)
+        ? triedCause(planned)
+        : untriedCause(entry);
+  }
+
+  private static boolean needsTrial(Planned planned) {
+    return planned.waits().obvious().isEmpty();
+  }
+
+  /// The cause as far as it is known without a dry run.
+  static DriftCause untriedCause(Entry entry) {
     return switch (entry) {
       case Reported reported -> DriftMessages.cause(reported.drift().cause());
       case Held held ->
@@ -536,12 +584,17 @@ public final class DriftSurvey {
               : DriftCause.DRIFT_CAUSE_NOT_IN_FILES;
       case RolledBack _ -> DriftCause.DRIFT_CAUSE_ROLLED_BACK;
       case OfSource ofSource -> ofSource.finding().cause();
-      case Planned planned -> obviousCause(planned.newest()).orElseGet(() -> triedCause(planned));
+      case Planned planned ->
+          planned
+              .waits()
+              .obvious()
+              .or(planned.waits()::ofRollOut)
+              .orElse(DriftCause.DRIFT_CAUSE_NOT_EXAMINED);
     };
   }
 
-  private static DriftCause triedCause(Planned planned) {
-    Optional<Refusal> refusal = planned.slice().refusal(planned.newest());
+  private DriftCause triedCause(Planned planned) {
+    Optional<Refusal> refusal = trials.refusal(planned.waits().newest(), planned.listedAs());
     if (refusal.filter(Refusal.Unchecked.class::isInstance).isPresent()) {
       return DriftCause.DRIFT_CAUSE_HEALTH_UNKNOWN;
     }
@@ -551,53 +604,33 @@ public final class DriftSurvey {
     if (refusal.filter(it -> !it.rule().equals(RollOutPolicy.RULE)).isPresent()) {
       return DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD;
     }
-    if (refusal.isEmpty() && planned.newest().name().contents().isEmpty()) {
+    if (refusal.isEmpty() && state.zones().contents(planned.listedAs()).isEmpty()) {
       // Most new names do not count for a stage.
       return DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR;
     }
     // A roll-out that has not begun refuses most of a slice, but it waits for an enactor.
-    return rollOutCause(planned.newest()).orElse(DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR);
+    return planned.waits().ofRollOut().orElse(DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR);
   }
 
-  /// Whether the zone's roll-out decides when this plan goes live at the name.
-  private static Optional<DriftCause> rollOutCause(Waiting waiting) {
-    Optional<RollOut> rollOut =
-        waiting.name().zone().flatMap(Zone::rollOut).filter(_ -> !waiting.plan().isOfHealth());
-    if (rollOut.filter(RollOut::isAborted).isPresent()) {
-      return Optional.of(DriftCause.DRIFT_CAUSE_ROLLOUT_ABORTED);
-    }
-    return rollOut.filter(RollOut::isRunning).map(_ -> DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE);
-  }
-
-  private static String gate(Waiting waiting) {
-    return rollOutCause(waiting)
-        .flatMap(_ -> waiting.name().zone().flatMap(Zone::rollOut))
+  private String gate(Planned entry) {
+    return entry
+        .waits()
+        .ofRollOut()
+        .flatMap(_ -> state.zones().enclosing(entry.listedAs()).flatMap(Zone::rollOut))
         .flatMap(rollOut -> rollOut.progress().answer())
         .map(answer -> " [gate: %s]".formatted(Excerpt.of(answer.text())))
         .orElse("");
   }
 
-  /// The causes that need no dry run.
-  private Optional<DriftCause> obviousCause(Waiting waiting) {
-    NameState name = waiting.name();
-    if (isRejected(waiting)) {
-      return Optional.of(DriftCause.DRIFT_CAUSE_ROLLED_BACK);
-    }
-    if (name.zone().isEmpty()) {
-      return Optional.of(DriftCause.DRIFT_CAUSE_NO_SUCH_ZONE);
-    }
-    return isFrozen(name) ? Optional.of(DriftCause.DRIFT_CAUSE_FROZEN) : Optional.empty();
-  }
-
   public DriftSummary summary() {
     DriftSummary.Builder summary = DriftSummary.newBuilder();
-    byCause(_ -> true)
+    byCause(List.of(Scope.STORE))
         .forEach((cause, found) ->
             summary
                 .addCausesBuilder()
                 .setCause(cause)
                 .setCount(found.size())
-                .setSince(Times.message(found.getFirst().since())));
+                .setSince(Times.message(found.first().since())));
     List<PlannerStatus> planners = ofZone().map(Map.Entry::getValue).toList();
     return summary
         .addAllConditions(
@@ -616,24 +649,75 @@ public final class DriftSurvey {
         .build();
   }
 
-  /// The entries by their causes, each group with its oldest entry first.
-  public Map<DriftCause, List<Entry>> byCause(Predicate<Key> isIncluded) {
-    // Old plans are examined first, because they are the ones that are likely to be refused.
-    return entries.stream()
-        .filter(entry -> isIncluded.test(entry.key()))
-        .sorted(Comparator.comparing(Entry::since))
-        .collect(Collectors.groupingBy(this::affordableCause, TreeMap::new, Collectors.toList()));
+  /// The entries in `scopes` by their causes, each group with its oldest entry first.
+  public Map<DriftCause, Merged<Entry>> byCause(List<Scope> scopes) {
+    Map<DriftCause, Merged<Entry>> found = new TreeMap<>();
+    BiConsumer<DriftCause, List<Entry>> add =
+        (cause, entries) ->
+            found.computeIfAbsent(cause, _ -> new Merged<>(OLDEST_FIRST)).add(entries);
+    List<List<Entry>> groups = groups(scopes);
+    tryOldest(groups);
+    for (List<Entry> group : groups) {
+      if (group.getFirst() instanceof Planned first
+          && needsTrial(first)
+          && trials.isAnyTried(first.waits().newest(), first.name(), group.getLast().name())) {
+        group.stream().collect(Collectors.groupingBy(this::affordableCause)).forEach(add);
+      } else {
+        add.accept(untriedCause(group.getFirst()), group);
+      }
+    }
+    added.stream()
+        .filter(it -> isIn(scopes, it.key()))
+        .sorted(OLDEST_FIRST)
+        .collect(Collectors.groupingBy(DriftSurvey::untriedCause))
+        .forEach(add);
+    return found;
   }
 
-  /// For each plan of anybody, the names that it would still change and that have no newer plan.
-  public Map<Long, List<Entry>> byWaitingPlan(Predicate<Key> isIncluded) {
-    Map<Long, List<Entry>> plans = new TreeMap<>();
-    differing.stream()
-        .filter(entry -> isIncluded.test(entry.key()))
-        .forEach(entry ->
-            plans
-                .computeIfAbsent(entry.newest().plan().generation(), _ -> new ArrayList<>())
-                .add(entry));
+  private boolean isIn(List<Scope> scopes, Key key) {
+    Area area = key.isZone() ? Area.zone(key.name()) : new Area.Name(key.name());
+    return scopes.stream().anyMatch(it -> area.isCoveredBy(it, state.zones()));
+  }
+
+  /// The indexed entries in `scopes`, in the groups of their ranges. No group is empty.
+  private List<List<Entry>> groups(List<Scope> scopes) {
+    List<List<Entry>> groups = new ArrayList<>();
+    for (NameRange range : wantedRanges()) {
+      for (Group<DriftCause, Entry> group : listing(range).groups()) {
+        List<Entry> entries = wanted(group, scopes);
+        DomainName next = replaced.ceiling(group.lowest());
+        groups.add(
+            next == null || next.compareTo(group.highest()) > 0
+                ? entries
+                : entries.stream().filter(it -> !replaced.contains(it.name())).toList());
+      }
+    }
+    groups.removeIf(List::isEmpty);
+    return groups;
+  }
+
+  /// Old plans are examined first, because they are the ones that are likely to be refused.
+  private void tryOldest(List<List<Entry>> groups) {
+    Merged<Entry> untried = new Merged<>(OLDEST_FIRST);
+    groups.stream()
+        .filter(it -> it.getFirst() instanceof Planned first && needsTrial(first))
+        .forEach(untried::add);
+    untried.stream()
+        .takeWhile(_ -> trials.triedNames() < EXAMINED_NAMES)
+        .map(Planned.class::cast)
+        .forEach(it -> trials.preview(it.waits().newest(), it.listedAs()));
+  }
+
+  /// For each plan of anybody, the names in `scopes` that it would still change and that have no
+  /// newer plan.
+  public Map<Long, Merged<Entry>> byWaitingPlan(List<Scope> scopes) {
+    Map<Long, Merged<Entry>> plans = new TreeMap<>();
+    for (NameRange range : wantedRanges()) {
+      for (Group<Long, Entry> group : range.differing()) {
+        plans.computeIfAbsent(group.key(), _ -> new Merged<>(BY_KEY)).add(wanted(group, scopes));
+      }
+    }
+    plans.values().removeIf(it -> it.size() == 0);
     return plans;
   }
 
@@ -641,10 +725,8 @@ public final class DriftSurvey {
   public DriftCause affordableCause(Entry entry) {
     return entry instanceof Planned planned
             && trials.triedNames() >= EXAMINED_NAMES
-            && !planned.slice().isTried()
-        ? obviousCause(planned.newest())
-            .or(() -> rollOutCause(planned.newest()))
-            .orElse(DriftCause.DRIFT_CAUSE_NOT_EXAMINED)
+            && !trials.isTried(planned.waits().newest(), planned.listedAs())
+        ? untriedCause(entry)
         : cause(entry);
   }
 

@@ -10,7 +10,6 @@ import dev.holdfast.protocol.sources.VersionOrder;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.drift.WaitingNames.Waiting;
 import dev.holdfast.server.translation.SourceMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.source.Head;
@@ -25,6 +24,7 @@ import dev.holdfast.v1.SourceSummary;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,19 +68,18 @@ public final class HeadSurvey {
 
   private final State state;
   private final Optional<DomainName> zone;
-  private final List<Waiting> waiting;
+  private final NameRanges ranges;
 
-  /// @param state at the time of the survey
   /// @param zone the only zone of interest, if there is one
-  HeadSurvey(State state, List<Waiting> waiting, Optional<DomainName> zone) {
-    this.state = state;
+  HeadSurvey(NameRanges ranges, Optional<DomainName> zone) {
+    this.state = ranges.state();
     this.zone = zone;
-    this.waiting = waiting.stream().sorted(Comparator.comparing(Waiting::listedAs)).toList();
+    this.ranges = ranges;
   }
 
   public static HeadSurvey of(
       WaitingNames names, State state, Instant now, Optional<DomainName> zone) {
-    return new HeadSurvey(state.at(now), names.in(state), zone);
+    return new HeadSurvey(names.at(state, now), zone);
   }
 
   /// Whether a planner sends no versions although the store could check them. A report from before
@@ -178,7 +176,7 @@ public final class HeadSurvey {
   }
 
   HeadState stateOf(SourceZone stored) {
-    return HeadLiveness.obstacle(stored, () -> plansWaitingIn(stored).findAny().isPresent())
+    return HeadLiveness.obstacle(stored, () -> oldestWaitingIn(stored).isPresent())
         .map(obstacle ->
             switch (obstacle) {
               case NO_FILES ->
@@ -203,28 +201,24 @@ public final class HeadSurvey {
         .filter(it -> VersionOrder.isReporting(state, stored, it));
   }
 
-  /// Has a plan once for each name of the head at which it waits.
-  Stream<Plan.Sealed> plansWaitingIn(SourceZone stored) {
-    return within(stored.zone(), waiting, Waiting::listedAs)
-        .filter(it -> stored.hasOrHad(it.listedAs()))
-        .map(Waiting::plan);
-  }
-
-  /// The items at or below `top`, from a list in the order of their names. Several items may have
-  /// the same name.
-  static <T> Stream<T> within(DomainName top, List<T> sorted, Function<T, DomainName> name) {
-    int low = 0;
-    int high = sorted.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (name.apply(sorted.get(middle)).compareTo(top) < 0) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
+  /// The plan that was sealed first of those that wait at a name of the head.
+  Optional<Plan.Sealed> oldestWaitingIn(SourceZone stored) {
+    Set<Long> found = new HashSet<>();
+    for (NameRange range : ranges.within(stored.zone())) {
+      range
+          .plans()
+          .forEach((generation, names) -> {
+            if (!found.contains(generation)
+                && NameRange.from(stored.zone(), names.waiting(), it -> it).stream()
+                    .takeWhile(it -> it.isWithin(stored.zone()))
+                    .anyMatch(stored::hasOrHad)) {
+              found.add(generation);
+            }
+          });
     }
-    return sorted.subList(low, sorted.size()).stream()
-        .takeWhile(it -> name.apply(it).isWithin(top));
+    return found.stream()
+        .map(ranges::plan)
+        .min(Comparator.comparingLong(it -> it.sealed().revision()));
   }
 
   /// Why a planner's version is drift. An older version with the head's records is none, unless the

@@ -12,16 +12,17 @@ import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.Velocity;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.drift.DrainCauses.Finding;
-import dev.holdfast.server.drift.WaitingNames.Waiting;
 import dev.holdfast.v1.DrainCause;
 import dev.holdfast.zone.NameState;
 import java.time.Instant;
@@ -30,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -38,7 +40,7 @@ import java.util.stream.Stream;
 /// that planner's decision from the stored pools and guards. For one thread.
 final class OldDrainCauses {
 
-  private record Planned(Waiting waiting, PlanTrials.Slice slice) {}
+  private record Planned(long generation, DomainName listedAs, PlanTrials trials) {}
 
   /// How many addresses one change may remove, and the guard that allows no more.
   private record Allowance(int addresses, String rule) {
@@ -67,26 +69,38 @@ final class OldDrainCauses {
     this.planners =
         state.planners().byKey().values().stream().filter(it -> !it.isSilent(now)).toList();
     if (!isPreview) {
-      PlanTrials trials = new PlanTrials(state, now);
-      for (Waiting plan : waiting.in(state)) {
-        if (mayDrain(plan)) {
-          planned.computeIfAbsent(plan.owner(), _ -> new Planned(plan, trials.add(plan)));
-        }
-      }
+      NameRanges ranges = waiting.at(state, now);
+      state.plans().sealedNewestFirst().forEach(plan -> addWaiting(ranges, plan));
     }
+  }
+
+  private void addWaiting(NameRanges ranges, Plan.Sealed plan) {
+    List<DomainName> names = new ArrayList<>();
+    PlanTrials trials = new PlanTrials(ranges, _ -> List.of(names));
+    BiPredicate<DomainName, NameState> differs = PlannedChange.exists(state, plan);
+    ranges
+        .partsOf(plan.generation())
+        .flatMap(it -> it.waiting().stream())
+        .forEach(listedAs -> {
+          NameState name = state.zones().at(listedAs);
+          if (!planned.containsKey(name.owner())
+              && mayDrain(plan, listedAs, name)
+              && differs.test(listedAs, name)) {
+            planned.put(name.owner(), new Planned(plan.generation(), listedAs, trials));
+            names.add(listedAs);
+          }
+        });
   }
 
   /// A change of the files may wait for good, and the planner then drains the name by another plan.
   /// Only a name that was changed by hand may need a plan that is no fail-over.
-  private boolean mayDrain(Waiting waiting) {
-    PlanOrigin origin = waiting.plan().origin();
-    if (!waiting.differs()
-        || !(origin.source() == PlanOrigin.Source.HEALTH
-            || origin.isPlanner() && handEdit(waiting.name()).isPresent())) {
+  private boolean mayDrain(Plan.Sealed plan, DomainName listedAs, NameState name) {
+    PlanOrigin origin = plan.origin();
+    if (!(origin.source() == PlanOrigin.Source.HEALTH
+        || origin.isPlanner() && handEdit(name).isPresent())) {
       return false;
     }
-    return !addresses(waiting.name().contents())
-        .equals(addresses(waiting.plan().contents().endpoints().get(waiting.listedAs())));
+    return !addresses(name.contents()).equals(addresses(plan.contents().endpoints().get(listedAs)));
   }
 
   /// @param tryPlan whether to make a dry run of a waiting plan, which costs as much as enacting it
@@ -180,8 +194,10 @@ final class OldDrainCauses {
 
   private static Finding ofPlan(Planned planned, boolean tryPlan) {
     Optional<Refusal> refusal =
-        tryPlan ? planned.slice().refusal(planned.waiting()) : Optional.empty();
-    long generation = planned.waiting().plan().generation();
+        tryPlan
+            ? planned.trials().refusal(planned.generation(), planned.listedAs())
+            : Optional.empty();
+    long generation = planned.generation();
     // The text of a refusal may name an alias that the caller is not allowed to read.
     return refusal.isPresent()
         ? new Finding(

@@ -1,78 +1,99 @@
 package dev.holdfast.server.drift;
 
 import dev.holdfast.contract.Limits;
-import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Refusal;
-import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.drift.WaitingNames.Waiting;
 import dev.holdfast.zone.Zone;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /// The [PlanPreview]s of waiting plans, in the slices that an enactor with default options writes.
 /// A slice is tried when one of its names is first asked for, and only once.
 final class PlanTrials {
-  /// Names of one plan that are tried together.
-  final class Slice {
-    private final Plan.Sealed plan;
-    private final List<DomainName> names = new ArrayList<>();
-    private Optional<PlanPreview> preview = Optional.empty();
 
-    private Slice(Plan.Sealed plan) {
-      this.plan = plan;
-    }
+  private final NameRanges ranges;
+  private final LongFunction<List<List<DomainName>>> names;
 
-    /// Whether [#refusal] needs no further preview.
-    boolean isTried() {
-      return preview.isPresent();
-    }
-
-    /// The refusal that keeps the plan from going live at this name: its own, or else one of the
-    /// whole slice, that of its own zone first.
-    Optional<Refusal> refusal(Waiting waiting) {
-      if (preview.isEmpty()) {
-        preview = Optional.of(PlanPreview.ofSlice(state, plan, names, now));
-        triedNames += names.size();
-      }
-      List<Refusal> whole = preview.get().refusalsOfWholeChange();
-      Optional<DomainName> apex = waiting.name().zone().map(Zone::name);
-      return preview.get().at(waiting.listedAs()).refusals().stream()
-          .findFirst()
-          .or(() -> whole.stream().filter(one -> one.endpoint().equals(apex)).findFirst())
-          .or(() -> whole.stream().findFirst());
-    }
-  }
-
-  private final State state;
-  private final Instant now;
-
-  /// The last slice of each plan, by generation.
-  private final Map<Long, Slice> last = new HashMap<>();
+  /// By generation, and by the name as the plan lists it.
+  private final Map<Long, NavigableMap<DomainName, PlanPreview>> tried = new HashMap<>();
 
   private int triedNames;
 
-  PlanTrials(State state, Instant now) {
-    this.state = state;
-    this.now = now;
+  /// @param names gives the names that an enactor writes of a plan, in their order, in parts of any
+  ///   size
+  PlanTrials(NameRanges ranges, LongFunction<List<List<DomainName>>> names) {
+    this.ranges = ranges;
+    this.names = names;
   }
 
-  /// Adds a name to its plan, and returns its slice. All names are added, in their order, before
-  /// the first slice is tried.
-  Slice add(Waiting waiting) {
-    long generation = waiting.plan().generation();
-    Slice slice = last.get(generation);
-    if (slice == null || slice.names.size() == Limits.NAMES_PER_CALL) {
-      slice = new Slice(waiting.plan());
-      last.put(generation, slice);
+  private NavigableMap<DomainName, PlanPreview> of(long generation) {
+    return tried.computeIfAbsent(generation, _ -> new TreeMap<>());
+  }
+
+  /// Whether [#refusal] needs no further preview.
+  boolean isTried(long generation, DomainName listedAs) {
+    return of(generation).containsKey(listedAs);
+  }
+
+  boolean isAnyTried(long generation, DomainName lowest, DomainName highest) {
+    DomainName next = of(generation).ceilingKey(lowest.plain());
+    return next != null && next.plain().compareTo(highest) <= 0;
+  }
+
+  /// The refusal that keeps the plan from going live at this name: its own, or else one of the
+  /// whole slice, that of its own zone first.
+  Optional<Refusal> refusal(long generation, DomainName listedAs) {
+    PlanPreview preview = preview(generation, listedAs);
+    List<Refusal> whole = preview.refusalsOfWholeChange();
+    Optional<DomainName> apex = ranges.state().zones().enclosing(listedAs).map(Zone::name);
+    return preview.at(listedAs).refusals().stream()
+        .findFirst()
+        .or(() -> whole.stream().filter(one -> one.endpoint().equals(apex)).findFirst())
+        .or(() -> whole.stream().findFirst());
+  }
+
+  /// The preview of the slice that has this name.
+  PlanPreview preview(long generation, DomainName listedAs) {
+    if (!isTried(generation, listedAs)) {
+      List<DomainName> slice = slice(names.apply(generation), listedAs);
+      PlanPreview preview =
+          PlanPreview.ofSlice(
+              ranges.state(), ranges.plan(generation), slice, ranges.state().clock());
+      slice.forEach(it -> of(generation).put(it, preview));
+      triedNames += slice.size();
     }
-    slice.names.add(waiting.listedAs());
+    return of(generation).get(listedAs);
+  }
+
+  private static List<DomainName> slice(List<List<DomainName>> parts, DomainName name) {
+    int from = position(parts, name) / Limits.NAMES_PER_CALL * Limits.NAMES_PER_CALL;
+    List<DomainName> slice = new ArrayList<>();
+    for (List<DomainName> part : parts) {
+      slice.addAll(
+          part.subList(
+              Math.clamp(from, 0, part.size()),
+              Math.clamp((long) from + Limits.NAMES_PER_CALL, 0, part.size())));
+      from -= part.size();
+    }
     return slice;
+  }
+
+  private static int position(List<List<DomainName>> parts, DomainName name) {
+    int before = 0;
+    for (List<DomainName> part : parts) {
+      if (!part.isEmpty() && part.getLast().compareTo(name.plain()) >= 0) {
+        return before + part.indexOf(name);
+      }
+      before += part.size();
+    }
+    throw new IllegalArgumentException("the plan does not wait at " + name);
   }
 
   /// How many names all previews so far have had.

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,9 +104,7 @@ final class SourceDrift {
   private Finding notLive(SourceZone stored) {
     HeadState why = heads.stateOf(stored);
     Optional<Plan.Sealed> plan =
-        why == HeadState.HEAD_STATE_PLAN_WAITS
-            ? heads.plansWaitingIn(stored).min(Comparator.comparing(it -> it.sealed().at()))
-            : Optional.empty();
+        why == HeadState.HEAD_STATE_PLAN_WAITS ? heads.oldestWaitingIn(stored) : Optional.empty();
     String example =
         stored.rolledBack().keySet().stream().findFirst().map(it -> ", such as " + it).orElse("");
     return new Finding(

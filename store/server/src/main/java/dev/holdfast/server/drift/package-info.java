@@ -4,6 +4,7 @@
 /// the node finds the cause itself, by a dry run of the plan. [DriftSurvey] joins both for the API,
 /// and [DriftMonitor] runs it for the status and the metrics.
 ///
-/// Invariant: the cost follows the reports, the names at which plans wait and those that are not
-/// normal, and not the store. Only the survey of a drain reads whole zones.
+/// Invariant: a survey reads only the ranges of [WaitingNames] that have changed, a limited number
+/// of further waiting names and orphans, and the names that are not normal. Only the survey of a
+/// drain reads whole zones.
 package dev.holdfast.server.drift;

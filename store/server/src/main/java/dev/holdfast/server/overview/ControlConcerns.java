@@ -12,11 +12,11 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.rejection.Rejection;
-import dev.holdfast.rejection.Rejections;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.server.drift.Merged;
+import dev.holdfast.server.drift.NameRanges;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AbortRollOutRequest;
@@ -28,19 +28,11 @@ import dev.holdfast.v1.ResumeRollOutRequest;
 import dev.holdfast.v1.Severity;
 import dev.holdfast.zone.Zone;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The concerns about roll-outs, rejected values, freezes and signing.
-record ControlConcerns(Viewer viewer, Concerns concerns) {
+record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
 
   /// Enactors ask a gate far more often than this.
   private static final Duration OVERDUE = Duration.ofMinutes(2);
@@ -64,7 +56,7 @@ record ControlConcerns(Viewer viewer, Concerns concerns) {
                       .setNextStep("'holdfast zone signing ZONE' shows the next step."));
         });
 
-    rejected(state.rejections());
+    rejected();
     frozen(state.freezes());
   }
 
@@ -166,46 +158,33 @@ record ControlConcerns(Viewer viewer, Concerns concerns) {
                     policy.percents().size(),
                     Concerns.counted(rollOut.copies().size(), "name", "names"),
                     gate(rollOut)))
-        .addAllNames(examples(rollOut.copies().keySet()))
+        .addAllNames(examples(rollOut.copies().keySet().stream()))
         .addAllActions(viewer.permitted(abort(zone, rollOut)));
   }
 
   /// One concern for each plan, however many roll-backs have rejected its values.
-  private void rejected(Rejections rejections) {
-    Map<Long, List<DomainName>> namesByPlan = new TreeMap<>(Comparator.reverseOrder());
-    Map<Long, Change> lastRollBack = new HashMap<>();
-    BinaryOperator<Change> later = BinaryOperator.maxBy(Comparator.comparingLong(Change::revision));
-    boolean seesAll = viewer.seesAll();
-    rejections
-        .byName()
-        .forEach((owner, all) -> {
-          if (seesAll || viewer.seesName(owner)) {
-            all.forEach(it -> lastRollBack.merge(it.plan(), it.by(), later));
-            all.stream()
-                .map(Rejection::plan)
-                .distinct()
-                .forEach(
-                    plan -> namesByPlan.computeIfAbsent(plan, _ -> new ArrayList<>()).add(owner));
-          }
-        });
-    namesByPlan.forEach((plan, names) ->
-        concerns
-            .add(
-                CONCERN_KIND_DRIFT,
-                SEVERITY_WARNING,
-                "A roll-back has rejected values of plan %d at %s"
-                    .formatted(plan, Concerns.counted(names.size(), "name", "names")))
-            .setSince(Times.message(lastRollBack.get(plan).at()))
-            .setGeneration(plan)
-            .addAllNames(examples(names))
-            .setCause(Concerns.by(lastRollBack.get(plan)))
-            .setNextStep(
-                "No plan brings these values. "
-                    + DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_ROLLED_BACK)));
+  private void rejected() {
+    index
+        .rejected(viewer.readable())
+        .forEach((plan, rejected) ->
+            concerns
+                .add(
+                    CONCERN_KIND_DRIFT,
+                    SEVERITY_WARNING,
+                    "A roll-back has rejected values of plan %d at %s"
+                        .formatted(
+                            plan, Concerns.counted(rejected.names().size(), "name", "names")))
+                .setSince(Times.message(rejected.by().at()))
+                .setGeneration(plan)
+                .addAllNames(examples(rejected.names().stream()))
+                .setCause(Concerns.by(rejected.by()))
+                .setNextStep(
+                    "No plan brings these values. "
+                        + DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_ROLLED_BACK)));
   }
 
-  private static List<String> examples(Collection<DomainName> names) {
-    return names.stream().limit(Concerns.EXAMPLES).map(DomainName::toString).toList();
+  private static List<String> examples(Stream<DomainName> names) {
+    return names.limit(Concerns.EXAMPLES).map(DomainName::toString).toList();
   }
 
   private void frozen(Freezes freezes) {
@@ -220,23 +199,21 @@ record ControlConcerns(Viewer viewer, Concerns concerns) {
                 SEVERITY_NOTICE, "Zone %s is frozen".formatted(apex), freeze.by(), "--zone ZONE");
           }
         });
-    Map<Change, List<DomainName>> together =
-        freezes.endpoints().keySet().stream()
-            .filter(viewer::seesName)
-            .collect(
-                Collectors.groupingBy(
-                    freezes.endpoints()::get, LinkedHashMap::new, Collectors.toList()));
-    together.forEach((by, names) -> {
-      String title = Concerns.counted(names.size(), "name is frozen", "names are frozen");
-      Concern.Builder concern =
-          addFreeze(SEVERITY_NOTICE, title, by, "NAME").addAllNames(examples(names));
-      if (freezes.ofEndpoint(names.getFirst()).orElseThrow().isOfRollBack()) {
-        concern
-            .setTitle(title + " against plans")
-            .setNextStep(
-                "Fail-over goes on, and operators can change these names. Even a corrected plan waits for 'holdfast unfreeze NAME'.");
-      }
-    });
+    index
+        .frozen(viewer.readable())
+        .forEach(together -> {
+          Change by = together.getKey();
+          Merged<DomainName> names = together.getValue();
+          String title = Concerns.counted(names.size(), "name is frozen", "names are frozen");
+          Concern.Builder concern =
+              addFreeze(SEVERITY_NOTICE, title, by, "NAME").addAllNames(examples(names.stream()));
+          if (freezes.ofEndpoint(names.first()).orElseThrow().isOfRollBack()) {
+            concern
+                .setTitle(title + " against plans")
+                .setNextStep(
+                    "Fail-over goes on, and operators can change these names. Even a corrected plan waits for 'holdfast unfreeze NAME'.");
+          }
+        });
   }
 
   private Concern.Builder addFreeze(Severity severity, String title, Change by, String arguments) {

@@ -7,6 +7,7 @@ import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
 import dev.holdfast.plan.Plan;
 import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.Concern;
@@ -30,13 +31,13 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
 
   void add() {
     survey
-        .byCause(viewer::sees)
+        .byCause(viewer.readable())
         .forEach((cause, entries) ->
             add(
                 CONCERN_KIND_DRIFT,
                 "Drift at %s: %s"
                     .formatted(
-                        entries.getFirst().key().isZone()
+                        entries.first().key().isZone()
                             ? Concerns.counted(names(entries).count(), "zone", "zones")
                             : Concerns.counted(entries.size(), "name", "names"),
                         DriftMessages.why(cause)),
@@ -48,15 +49,15 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
   List<UnfinishedPlan> waitingPlans() {
     List<UnfinishedPlan> plans = new ArrayList<>();
     survey
-        .byWaitingPlan(viewer::sees)
+        .byWaitingPlan(viewer.readable())
         .forEach((generation, entries) -> {
-          DriftCause cause = survey.affordableCause(entries.getFirst());
+          DriftCause cause = survey.affordableCause(entries.first());
           boolean needsApproval =
               cause == DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE
                   && viewer
                       .state()
                       .zones()
-                      .enclosing(entries.getFirst().key().name())
+                      .enclosing(entries.first().key().name())
                       .filter(ControlConcerns::needsApproval)
                       .isPresent();
           plans.add(
@@ -85,13 +86,13 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
 
   /// Adds nothing for names that a roll-out or a roll-back holds, because each has its own concern.
   private Optional<Concern.Builder> add(
-      ConcernKind kind, String title, DriftCause cause, List<DriftSurvey.Entry> entries) {
+      ConcernKind kind, String title, DriftCause cause, Merged<DriftSurvey.Entry> entries) {
     if (cause == DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE
         || cause == DriftCause.DRIFT_CAUSE_ROLLOUT_ABORTED
         || cause == DriftCause.DRIFT_CAUSE_ROLLED_BACK) {
       return Optional.empty();
     }
-    DriftSurvey.Entry first = entries.getFirst();
+    DriftSurvey.Entry first = entries.first();
     Concern.Builder concern =
         concerns
             .add(kind, severity(cause, first.since()), title)
@@ -125,14 +126,15 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
   }
 
   /// A zone can have several entries.
-  private static Stream<String> names(List<DriftSurvey.Entry> entries) {
+  private static Stream<String> names(Merged<DriftSurvey.Entry> entries) {
     return entries.stream().map(entry -> entry.key().name().toString()).distinct();
   }
 
   /// Names the planners whose files the store does not take, because the next step is about them.
-  private static String planners(List<DriftSurvey.Entry> entries) {
+  private static String planners(Merged<DriftSurvey.Entry> entries) {
     List<String> names =
         entries.stream()
+            .takeWhile(entry -> entry.key().isZone())
             .flatMap(entry -> DriftSurvey.refusedPlanner(entry).stream())
             .distinct()
             .toList();

@@ -56,7 +56,6 @@ public final class Overview {
       LostPlanners lost) {
     Concerns concerns = new Concerns();
     NameConcerns.add(viewer, conditions, concerns);
-    new ControlConcerns(viewer, concerns).add();
     DriftConcerns drift =
         new DriftConcerns(
             viewer,
@@ -67,6 +66,7 @@ public final class Overview {
                 viewer.now(),
                 Optional.empty()),
             concerns);
+    new ControlConcerns(viewer, drift.survey().index(), concerns).add();
     drift.add();
     Participants participants = new Participants(viewer, concerns);
     GetOverviewResponse.Builder overview =

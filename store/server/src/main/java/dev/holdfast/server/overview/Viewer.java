@@ -1,10 +1,11 @@
 package dev.holdfast.server.overview;
 
 import dev.holdfast.access.Area;
+import dev.holdfast.access.Role;
+import dev.holdfast.access.Scope;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.v1.OperatorAction;
 import java.time.Instant;
@@ -26,8 +27,8 @@ public record Viewer(State state, Instant now, String caller) {
     return Permissions.mayRead(state, caller, new Area.Name(owner));
   }
 
-  boolean sees(DriftSurvey.Key key) {
-    return key.isZone() ? seesZone(key.name()) : seesName(key.name());
+  List<Scope> readable() {
+    return state.access().scopesOf(caller, Role.READER);
   }
 
   /// Those of `actions` for which the caller has the role.

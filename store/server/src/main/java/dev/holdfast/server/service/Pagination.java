@@ -104,7 +104,7 @@ record Pagination(int size, Optional<String> after, String request) {
     return new Filled<>(messages, "");
   }
 
-  private String token(String last) {
+  String token(String last) {
     return Base64.getUrlEncoder()
         .withoutPadding()
         .encodeToString((request + last).getBytes(StandardCharsets.UTF_8));

@@ -3,15 +3,20 @@ package dev.holdfast.server.service;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.server.call.SerialExecutor;
+import dev.holdfast.server.drift.PlanObstacles;
+import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.PlanMessages;
+import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GetPlanResponse;
 import dev.holdfast.v1.ListPlansRequest;
@@ -29,8 +34,10 @@ final class PlanReads {
 
   private final Reads reads;
   private final ResponseHeaders headers;
+  private final WaitingNames index;
 
-  PlanReads(Reads reads, ResponseHeaders headers) {
+  PlanReads(Reads reads, ResponseHeaders headers, WaitingNames index) {
+    this.index = index;
     this.reads = reads;
     this.headers = headers;
   }
@@ -53,6 +60,13 @@ final class PlanReads {
     Plan plan = find(moment.state(), request.getGeneration());
     GetPlanResponse.Builder response =
         GetPlanResponse.newBuilder().setHeader(headers.of(moment)).setPlan(PlanMessages.plan(plan));
+    if (request.getProgressIn() != EnactMode.ENACT_MODE_UNSPECIFIED) {
+      Command.Mode mode = progressMode(request);
+      if (plan instanceof Plan.Sealed sealed) {
+        addProgress(moment, sealed, mode, page, response);
+      }
+      return response.build();
+    }
     if (after.isEmpty() && !request.getWaitingOnly()) {
       count(moment.state(), plan, response);
     }
@@ -71,6 +85,38 @@ final class PlanReads {
       response.addAllEndpoints(filled.messages()).setNextPageToken(filled.nextToken());
     }
     return response.build();
+  }
+
+  private static Command.Mode progressMode(GetPlanRequest request) {
+    if (request.getWithContents()) {
+      throw Field.of("progress_in")
+          .invalid("cannot be combined with with_contents; make two calls");
+    }
+    return switch (request.getProgressIn()) {
+      case ENACT_MODE_ATOMIC -> Command.Mode.ATOMIC;
+      case ENACT_MODE_INDEPENDENT -> Command.Mode.INDEPENDENT;
+      case ENACT_MODE_UNSPECIFIED, UNRECOGNIZED ->
+          throw Field.of("progress_in").invalid("is not a mode that this node supports");
+    };
+  }
+
+  private void addProgress(
+      ReadState moment,
+      Plan.Sealed plan,
+      Command.Mode mode,
+      Pagination page,
+      GetPlanResponse.Builder response) {
+    // Other calls must not wait while the index reads a large plan.
+    SerialExecutor.pass();
+    PlanObstacles obstacles = new PlanObstacles(index, moment.state(), moment.now(), plan);
+    if (page.after().isEmpty() && mode == Command.Mode.INDEPENDENT) {
+      obstacles.forgetOldestTrial();
+    }
+    PlanObstacles.Finding found =
+        obstacles.find(mode, page.afterAs(DomainName::ofEndpoint).orElse(DomainName.ROOT));
+    response.setProgress(found.progress()).addAllNewerGenerations(found.newerPlans());
+    found.waitingForBackends().forEach(it -> response.addWaitingForBackends(it.toString()));
+    found.next().ifPresent(it -> response.setNextPageToken(page.token(it.toString())));
   }
 
   private static PlannedEndpoint message(

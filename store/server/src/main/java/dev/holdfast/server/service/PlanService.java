@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.effect.RollBackScope;
 import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.Field;
@@ -73,10 +74,11 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
       Reads states,
       ResponseHeaders headers,
       WatchStarter watches,
-      Collection<String> enactors) {
+      Collection<String> enactors,
+      WaitingNames waiting) {
     this.enactors = enactors;
     this.changes = changes;
-    this.reads = new PlanReads(states, headers);
+    this.reads = new PlanReads(states, headers, waiting);
     this.diffs = new PlanDiffs(states, headers, changes.limits());
     this.previews = new ActionPreviews(changes, states, headers);
     this.watches = watches;

@@ -123,7 +123,7 @@ public final class Services {
             new SigningService(
                 changes, reads, headers, encryption, new OutsideParents(node.resolver())),
             new RecordSetService(changes, reads, headers, watches, node.places()),
-            new PlanService(changes, reads, headers, watches, enactors),
+            new PlanService(changes, reads, headers, watches, enactors, node.waiting()),
             new OverviewService(
                 reads, headers, node, cluster, new ActionPreviews(changes, reads, headers)),
             new CleanUpService(changes),

@@ -1,0 +1,274 @@
+package dev.holdfast.server.drift;
+
+import dev.holdfast.contract.Limits;
+import dev.holdfast.endpoint.Removals;
+import dev.holdfast.guard.Guards;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.PlanPreview;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.v1.PlanProgress;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.zone.NameState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// Finds out whether an enactor could write anything of a plan, so that it need not preview all
+/// names that wait. For one call.
+///
+/// Each range keeps its last dry run until something changes that could end one of its refusals:
+///
+/// | change | how it is noticed |
+/// |---|---|
+/// | the name, its plans, freezes and rejections, or the settings of its zone | the range becomes stale |
+/// | overrides, verdicts, drains, or linked names | by [Versions] |
+/// | a removal leaves the window of `velocity` | the dry run has an end |
+/// | a limit of the whole zone, such as a budget or a stage | one refused name of each zone and rule is tried in every call |
+public final class PlanObstacles {
+
+  /// A call begins no further dry run after this many names, so that it meets its deadline.
+  private static final int NAMES_PER_PAGE = 10_000;
+
+  /// Counts the changes that can end refusals in any range.
+  record Versions(long overrides, long facts, long links) {
+    Versions next(boolean ofOverrides, boolean ofFacts, boolean ofLinks) {
+      return new Versions(
+          overrides + (ofOverrides ? 1 : 0), facts + (ofFacts ? 1 : 0), links + (ofLinks ? 1 : 0));
+    }
+  }
+
+  /// A rule that refuses names in a zone. An apex or a side of a cut is a `place` of its own,
+  /// because its verdict also depends on keys.
+  private record Obstacle(String rule, DomainName place, boolean isZone) {}
+
+  /// @param newerPlans those to which the plan leaves some of its names
+  /// @param waitingForBackends some of the names that wait for health checks
+  /// @param next where the search has to continue, if it has no result yet
+  public record Finding(
+      PlanProgress progress,
+      Set<Long> newerPlans,
+      List<DomainName> waitingForBackends,
+      Optional<DomainName> next) {}
+
+  /// The dry run of one range. It does not change after its construction.
+  static final class Trial {
+
+    private final Versions versions;
+    private final Instant at;
+    private final Map<Obstacle, DomainName> witnesses = new HashMap<>();
+    private final List<DomainName> waitingForBackends = new ArrayList<>();
+    private Instant until = Instant.MAX;
+    private boolean hasDueName;
+    private boolean readsFacts;
+    private boolean readsLinks;
+
+    /// Whether a name is refused even if all others change with it. An alias, for example, may only
+    /// lack a target that the plan brings.
+    private boolean refusesWholePlan;
+
+    private Trial(NameRanges ranges, Plan.Sealed plan, List<DomainName> names) {
+      State state = ranges.state();
+      this.versions = ranges.versions();
+      this.at = state.clock();
+      PlanPreview preview = PlanPreview.ofSlice(state, plan, names, at);
+      for (DomainName owner : names) {
+        List<Refusal> refusals = preview.at(owner).refusals();
+        if (refusals.isEmpty()) {
+          hasDueName = true;
+        } else {
+          add(state, plan, owner, refusals);
+        }
+      }
+    }
+
+    private void add(State state, Plan.Sealed plan, DomainName owner, List<Refusal> refusals) {
+      NameState name = state.zones().at(owner);
+      DomainName apex = name.zone().orElseThrow().name();
+      Definition planned = plan.contents().intent(owner).definition();
+      Optional<Refusal> ofZone =
+          refusals.stream().filter(it -> Guards.OF_ZONES.contains(it.rule())).findFirst();
+      Refusal refusal = ofZone.orElse(refusals.getFirst());
+      boolean isAtCut = owner.isOuterSide() || owner.equals(apex);
+      witnesses.putIfAbsent(new Obstacle(refusal.rule(), isAtCut ? owner : apex, !isAtCut), owner);
+      if (refusal instanceof Refusal.Unchecked || refusal instanceof Refusal.DeadAnswer) {
+        waitingForBackends.add(owner);
+      }
+      boolean isLinked =
+          isAtCut
+              || NameLinks.isLinked(state.zones(), apex, owner, name.endpoint())
+              || !NameLinks.plannedBranches(state.zones(), plan, owner, name).isEmpty();
+      refusesWholePlan |=
+          ofZone.isPresent()
+              || (!isAtCut && !(refusal instanceof Refusal.GuardBroken))
+              || (!isLinked && refusal.endpoint().equals(Optional.of(owner)));
+      // A new name or an ALIAS may cease to count for the limit of its zone. Any other name stays
+      // refused for as long as the witness does.
+      if (ofZone.isEmpty() || name.wanted().isEmpty() || !planned.aliases().isEmpty()) {
+        readsFacts |= !planned.isEmpty() || !name.definition().isEmpty();
+        readsLinks |= isLinked;
+        endWithRemovals(name);
+        refusals.forEach(
+            it -> it.endpoint().map(state.zones()::at).ifPresent(this::endWithRemovals));
+      }
+    }
+
+    private void endWithRemovals(NameState name) {
+      if (name.endpoint().isEmpty() || name.settings().velocity().isEmpty()) {
+        return;
+      }
+      for (Removals.Removal removal : name.endpoint().get().removals().oldestFirst()) {
+        Instant end = removal.at().plus(name.settings().velocity().get().window());
+        if (end.isAfter(at)) {
+          until = DriftSurvey.earlier(until, end);
+        }
+      }
+    }
+
+    private boolean isCurrent(NameRanges ranges) {
+      Versions now = ranges.versions();
+      return versions.overrides() == now.overrides()
+          && (!readsFacts || versions.facts() == now.facts())
+          && (!readsLinks || versions.links() == now.links())
+          && ranges.state().clock().isBefore(until);
+    }
+  }
+
+  private final WaitingNames index;
+  private final NameRanges ranges;
+  private final Plan.Sealed plan;
+  private final List<NameRange.OfPlan> parts;
+  private final Set<Obstacle> confirmed = new HashSet<>();
+  private int triedNames;
+
+  public PlanObstacles(WaitingNames index, State state, Instant now, Plan.Sealed plan) {
+    this.index = index;
+    this.ranges = index.at(state, now);
+    this.plan = plan;
+    this.parts = ranges.partsOf(plan.generation()).toList();
+  }
+
+  /// Makes the next search repeat the oldest dry run. A change that the table above lacks thus
+  /// delays a plan, but cannot stop it for good.
+  public void forgetOldestTrial() {
+    parts.stream()
+        .map(NameRange.OfPlan::trial)
+        .min(Comparator.comparing(it -> it.get().map(trial -> trial.at).orElse(Instant.MAX)))
+        .ifPresent(it -> it.set(Optional.empty()));
+  }
+
+  /// @param from the root, or where the previous search has ended
+  public Finding find(Command.Mode mode, DomainName from) {
+    if (parts.stream().allMatch(it -> it.own().isEmpty())) {
+      return finding(PlanProgress.PLAN_PROGRESS_DONE);
+    }
+    return switch (mode) {
+      case INDEPENDENT -> ofSingleNames(from);
+      case ATOMIC -> ofWholePlan(from);
+    };
+  }
+
+  /// Searches for a name that would go live by itself.
+  private Finding ofSingleNames(DomainName from) {
+    // The end of a refusal is noticed, but not its beginning. So a due name is always tried again.
+    return search(
+        from,
+        part -> kept(part).filter(it -> !it.hasDueName).orElseGet(() -> tryOut(part)).hasDueName,
+        PlanProgress.PLAN_PROGRESS_DUE,
+        PlanProgress.PLAN_PROGRESS_BLOCKED);
+  }
+
+  /// Searches for a name that refuses an atomic enactment.
+  private Finding ofWholePlan(DomainName from) {
+    if (parts.stream()
+        .anyMatch(it ->
+            it.unheld().size() < it.own().size()
+                || kept(it).filter(trial -> trial.refusesWholePlan).isPresent())) {
+      return finding(PlanProgress.PLAN_PROGRESS_BLOCKED);
+    }
+    return search(
+        from,
+        part -> tryOut(part).refusesWholePlan,
+        PlanProgress.PLAN_PROGRESS_BLOCKED,
+        PlanProgress.PLAN_PROGRESS_DUE);
+  }
+
+  private Finding search(
+      DomainName from,
+      Predicate<NameRange.OfPlan> isFound,
+      PlanProgress ifFound,
+      PlanProgress otherwise) {
+    for (NameRange range : ranges.from(from)) {
+      NameRange.OfPlan part = range.plans().get(plan.generation());
+      if (part == null || part.unheld().isEmpty()) {
+        continue;
+      }
+      if (triedNames >= NAMES_PER_PAGE) {
+        return new Finding(
+            PlanProgress.PLAN_PROGRESS_UNSPECIFIED,
+            Set.of(),
+            List.of(),
+            Optional.of(range.start()));
+      }
+      if (isFound.test(part)) {
+        return finding(ifFound);
+      }
+    }
+    return finding(otherwise);
+  }
+
+  private Optional<Trial> kept(NameRange.OfPlan part) {
+    return part.trial()
+        .get()
+        .filter(it ->
+            it.isCurrent(ranges)
+                && it.witnesses.entrySet().stream()
+                    .allMatch(witness -> lasts(witness.getKey(), witness.getValue())));
+  }
+
+  private boolean lasts(Obstacle obstacle, DomainName witness) {
+    if (!confirmed.contains(obstacle)) {
+      index.count(1);
+      PlanPreview preview =
+          PlanPreview.ofSlice(ranges.state(), plan, List.of(witness), ranges.state().clock());
+      if (preview.at(witness).refusals().stream()
+          .anyMatch(it -> it.rule().equals(obstacle.rule()))) {
+        confirmed.add(obstacle);
+      }
+    }
+    return confirmed.contains(obstacle);
+  }
+
+  private Trial tryOut(NameRange.OfPlan part) {
+    Trial trial = new Trial(ranges, plan, part.unheld());
+    part.trial().set(Optional.of(trial));
+    triedNames += part.unheld().size();
+    index.count(part.unheld().size());
+    return trial;
+  }
+
+  private Finding finding(PlanProgress progress) {
+    Set<Long> newer = new TreeSet<>();
+    parts.forEach(it -> newer.addAll(it.newer()));
+    return new Finding(
+        progress,
+        newer,
+        parts.stream()
+            .flatMap(it -> it.trial().get().stream())
+            .filter(it -> it.isCurrent(ranges))
+            .flatMap(it -> it.waitingForBackends.stream())
+            .limit(Limits.NAMES_PER_CALL)
+            .toList(),
+        Optional.empty());
+  }
+}

@@ -1,0 +1,157 @@
+package dev.holdfast.server.drift;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.access.Scope;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.PlanPreview;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.Fence;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.PlanProgress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Moves one index with tiny ranges through a history, and compares all that it yields with
+/// computations from scratch.
+final class IndexComparison {
+
+  private final WaitingNames index = new WaitingNames(2);
+  private final Set<Object> seen;
+
+  /// @param seen gets the causes and the kinds of progress that occur
+  IndexComparison(Set<Object> seen) {
+    this.seen = seen;
+  }
+
+  void follow(State state, Instant now) {
+    index.follow(state, now);
+  }
+
+  /// @param top the zone or suffix of the callers who do not see the whole store
+  void compare(State state, Instant now, NameConditions conditions, DomainName top) {
+    WaitingNames fresh = new WaitingNames();
+    for (Optional<DomainName> zone : List.of(Optional.<DomainName>empty(), Optional.of(top))) {
+      DriftSurvey moved = new DriftSurvey(index, conditions, state, now, zone);
+      DriftSurvey expected = new DriftSurvey(fresh, conditions, state, now, zone);
+      assertThat(results(moved)).isEqualTo(results(expected));
+      for (Scope scope : List.of(Scope.STORE, new Scope.OneZone(top), new Scope.Suffix(top))) {
+        assertThat(groups(moved, List.of(scope))).isEqualTo(groups(expected, List.of(scope)));
+        assertThat(lists(moved.byCause(List.of(scope)))).isEqualTo(byCause(state, expected, scope));
+      }
+    }
+    Set<DomainName> taken = new HashSet<>();
+    for (Plan.Sealed plan : state.plans().sealedNewestFirst()) {
+      compareProgress(
+          state,
+          now,
+          plan,
+          plan.contents().endpoints().keySet().stream()
+              .filter(it ->
+                  Fence.admits(plan.generation(), state.zones().at(it))
+                      && taken.add(state.zones().at(it).owner()))
+              .toList());
+    }
+  }
+
+  private static List<Object> results(DriftSurvey survey) {
+    return List.of(
+        survey.summary(),
+        survey.sources(),
+        survey.waitingSince(),
+        survey.unfrozenWaitingSince(),
+        entries(survey).map(survey::message).toList());
+  }
+
+  /// Reads each entry as a page of its own.
+  private static Stream<DriftSurvey.Entry> entries(DriftSurvey survey) {
+    List<DriftSurvey.Entry> all = new ArrayList<>();
+    for (var page = survey.entries(Optional.empty());
+        page.hasNext();
+        page = survey.entries(Optional.of(all.getLast().key()))) {
+      all.add(page.next());
+    }
+    return all.stream();
+  }
+
+  private static List<Object> groups(DriftSurvey survey, List<Scope> scopes) {
+    List<Object> all = new ArrayList<>(List.of(lists(survey.byWaitingPlan(scopes))));
+    survey
+        .index()
+        .rejected(scopes)
+        .forEach((plan, it) -> all.add(List.of(plan, it.by(), it.names().stream().toList())));
+    survey
+        .index()
+        .frozen(scopes)
+        .forEach(it -> all.add(List.of(it.getKey(), it.getValue().stream().toList())));
+    return all;
+  }
+
+  private static <K> Map<K, List<DriftSurvey.Entry>> lists(
+      Map<K, Merged<DriftSurvey.Entry>> groups) {
+    return groups.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().stream().toList()));
+  }
+
+  private Map<DriftCause, List<DriftSurvey.Entry>> byCause(
+      State state, DriftSurvey survey, Scope scope) {
+    var found =
+        entries(survey)
+            .filter(it ->
+                it.key().isZone()
+                    ? scope.covers(new Scope.OneZone(it.name()))
+                    : scope.covers(it.name(), state.zones()))
+            .sorted(Comparator.comparing(DriftSurvey.Entry::since))
+            .collect(Collectors.groupingBy(it -> survey.message(it).getCause()));
+    seen.addAll(found.keySet());
+    return found;
+  }
+
+  private void compareProgress(State state, Instant now, Plan.Sealed plan, List<DomainName> own) {
+    PlanProgress found = progress(index, state, now, plan, Command.Mode.INDEPENDENT);
+    seen.add(found);
+    if (own.isEmpty()) {
+      assertThat(found).isEqualTo(PlanProgress.PLAN_PROGRESS_DONE);
+      return;
+    }
+    PlanPreview preview = PlanPreview.ofSlice(state, plan, own, now);
+    assertThat(found)
+        .as("plan %d at %s", plan.generation(), own)
+        .isEqualTo(
+            preview.refusedCount() < own.size()
+                ? PlanProgress.PLAN_PROGRESS_DUE
+                : PlanProgress.PLAN_PROGRESS_BLOCKED);
+    if (progress(index, state, now, plan, Command.Mode.ATOMIC)
+        == PlanProgress.PLAN_PROGRESS_BLOCKED) {
+      var command =
+          new Command.EnactPlan(
+              plan.generation(), new Command.Scope.Named(own), Command.Mode.ATOMIC, List.of());
+      assertThat(PlanPreview.of(state, command, now).after().zones() == state.zones())
+          .as("the whole plan %d is refused at %s", plan.generation(), own)
+          .isTrue();
+    }
+  }
+
+  static PlanProgress progress(
+      WaitingNames index, State state, Instant now, Plan.Sealed plan, Command.Mode mode) {
+    DomainName from = DomainName.ROOT;
+    while (true) {
+      PlanObstacles.Finding found = new PlanObstacles(index, state, now, plan).find(mode, from);
+      if (found.next().isEmpty()) {
+        return found.progress();
+      }
+      from = found.next().get();
+    }
+  }
+}
