@@ -59,7 +59,6 @@ final class CheckList {
   ///
   /// @return whether more parts are waiting
   boolean followStore() {
-    revision = OptionalLong.empty();
     PlannerStore.Definitions part;
     try {
       part = store.definitions(planner, position);
@@ -70,8 +69,12 @@ final class CheckList {
         log.warn("{}", text);
       }
       trouble = Optional.of(text);
+      revision = OptionalLong.empty();
       hasAsked = true;
       return false;
+    } catch (RuntimeException failure) {
+      revision = OptionalLong.empty();
+      throw failure;
     }
     if (part.isFromStart()) {
       isFromStart = true;
@@ -192,7 +195,7 @@ final class CheckList {
     return hasAsked;
   }
 
-  /// The store's revision at the latest call; empty while a call runs, and after one has failed.
+  /// The store's revision at the latest call; empty if that call has failed.
   OptionalLong revision() {
     return revision;
   }
