@@ -2,7 +2,7 @@ package dev.holdfast.record;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /// A SHA-256 digest.
@@ -10,10 +10,18 @@ public final class Digest {
 
   public static final int OCTETS = 32;
 
-  private final byte[] octets;
+  // Each remembered reply has a digest. With an array it would take 64 bytes of heap, and not 40.
+  private final long first;
+  private final long second;
+  private final long third;
+  private final long fourth;
 
   private Digest(byte[] octets) {
-    this.octets = octets;
+    ByteBuffer words = ByteBuffer.wrap(octets);
+    first = words.getLong();
+    second = words.getLong();
+    third = words.getLong();
+    fourth = words.getLong();
   }
 
   /// The digest that has these octets.
@@ -24,7 +32,7 @@ public final class Digest {
       throw new InvalidRecordException(
           "a digest has %d octets, not %d".formatted(OCTETS, octets.length));
     }
-    return new Digest(octets.clone());
+    return new Digest(octets);
   }
 
   /// The digest of `content`.
@@ -54,21 +62,21 @@ public final class Digest {
   }
 
   public byte[] toBytes() {
-    return octets.clone();
+    return ByteBuffer.allocate(OCTETS).putLong(first).putLong(second).putLong(third).putLong(fourth).array();
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Digest digest && Arrays.equals(octets, digest.octets);
+    return other instanceof Digest digest && first == digest.first && second == digest.second && third == digest.third && fourth == digest.fourth;
   }
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(octets);
+    return Long.hashCode(first ^ second ^ third ^ fourth);
   }
 
   @Override
   public String toString() {
-    return HexFormat.of().formatHex(octets);
+    return HexFormat.of().formatHex(toBytes());
   }
 }

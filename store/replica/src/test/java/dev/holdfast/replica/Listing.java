@@ -19,7 +19,7 @@ final class Listing {
 
   /// Components that are computed from others.
   private static final Set<String> DERIVED =
-      Set.of("answering", "octets", "heldAt", "sequenceById", "places");
+      Set.of("answering", "octets", "heldAt", "entriesById", "places");
 
   private final List<String> lines = new ArrayList<>();
 

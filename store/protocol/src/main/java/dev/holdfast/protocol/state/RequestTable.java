@@ -13,12 +13,12 @@ import java.util.Optional;
 /// `spent`.
 ///
 /// @param bySequence in the order they were remembered, which is the order they are forgotten in
-/// @param sequenceById where to find an id
+/// @param entriesById the same entries
 /// @param nextSequence the place of the next one
 /// @param spent ids whose replies are forgotten
 public record RequestTable(
     RecentValues<Entry> bySequence,
-    SortedTable<String, Long> sequenceById,
+    SortedTable<String, Entry> entriesById,
     long nextSequence,
     ForgottenRequestIds spent) {
 
@@ -51,7 +51,7 @@ public record RequestTable(
 
   /// What was replied to the request of this id, if it is remembered.
   public Optional<Entry> find(String id) {
-    return Optional.ofNullable(sequenceById.get(id)).map(bySequence::get);
+    return Optional.ofNullable(entriesById.get(id));
   }
 
   /// Replies given before this are forgotten, and none given later; absent while none ever was.
@@ -86,7 +86,7 @@ public record RequestTable(
   private RequestTable with(Entry entry) {
     return new RequestTable(
         bySequence.plus(nextSequence, entry),
-        sequenceById.plus(entry.id(), nextSequence),
+        entriesById.plus(entry.id(), entry),
         nextSequence + 1,
         spent);
   }
@@ -98,7 +98,7 @@ public record RequestTable(
       table =
           new RequestTable(
               table.bySequence.withoutFirst(),
-              table.sequenceById.minus(id),
+              table.entriesById.minus(id),
               table.nextSequence,
               keepsIds ? table.spent.with(id) : table.spent);
     }

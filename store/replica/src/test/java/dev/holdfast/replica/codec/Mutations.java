@@ -53,7 +53,7 @@ final class Mutations {
       case TreePMap<?, ?> map -> ofMap(path, map);
 
       case RecentValues<?> row -> ofRow(path, row);
-      case SortedTable<?, ?> _ when path.endsWith(".sequenceById") || path.endsWith(".places") ->
+      case SortedTable<?, ?> _ when path.endsWith(".entriesById") || path.endsWith(".places") ->
           List.of();
       case SortedTable<?, ?> table -> ofTable(path, table);
       case List<?> list -> ofList(path, list);

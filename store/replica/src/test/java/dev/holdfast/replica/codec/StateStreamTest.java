@@ -76,7 +76,7 @@ class StateStreamTest {
 
   /// Computed from other parts of the state, so not written.
   static boolean isDerived(String path) {
-    return path.startsWith("State.requests.sequenceById")
+    return path.startsWith("State.requests.entriesById")
         || path.startsWith("State.zones.aliases")
         || path.startsWith("State.zones.hosts")
         || path.startsWith("State.plans.totals")

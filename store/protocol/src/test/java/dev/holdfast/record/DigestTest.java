@@ -1,0 +1,25 @@
+package dev.holdfast.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class DigestTest {
+
+  @Test
+  void keepsAndComparesEveryOctet() {
+    Digest zeros = Digest.of(new byte[Digest.OCTETS]);
+    for (int place = 0; place < Digest.OCTETS; place++) {
+      byte[] octets = new byte[Digest.OCTETS];
+      octets[place] = (byte) 0x81;
+
+      Digest digest = Digest.of(octets);
+
+      assertThat(digest.toBytes()).isEqualTo(octets);
+      assertThat(digest)
+          .isNotEqualTo(zeros)
+          .isEqualTo(Digest.parse(digest.toString()))
+          .hasSameHashCodeAs(Digest.of(octets));
+    }
+  }
+}
