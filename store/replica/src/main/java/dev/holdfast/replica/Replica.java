@@ -105,6 +105,9 @@ public interface Replica extends AutoCloseable {
   /// The request of a step, and the reply to it.
   record Answered(Request request, Reply reply) {}
 
+  /// Drops the data that is only worth its heap under load: cached log entries and earlier states.
+  void dropCaches();
+
   @Override
   void close();
 }

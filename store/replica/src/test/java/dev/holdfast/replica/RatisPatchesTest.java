@@ -1,5 +1,6 @@
 package dev.holdfast.replica;
 
+import org.apache.ratis.server.raftlog.RaftLog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -278,6 +279,37 @@ class RatisPatchesTest {
         .join();
 
     assertThat(cluster.halts).containsExactly("n1: the Raft thread appender died");
+  }
+
+  @Test
+  void droppedEntriesOfClosedLogFilesAreReadFromTheDiskAgain() throws IOException {
+    cluster.close();
+    var smallFiles = new ReplicaConfig.Retention(10_000, 1 << 30, 3, 16 << 20, 4 << 10, 1 << 20);
+    cluster = Cluster.unstarted(folder, List.of("n1"));
+    cluster.start("n1", config -> config.with(smallFiles));
+    long first = cluster.submit(Story.createZone(Story.ZONE)).index();
+    RaftLog log = cluster.node("n1").division().getRaftLog();
+    // Ratis also closes a file when the term changes.
+    Path files = logFolder("n1");
+    long closed = closedLogFiles(files);
+    for (int value = 0; closedLogFiles(files) == closed; value++) {
+      cluster.submit(Story.put(Story.endpoint(1), value));
+    }
+    long last = cluster.submit(Story.put(Story.endpoint(2), 1)).index();
+    var inClosedFile = log.get(first);
+    var inOpenFile = log.get(last);
+    assertThat(log.get(first)).isSameAs(inClosedFile);
+
+    cluster.node("n1").dropCaches();
+
+    assertThat(log.get(first)).isEqualTo(inClosedFile).isNotSameAs(inClosedFile);
+    assertThat(log.get(last)).isSameAs(inOpenFile);
+  }
+
+  private static long closedLogFiles(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(file -> file.getFileName().toString().matches("log_[0-9]+-[0-9]+")).count();
+    }
   }
 
   @Test

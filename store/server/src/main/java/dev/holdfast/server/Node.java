@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.server.memory.MemoryRelease;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.ResponseOptions;
@@ -111,6 +112,7 @@ public final class Node implements AutoCloseable {
   private final PlaceFile places;
   private final Closer closing = new Closer();
   private final CountDownLatch closed = new CountDownLatch(1);
+  private Runnable dropCaches = () -> {};
 
   private Node(NodeConfig config, OwnAddresses addresses) {
     this.addresses = addresses;
@@ -186,6 +188,7 @@ public final class Node implements AutoCloseable {
                   lostPlanners.add(step.after().planners());
                   history.add(step.after().zones());
                 }));
+    dropCaches = replica::dropCaches;
     changes.beginAt(replica.applied().state().revision());
     closing.add(changes::end);
     journal.begin(replica.applied().state());
@@ -458,6 +461,11 @@ public final class Node implements AutoCloseable {
 
   public String id() {
     return config.node();
+  }
+
+  /// Returns memory to the operating system after each load. The node must be alone in its process.
+  public void releaseMemoryAtRest() {
+    MemoryRelease.start(dropCaches);
   }
 
   /// Waits until the node has been closed.

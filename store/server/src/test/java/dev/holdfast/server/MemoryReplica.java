@@ -178,6 +178,9 @@ final class MemoryReplica implements Replica {
   }
 
   @Override
+  public void dropCaches() {}
+
+  @Override
   public void close() {
     listeners.clear();
   }

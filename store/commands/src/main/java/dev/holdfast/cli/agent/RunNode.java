@@ -45,6 +45,7 @@ public final class RunNode implements Callable<Integer> {
     // moment.
     Node node = start(read);
     LowPriority.lowerMarking();
+    node.releaseMemoryAtRest();
     UntilTerminated.run(() -> {
       try (node) {
         node.awaitClosed();

@@ -120,6 +120,17 @@ public final class HeapBudget {
     }
   }
 
+  /// Measures ahead of time, so that the state that was measured last can be collected.
+  public void dropEarlierState() {
+    if (hasMeasured()) {
+      look();
+    }
+  }
+
+  private synchronized boolean hasMeasured() {
+    return isKnown;
+  }
+
   private synchronized boolean isDue(boolean leads) {
     if (!isKnown) {
       return leads;

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.node;
 
+import dev.holdfast.replica.ratis.LogCache;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.AlarmException;
@@ -349,6 +350,12 @@ public final class RatisReplica implements Replica {
   @Override
   public AutoCloseable listen(Consumer<Step> listener) {
     return publication.listen(listener);
+  }
+
+  @Override
+  public void dropCaches() {
+    LogCache.evict(division);
+    heap.dropEarlierState();
   }
 
   @Override

@@ -104,6 +104,10 @@ public final class RaftSettings {
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("64MB"));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, LARGEST_ENTRY);
+    // This buffer is always resident. It must hold one entry with its length and its checksum, and
+    // the default is twice as large.
+    RaftServerConfigKeys.Log.setWriteBufferSize(
+        properties, SizeInBytes.valueOf(LARGEST_ENTRY.getSize() + 2 * Integer.BYTES));
     // Ratis holds an entry back until a millisecond has passed since anything was sent, a heartbeat
     // included. LogBatcher gathers requests already, so an entry need not wait.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.heap;
 
+import java.lang.ref.WeakReference;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,6 +70,19 @@ class HeapBudgetTest {
       goOn.release();
       thread.join();
     }
+  }
+
+  @Test
+  void dropsTheStateThatWasMeasuredLast() {
+    plans.seal(0, 10);
+    budget.look();
+    WeakReference<Object> measured = new WeakReference<>(plans.state());
+    plans.seal(0, 10);
+
+    budget.dropEarlierState();
+
+    System.gc();
+    assertThat(measured.refersTo(null)).isTrue();
   }
 
   @Test
