@@ -22,5 +22,5 @@ if command -v strip >/dev/null; then strip "$copy/java/lib/server/libjvm.so"; fi
 
 # Under load, so that a node knows from its start what is worth compiling.
 "$copy/bin/holdfast" warm-up --load "$3"
-# Commands can use the nodes' cache too. One of their own would take 50 MB to save a third of a second each time.
-rm "$copy/cache/commands.aot" "$copy/cache/commands.aot.jars"
+# The caches of nodes and of commands serve all programs. The cache of all classes would nearly double their size.
+rm "$copy/cache/holdfast.aot" "$copy/cache/holdfast.aot.jars"

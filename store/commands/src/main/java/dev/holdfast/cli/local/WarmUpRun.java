@@ -35,7 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Starts and stops nodes once, as `up` and its processes do, so that a JVM that records this run
-/// sees the classes they load. All nodes run in this JVM, in a temporary folder.
+/// sees the classes they load. Two further JVMs record only the classes of commands, and only
+/// those of nodes. All nodes have their data in a temporary folder.
 public final class WarmUpRun {
 
   private static final String CALLER = "planner";
@@ -46,34 +47,57 @@ public final class WarmUpRun {
   private static final Mix MIX = Mix.parse("write=6,read=2,local-read=2");
   private static final int PLANS = 20;
 
+  /// The launcher expects the records of the other JVMs in this folder.
+  private static final Path RECORDS = Path.of(System.getProperty("java.io.tmpdir"));
+
   private WarmUpRun() {}
 
   /// @param load how long three nodes are put under load as well; without one, one node starts
   public static void run(Optional<Duration> load) throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("holdfast-rehearsal-");
     try {
-      List<Integer> ports = freePorts(PORTS * (load.isPresent() ? Ports.NODES : 1));
-      LocalCertificates certificates = new LocalCertificates(folder.resolve("certs"));
-      new CertificateSetup(certificates).prepare();
-      List<Node> nodes = new ArrayList<>();
-      try {
-        for (int node = 1; node <= ports.size() / PORTS; node++) {
-          Path config = folder.resolve("node-%d.yaml".formatted(node));
-          nodes.add(Node.start(NodeConfig.load(Files.writeString(config, config(node, ports)))));
-        }
-        String server = "127.0.0.1:" + ports.getFirst();
-        play(folder, server);
-        recordCommands(folder, server);
-        if (load.isPresent()) {
-          Credentials operator = credentials(folder, LocalCertificates.OPERATOR);
-          putUnderLoad(List.of(server), operator, load.get());
-        }
-      } finally {
-        nodes.reversed().forEach(Node::close);
-      }
+      runNodeHere(folder.resolve("here"));
+      recordNodes(folder.resolve("apart"), load);
     } finally {
       DataFolderSetup.deleteAll(folder);
     }
+  }
+
+  private static void runNodeHere(Path folder) throws IOException, InterruptedException {
+    List<Integer> ports = freePorts(PORTS);
+    try (Node _ = Node.start(NodeConfig.load(writeConfigs(folder, ports).getFirst()))) {
+      String server = "127.0.0.1:" + ports.getFirst();
+      play(folder, server);
+      recordCommands(folder, server);
+    }
+  }
+
+  private static void recordNodes(Path folder, Optional<Duration> load)
+      throws IOException, InterruptedException {
+    List<Integer> ports = freePorts(PORTS * (load.isPresent() ? Ports.NODES : 1));
+    try (RecordedNodes nodes =
+        new RecordedNodes(
+            writeConfigs(folder, ports), RECORDS.resolve("node.aot.seen"), folder.resolve("log"))) {
+      nodes.awaitStart(ports.getFirst());
+      String server = "127.0.0.1:" + ports.getFirst();
+      play(folder, server);
+      if (load.isPresent()) {
+        putUnderLoad(List.of(server), credentials(folder, LocalCertificates.OPERATOR), load.get());
+      }
+      nodes.finish();
+    }
+  }
+
+  /// Creates `folder` with the certificates, and with the configuration file of each node.
+  private static List<Path> writeConfigs(Path folder, List<Integer> ports) throws IOException {
+    Files.createDirectory(folder);
+    new CertificateSetup(new LocalCertificates(folder.resolve("certs"))).prepare();
+    List<Path> files = new ArrayList<>();
+    for (int node = 1; node <= ports.size() / PORTS; node++) {
+      Path file = folder.resolve("node-%d.yaml".formatted(node));
+      files.add(Files.writeString(file, config(node, ports)));
+    }
+    return files;
   }
 
   private static void play(Path folder, String server) throws IOException, InterruptedException {
@@ -106,7 +130,7 @@ public final class WarmUpRun {
   }
 
   /// Runs typical commands in another JVM, which records the classes that they load. The launcher
-  /// builds a class cache from that record, which it expects in the folder for temporary files.
+  /// builds a class cache from that record.
   private static void recordCommands(Path folder, String server)
       throws IOException, InterruptedException {
     Path home = Path.of(System.getProperty("holdfast.home"));
@@ -125,7 +149,7 @@ public final class WarmUpRun {
             "HOLDFAST_JAVA_OPTIONS",
             "-XX:AOTMode=record -XX:AOTConfiguration=commands.aot.seen");
     Program.of(home.resolve("bin/holdfast").toString(), "warm-up", "--commands")
-        .in(folder.getParent())
+        .in(RECORDS)
         .withVariables(variables)
         .discardOutput()
         .run();
