@@ -1,8 +1,8 @@
 package dev.holdfast.record;
 
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /// A SHA-256 digest.
@@ -62,12 +62,21 @@ public final class Digest {
   }
 
   public byte[] toBytes() {
-    return ByteBuffer.allocate(OCTETS).putLong(first).putLong(second).putLong(third).putLong(fourth).array();
+    return ByteBuffer.allocate(OCTETS)
+        .putLong(first)
+        .putLong(second)
+        .putLong(third)
+        .putLong(fourth)
+        .array();
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Digest digest && first == digest.first && second == digest.second && third == digest.third && fourth == digest.fourth;
+    return other instanceof Digest digest
+        && first == digest.first
+        && second == digest.second
+        && third == digest.third
+        && fourth == digest.fourth;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.holdfast.server;
 
-import dev.holdfast.server.memory.MemoryRelease;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.ResponseOptions;
@@ -35,6 +34,7 @@ import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.http.HttpPort;
 import dev.holdfast.server.http.Pages;
 import dev.holdfast.server.journal.Journal;
+import dev.holdfast.server.memory.MemoryRelease;
 import dev.holdfast.server.metrics.BackendMeter;
 import dev.holdfast.server.metrics.CallMeter;
 import dev.holdfast.server.metrics.CertificateMeter;

@@ -35,8 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Starts and stops nodes once, as `up` and its processes do, so that a JVM that records this run
-/// sees the classes they load. Two further JVMs record only the classes of commands, and only
-/// those of nodes. All nodes have their data in a temporary folder.
+/// sees the classes they load. Two further JVMs record only the classes of commands, and only those
+/// of nodes. All nodes have their data in a temporary folder.
 public final class WarmUpRun {
 
   private static final String CALLER = "planner";

@@ -1,6 +1,5 @@
 package dev.holdfast.replica.node;
 
-import dev.holdfast.replica.ratis.LogCache;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.AlarmException;
@@ -43,6 +42,7 @@ import dev.holdfast.replica.queue.Priority;
 import dev.holdfast.replica.queue.ProposalQueue;
 import dev.holdfast.replica.ratis.EmbeddedRaft;
 import dev.holdfast.replica.ratis.LeaderContact;
+import dev.holdfast.replica.ratis.LogCache;
 import dev.holdfast.replica.ratis.LogSyncTime;
 import dev.holdfast.replica.ratis.Proposal;
 import dev.holdfast.replica.ratis.Proposals;

@@ -1,6 +1,5 @@
 package dev.holdfast.replica.heap;
 
-import java.lang.ref.WeakReference;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.testing.TestTimeouts;
 import java.lang.StackWalker.StackFrame;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -70,9 +70,9 @@ final class G1Heap {
         .allMatch(name -> jvm.getVMOption(name).getOrigin() == VMOption.Origin.DEFAULT);
   }
 
-  /// Returns all pages without live data, in a few cycles. Each cycle returns the regions that
-  /// the mixed collections after the previous one have emptied. The last cycle adds free regions
-  /// again, which take no memory until they are used.
+  /// Returns all pages without live data, in a few cycles. Each cycle returns the regions that the
+  /// mixed collections after the previous one have emptied. The last cycle adds free regions again,
+  /// which take no memory until they are used.
   ///
   /// @return false if it stopped early, because `isBusy` became true
   boolean shrink(BooleanSupplier isBusy) throws InterruptedException {

@@ -6,12 +6,11 @@ import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.server.memory.ReleaseSchedule.Usage;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Returns memory to the operating system once after each load. A JVM collects garbage only when
-/// it needs room, so a resting node would keep all the memory of its last load.
+/// Returns memory to the operating system once after each load. A JVM collects garbage only when it
+/// needs room, so a resting node would keep all the memory of its last load.
 public final class MemoryRelease {
 
   private static final Logger log = LoggerFactory.getLogger(MemoryRelease.class);
@@ -21,35 +20,39 @@ public final class MemoryRelease {
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private final OperatingSystemMXBean system =
       (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-  private final Optional<G1Heap> heap = G1Heap.ofThisJvm();
+  private final G1Heap heap;
   private final ReleaseSchedule schedule = new ReleaseSchedule(usage());
   private final Runnable dropCaches;
   private boolean isTrimmed;
 
-  private MemoryRelease(Runnable dropCaches) {
+  private MemoryRelease(G1Heap heap, Runnable dropCaches) {
+    this.heap = heap;
     this.dropCaches = dropCaches;
   }
 
   /// Starts a thread that runs until the process ends. It changes options of the whole JVM, so only
-  /// a process that consists of one node may call this.
+  /// a process that consists of one node may call this. With another collector than G1, or with
+  /// periodic collections that the user has configured, it does nothing.
   ///
   /// @param dropCaches runs before the heap is shrunk
   public static void start(Runnable dropCaches) {
-    RepeatedWork.start("releasing memory", () -> true, new MemoryRelease(dropCaches)::check);
+    G1Heap.ofThisJvm()
+        .map(heap -> new MemoryRelease(heap, dropCaches))
+        .ifPresent(release -> RepeatedWork.start("releasing memory", () -> true, release::check));
   }
 
   private void check() throws InterruptedException {
     Thread.sleep(CHECK_EVERY);
     schedule.add(usage());
-    if (heap.isPresent() && schedule.isShrinkingDue()) {
-      shrink(heap.get());
+    if (schedule.isShrinkingDue()) {
+      shrink();
       isTrimmed = false;
     }
     if (!schedule.isResting()) {
-      heap.ifPresent(G1Heap::sizeForLoad);
+      heap.sizeForLoad();
       isTrimmed = false;
     } else {
-      heap.ifPresent(G1Heap::sizeForRest);
+      heap.sizeForRest();
       if (!isTrimmed) {
         NativeHeap.trim();
         isTrimmed = true;
@@ -57,11 +60,11 @@ public final class MemoryRelease {
     }
   }
 
-  private void shrink(G1Heap g1) throws InterruptedException {
+  private void shrink() throws InterruptedException {
     dropCaches.run();
     Usage before = usage();
     // The collector takes processor time itself, so only allocations show a new load here.
-    if (g1.shrink(() -> usage().allocatedMuchSince(before))) {
+    if (heap.shrink(() -> usage().allocatedMuchSince(before))) {
       Usage after = usage();
       schedule.shrunk(after);
       log.info(
