@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Starts the processes of a local cluster, with the Java and the classes of this JVM.
@@ -31,7 +32,6 @@ final class Jvm {
       List.of(
           "--enable-native-access",
           "--sun-misc-unsafe-memory-access",
-          "-XX:AOTCache=",
           "-XX:+UseCompactObjectHeaders",
           "-XX:+PerfDisableSharedMem",
           "-Xlog:aot",
@@ -50,6 +50,7 @@ final class Jvm {
   ChildProcess start(String heap, Path log, List<String> arguments) throws IOException {
     List<String> options = new ArrayList<>(inherited);
     options.addAll(words(System.getProperty(SMALL, "")));
+    Optional.ofNullable(System.getProperty("holdfast.local.cache")).ifPresent(cache -> options.add("-XX:AOTCache=" + cache));
     options.add("-Xmx" + heap);
     // A planner reports a file that does not fit into its heap, and keeps planning the other zones.
     if (arguments.getFirst().equals("node")) {
