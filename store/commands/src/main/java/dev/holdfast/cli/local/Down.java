@@ -26,8 +26,11 @@ import picocli.CommandLine.Spec;
       "It stops only the processes of that cluster: first the enactors and the planner,"
           + " then the nodes. The data is kept, and the next 'holdfast up' continues with it."
     },
-    footer = {"  holdfast down", "  holdfast down --data other-data --grace 30s"})
+    footer = {"  holdfast down", "  holdfast down --data other-data --grace 5s"})
 public final class Down implements Callable<Integer> {
+
+  /// A node allows itself 10 s to close, and on a busy machine its JVM needs some more to exit.
+  static final int GRACE_SECONDS = 30;
 
   @Spec private CommandSpec spec;
 
@@ -41,7 +44,7 @@ public final class Down implements Callable<Integer> {
   @Option(
       names = "--grace",
       paramLabel = "TIME",
-      defaultValue = "10s",
+      defaultValue = GRACE_SECONDS + "s",
       converter = Durations.class,
       description =
           "How long to wait for the processes to stop before they are killed. Default:"

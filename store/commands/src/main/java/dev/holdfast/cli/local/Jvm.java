@@ -50,7 +50,8 @@ final class Jvm {
   ChildProcess start(String heap, Path log, List<String> arguments) throws IOException {
     List<String> options = new ArrayList<>(inherited);
     options.addAll(words(System.getProperty(SMALL, "")));
-    Optional.ofNullable(System.getProperty("holdfast.local.cache")).ifPresent(cache -> options.add("-XX:AOTCache=" + cache));
+    Optional.ofNullable(System.getProperty("holdfast.local.cache"))
+        .ifPresent(cache -> options.add("-XX:AOTCache=" + cache));
     options.add("-Xmx" + heap);
     // A planner reports a file that does not fit into its heap, and keeps planning the other zones.
     if (arguments.getFirst().equals("node")) {

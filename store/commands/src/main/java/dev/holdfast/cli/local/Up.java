@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
     })
 public final class Up implements Callable<Integer> {
 
-  private static final Duration GRACE = Duration.ofSeconds(10);
+  private static final Duration GRACE = Duration.ofSeconds(Down.GRACE_SECONDS);
 
   @Spec private CommandSpec spec;
 

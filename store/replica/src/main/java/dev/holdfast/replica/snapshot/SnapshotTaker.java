@@ -38,6 +38,10 @@ public final class SnapshotTaker implements AutoCloseable {
 
   private static final Duration LOOKS = Duration.ofSeconds(1);
 
+  /// The writer has a low priority, so on a busy machine it may notice its cancellation late. The
+  /// next start deletes the unfinished file.
+  private static final Duration CLOSE_WAIT = Duration.ofSeconds(3);
+
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private final SnapshotFolder folder;
@@ -192,7 +196,7 @@ public final class SnapshotTaker implements AutoCloseable {
     pace.cancel();
     writer.shutdown();
     try {
-      if (!writer.awaitTermination(10, TimeUnit.SECONDS)) {
+      if (!writer.awaitTermination(CLOSE_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
         LOG.warn("A snapshot was still being written at the end; it is left unfinished");
       }
     } catch (InterruptedException e) {
