@@ -2,6 +2,7 @@ package dev.holdfast.spec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -82,12 +83,14 @@ public final class Checker {
             threads(check),
             pool,
             states -> notify(() -> listener.progressed(check, states)));
+    Verdict verdict = Judge.judge(check.expected(), outcome.found(), outcome.report());
     CheckResult result =
         new CheckResult(
             check,
             outcome.report().distinctStates(),
             outcome.elapsed(),
-            Judge.judge(check.expected(), outcome.found(), outcome.report()));
+            verdict,
+            verdict instanceof Verdict.AsExpected ? Optional.empty() : Optional.of(outcome));
     notify(() -> listener.finished(result));
     return result;
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.spec;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,9 +46,13 @@ public final class Checks {
   /// The checks for the name of a module or a configuration; empty if the name is unknown.
   ///
   /// Most modules have a configuration of the same name. By default such a name means the
-  /// configuration, and with a larger extent it means the module.
+  /// configuration, and with a larger extent it means the module. A module without configurations
+  /// of its own, such as `Store`, stands for the checks that use it.
   public static List<Check> select(Extent extent, String name) {
     List<Check> matching = matching(name);
+    if (matching.isEmpty()) {
+      return using(extent, name);
+    }
     List<Check> named =
         matching.stream().filter(check -> check.configuration().equals(name)).toList();
     List<Check> shorter = withoutLong(matching);
@@ -56,6 +61,25 @@ public final class Checks {
       case THOROUGH -> shorter.isEmpty() ? named : shorter;
       case ALL -> matching;
     };
+  }
+
+  /// The checks that use a module. If `extent` has none, they come from the next larger extent.
+  private static List<Check> using(Extent extent, String module) {
+    if (Resources.module(module).isEmpty()) {
+      return List.of();
+    }
+    List<String> users =
+        all().stream()
+            .map(Check::module)
+            .distinct()
+            .filter(root ->
+                ModuleFamily.of(root).filter(it -> it.sources().containsKey(module)).isPresent())
+            .toList();
+    return EnumSet.range(extent, Extent.ALL).stream()
+        .map(it -> select(it).stream().filter(check -> users.contains(check.module())).toList())
+        .filter(checks -> !checks.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
   /// The checks of this module, or the one with this configuration; empty if there is none.

@@ -3,10 +3,14 @@ package dev.holdfast.spec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads the files of `spec/tla` from the jar: modules, their models, and the tables of checks.
+/// Reads the files of `spec/tla`: modules, their models, and the tables of checks. They come from
+/// the jar, unless the variable `HOLDFAST_SPEC` names such a folder. `./holdfast` sets it, so that
+/// an edited file is checked without a build.
 public final class Resources {
 
   /// The folders of `spec/tla`, in the order in which their checks are listed.
@@ -26,7 +30,17 @@ public final class Resources {
           "consensus",
           "conformance");
 
+  private static final Optional<Path> FOLDER =
+      Optional.ofNullable(System.getenv("HOLDFAST_SPEC")).filter(it -> !it.isEmpty()).map(Path::of);
+
+  private static final String ORIGIN = FOLDER.map(it -> it + " (HOLDFAST_SPEC)").orElse("the jar");
+
   private Resources() {}
+
+  /// Whether this existing file is in the folder from which the specification is read.
+  public static boolean contains(Path file) throws IOException {
+    return FOLDER.isPresent() && file.toRealPath().startsWith(FOLDER.get().toRealPath());
+  }
 
   /// The text of a module, whichever subject it belongs to.
   public static Optional<String> module(String name) {
@@ -40,23 +54,31 @@ public final class Resources {
 
   /// @param file a path below `spec/tla`, such as `core/checks.txt`
   static String table(String file) {
-    return text("tla/" + file)
-        .orElseThrow(() -> new CheckException(file + " is missing from the jar."));
+    return text(file)
+        .orElseThrow(() -> new CheckException(file + " is missing from " + ORIGIN + "."));
   }
 
   private static Optional<String> inAnySubject(String file) {
-    return SUBJECTS.stream()
-        .flatMap(subject -> text("tla/" + subject + "/" + file).stream())
-        .findFirst();
+    return SUBJECTS.stream().flatMap(subject -> text(subject + "/" + file).stream()).findFirst();
   }
 
   private static Optional<String> text(String path) {
-    try (InputStream in = Resources.class.getResourceAsStream(path)) {
+    try {
+      return FOLDER.isPresent() ? fromFile(FOLDER.get().resolve(path)) : fromJar(path);
+    } catch (IOException e) {
+      throw new CheckException("Cannot read %s from %s: %s".formatted(path, ORIGIN, e), e);
+    }
+  }
+
+  private static Optional<String> fromFile(Path file) throws IOException {
+    return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+  }
+
+  private static Optional<String> fromJar(String path) throws IOException {
+    try (InputStream in = Resources.class.getResourceAsStream("tla/" + path)) {
       return in == null
           ? Optional.empty()
           : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      throw new CheckException("Cannot read " + path + " from the jar.", e);
     }
   }
 }

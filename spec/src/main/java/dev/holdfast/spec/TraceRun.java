@@ -29,13 +29,15 @@ public final class TraceRun {
     Map<String, String> modules =
         new LinkedHashMap<>(
             ModuleFamily.of(module)
-                .orElseThrow(() -> new CheckException(module + ".tla is missing from the jar"))
+                .orElseThrow(
+                    () -> new CheckException(module + ".tla is missing from the specification"))
                 .sources());
     modules.put(dataModule, data);
     // Without the invariant TLC ends at the same state, but does not print the path to it.
     String model =
         Resources.model(module)
-            .orElseThrow(() -> new CheckException(module + ".cfg is missing from the jar"))
+            .orElseThrow(
+                () -> new CheckException(module + ".cfg is missing from the specification"))
             .replace(ASKED, "")
             .replace(PRINT_NOTHING, "TellAt = " + printAt);
     try (ShutdownGuard _ = new ShutdownGuard();

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CheckTableTest {
 
   private static final CheckResult HELD =
       new CheckResult(
-          check("Planners"), 1_234_567, Duration.ofMillis(9_876), new Verdict.AsExpected());
+          check("Planners"),
+          1_234_567,
+          Duration.ofMillis(9_876),
+          new Verdict.AsExpected(),
+          Optional.empty());
 
   @Test
   void printsOneLineForEachResultWithWhatItShows() {
@@ -45,7 +50,8 @@ class CheckTableTest {
   }
 
   private static CheckResult fence(Verdict verdict) {
-    return new CheckResult(check("AnyCaller_bug_fence"), 12, Duration.ofMillis(512), verdict);
+    return new CheckResult(
+        check("AnyCaller_bug_fence"), 12, Duration.ofMillis(512), verdict, Optional.empty());
   }
 
   private static Check check(String configuration) {

@@ -2,6 +2,7 @@ package dev.holdfast.spec.story;
 
 import dev.holdfast.spec.Breach;
 import dev.holdfast.spec.Check;
+import dev.holdfast.spec.CheckResult;
 import dev.holdfast.spec.CheckRun;
 import dev.holdfast.spec.Expectation;
 import dev.holdfast.spec.Finding;
@@ -9,6 +10,7 @@ import dev.holdfast.spec.Sources;
 import dev.holdfast.spec.TlcPool;
 import dev.holdfast.spec.TlcReport;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /// Runs TLC to find a counterexample, and describes it.
@@ -42,6 +44,21 @@ public final class CounterexampleFinder {
     };
   }
 
+  /// The counterexample that made a result unexpected; empty if TLC has found none.
+  public static Optional<CounterexampleText.Found> unexpected(CheckResult result) {
+    return result
+        .unexpectedRun()
+        .flatMap(run ->
+            run.found() instanceof Finding.Broke(Breach breach)
+                ? Optional.of(
+                    describe(
+                        result.check(),
+                        "These steps lead to the unexpected result.",
+                        breach,
+                        run.report()))
+                : Optional.empty());
+  }
+
   /// The counterexample of a finished run.
   ///
   /// @param about what the configuration shows
@@ -69,7 +86,8 @@ public final class CounterexampleFinder {
   private static String verdict(Check check, Breach breach) {
     String why = Sources.comment(check.module(), breach.property());
     String verdict =
-        check.expected() instanceof Expectation.Reaches
+        check.expected() instanceof Expectation.Reaches(String goal)
+                && goal.equals(breach.property())
             ? "Reached: " + (why.isEmpty() ? Sources.summary(check.configuration()) : why)
             : "Broken: %s. %s".formatted(breach.property(), why);
     return verdict.strip();

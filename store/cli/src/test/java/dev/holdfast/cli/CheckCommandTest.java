@@ -50,6 +50,34 @@ class CheckCommandTest {
   }
 
   @Test
+  void theNameOfAFileSelectsItsModuleOrConfiguration() {
+    assertThat(Cli.run("check", "--list", "Signing.tla").out()).contains("\nSigning_long ");
+    assertThat(Cli.run("check", "--list", "Signing_long.cfg").out())
+        .contains("\nSigning_long ")
+        .hasLineCount(2);
+  }
+
+  @Test
+  void aModuleWithoutConfigurationsSelectsThoseThatUseIt() {
+    assertThat(Cli.run("check", "--list", "SourceRules.tla").out())
+        .contains("\nHead ")
+        .doesNotContain("\nCore ");
+  }
+
+  @Test
+  void refusesAMissingModuleAndOneWithoutAConfigurationBesideIt(@TempDir Path folder)
+      throws IOException {
+    Path module = folder.resolve("Core.tla");
+    Cli missing = Cli.run("check", module.toString());
+    Cli alone = Cli.run("check", Files.createFile(module).toString());
+
+    assertThat(missing.exitCode()).isEqualTo(2);
+    assertThat(missing.err()).contains("There is no file " + module);
+    assertThat(alone.exitCode()).isEqualTo(2);
+    assertThat(alone.err()).contains("has no configuration Core.cfg beside it");
+  }
+
+  @Test
   void aReleasedNameSelectsTheConfigurationThatReplacedIt() {
     Cli run = Cli.run("check", "--list", "Guards_long");
 

@@ -76,14 +76,10 @@ final class OwnCheck {
     Map<String, String> modules = new HashMap<>();
     try (var beside = Files.newDirectoryStream(file.toAbsolutePath().getParent(), "[!.]*.tla")) {
       for (Path module : beside) {
-        modules.put(withoutEnding(module), TextFile.read(module));
+        modules.put(CheckArgument.withoutEnding(module), TextFile.read(module));
       }
     }
-    return new Model(withoutEnding(file), configuration, modules);
-  }
-
-  private static String withoutEnding(Path file) {
-    return file.getFileName().toString().replaceFirst("\\.\\w+$", "");
+    return new Model(CheckArgument.withoutEnding(file), configuration, modules);
   }
 
   private static String held(Model model, CheckRun.Outcome outcome) {

@@ -11,6 +11,7 @@ import dev.holdfast.spec.Checker;
 import dev.holdfast.spec.Checks;
 import dev.holdfast.spec.Checks.Extent;
 import dev.holdfast.spec.Model;
+import dev.holdfast.spec.Resources;
 import dev.holdfast.spec.story.CounterexampleFinder;
 import dev.holdfast.spec.story.CounterexampleText;
 import java.io.IOException;
@@ -40,8 +41,8 @@ import picocli.CommandLine.Spec;
       "The result 'holds' means that no order of events breaks a property. Other configurations"
           + " contain a flaw on purpose, and TLC must find the order of events that 'breaks' a"
           + " property. The result 'reaches' shows that a model is large enough to get into a"
-          + " difficult situation. If a result is not the expected one, its line says FAILED and"
-          + " the exit code is 1."
+          + " difficult situation. If a result is not the expected one, its line says FAILED,"
+          + " its counterexample follows the table, and the exit code is 1."
     },
     footer = {
       "  holdfast check",
@@ -67,7 +68,8 @@ public final class RunChecks implements Callable<Integer> {
           "Check only this configuration. If only a module has this name, check the module's"
               + " configurations except the long ones. With --list, --thorough or --all, a name"
               + " that belongs to both means the module."
-              + " A name that ends in .cfg is a file of your own. The modules beside it replace the built-in ones, and the exit code is 0 only if all properties hold.")
+              + " You can also name a .cfg or .tla file of the specification."
+              + " Any other such file is your own: the modules beside it replace the built-in ones, and the exit code is 0 only if all properties hold.")
   private Optional<String> name = Optional.empty();
 
   @Option(
@@ -122,8 +124,11 @@ public final class RunChecks implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    refuseCombinations();
     try {
+      if (name.isPresent()) {
+        name = Optional.of(CheckArgument.resolve(name.get()));
+      }
+      refuseCombinations();
       return answer().code();
     } catch (CheckException problem) {
       throw CommandException.refused(problem.getMessage());
@@ -163,10 +168,11 @@ public final class RunChecks implements Callable<Integer> {
       return TraceVerdict.print(traceFiles, spec.commandLine().getOut());
     }
     if (trace.isPresent()) {
-      return printCounterexample(current(trace.get()));
+      return printCounterexample(current(CheckArgument.resolve(trace.get())));
     }
     name = name.map(this::current);
-    if (!constants.isEmpty() || name.filter(Model::isFile).isPresent()) {
+    boolean isOne = !list && !thorough && !all;
+    if (!constants.isEmpty() || (isOne && name.filter(CheckArgument::isUnlisted).isPresent())) {
       return OwnCheck.run(name.orElseThrow(), constants, spec.commandLine().getOut(), progress());
     }
     if (list) {
@@ -204,6 +210,9 @@ public final class RunChecks implements Callable<Integer> {
     List<CheckResult> results =
         Checker.run(
             checks, new CheckProgress(progress(), checks, result -> print(table.row(result))));
+    for (CheckResult result : results) {
+      CounterexampleFinder.unexpected(result).ifPresent(found -> print("\n" + found.text()));
+    }
     print("\n" + CheckTable.conclusion(results) + leftOut(checks.size()));
     return results.stream().allMatch(CheckResult::isAsExpected) ? ExitCode.DONE : ExitCode.REFUSED;
   }
@@ -238,7 +247,7 @@ public final class RunChecks implements Callable<Integer> {
         Checks.counterexample(name)
             .orElseThrow(() ->
                 CommandException.refused(
-                    ("%s has no counterexample, because all its properties hold. Choose a"
+                    ("%s has no expected counterexample, because all its properties must hold. Choose a"
                             + " configuration that 'holdfast check --list' marks with 'breaks' or"
                             + " 'reaches'.")
                         .formatted(name)));
@@ -268,6 +277,11 @@ public final class RunChecks implements Callable<Integer> {
   }
 
   private static CommandException unknown(String name) {
+    if (Resources.module(name).or(() -> Resources.model(name)).isPresent()) {
+      return CommandException.usage(
+          "No checks.txt lists a configuration of %s. 'holdfast check --list' lists the configurations."
+              .formatted(name));
+    }
     String modules =
         Checks.all().stream().map(Check::module).distinct().collect(Collectors.joining(", "));
     return CommandException.usage(

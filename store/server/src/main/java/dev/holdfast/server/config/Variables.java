@@ -35,6 +35,7 @@ final class Variables {
           "HOLDFAST_JDKS_UNDER",
           "HOLDFAST_KEY_FILE",
           "HOLDFAST_SERVERS",
+          "HOLDFAST_SPEC",
           "HOLDFAST_TOKEN_FILE");
 
   private static final Pattern PLACE = Pattern.compile("_([0-9]+)_");
