@@ -35,7 +35,16 @@ MAVEN_OPTS="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=a
 # The simplest collector takes the least processor time, if the space for classes and compiled code does not fill up.
 case "$MAVEN_OPTS ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
   *-XX:+Use*GC*) ;;
-  *) MAVEN_OPTS="-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m $MAVEN_OPTS" ;;
+  *) MAVEN_OPTS="-XX:+UseSerialGC -XX:MaxTenuringThreshold=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m $MAVEN_OPTS" ;;
+esac
+# Maven need not verify the bytecode of its plugins, and javac is faster with small objects in large pages.
+MAVEN_OPTS="-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseCompactObjectHeaders $MAVEN_OPTS"
+if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then MAVEN_OPTS="-XX:+UseTransparentHugePages $MAVEN_OPTS"; fi
+# Without a limit, Maven's heap fills with garbage that takes memory from the tests. Profiles such as lint may need more, and so may the
+# builds of releases in the slower tests, which inherit these options.
+case "$MAVEN_OPTS ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${MAVEN_ARGS:-} $*" in
+  *' -Xm'* | *' -P'* | *' --activate-profiles'* | *' -Dtests.excluded='*) ;;
+  *) MAVEN_OPTS="-Xms576m -Xmx576m $MAVEN_OPTS" ;;
 esac
 # The compiler uses one processor, and many tests mostly wait, so two modules are built at a time.
 MAVEN_ARGS=${MAVEN_ARGS---threads=2}

@@ -46,7 +46,10 @@
     <tests.jvms>2</tests.jvms>
     <!-- Options for the compiler of the JVMs that run unit tests. A test that starts nodes and ends them is over before the
          optimising compiler has repaid its own time. -->
-    <tests.compiler/>
+    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <!-- By default, the first size of a heap depends on the machine's memory, and each growth of the space for classes costs
+         a full collection. -->
+    <tests.memory>-XX:+UseSerialGC -Xms192m -XX:MetaspaceSize=192m</tests.memory>
     <!-- The same for integration tests. Those that run long or put nodes in their own JVM under load need the optimising
          compiler; it waits for ten times as many calls as usual, which spares a third of its work. -->
     <integration.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</integration.compiler>
@@ -508,6 +511,8 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
+            <!-- Through its newer API, javac keeps all comments and the end of each expression, which takes time and heap. -->
+            <forceLegacyJavacApi>true</forceLegacyJavacApi>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -571,7 +576,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${holdfast.jvm} ${tests.compiler} -XX:+UseCompactObjectHeaders -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true -Xmx1g -XX:+UseSerialGC -ea</argLine>
+            <argLine>${holdfast.jvm} ${tests.compiler} -XX:+UseCompactObjectHeaders -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true -Xmx1g ${tests.memory} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -ea</argLine>
             <forkCount>${tests.jvms}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <properties>
@@ -586,7 +591,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${holdfast.jvm} ${integration.compiler} -Xmx2g -XX:+UseSerialGC -ea</argLine>
+            <argLine>${holdfast.jvm} ${integration.compiler} -Xmx2g ${tests.memory} -ea</argLine>
             <forkCount>${tests.jvms}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <properties>
@@ -674,6 +679,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The slower tests repay the optimising compiler, except in the modules that set this property themselves. -->
+      <id>slower-tests</id>
+      <activation>
+        <property>
+          <name>tests.excluded</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.compiler/>
+      </properties>
+    </profile>
     <!-- At the full size, one test checks all long models, which take up to a few minutes each. -->
     <profile>
       <id>full-size</id>
@@ -750,6 +767,7 @@
            of a test becomes that of one input; .ci/fuzz runs this and tells what came of it. -->
       <id>fuzz</id>
       <properties>
+        <tests.compiler/>
         <maven.test.failure.ignore>true</maven.test.failure.ignore>
         <tests.fuzzing>jazzer.max_duration = ${fuzz.minutes}m
           jazzer.instrument = dev.holdfast.**,org.xbill.DNS.**,org.snakeyaml.engine.**

@@ -65,4 +65,19 @@
       </resource>
     </resources>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- With one JVM, the quick tests share one JVM of TLC too, which saves memory and compiles TLC only once. -->
+      <id>quick-tests</id>
+      <activation>
+        <property>
+          <name>!tests.excluded</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.jvms>1</tests.jvms>
+      </properties>
+    </profile>
+  </profiles>
 </project>

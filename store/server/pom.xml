@@ -179,4 +179,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The quick tests must fit into 3 GiB beside Maven and the tests of spec. -->
+      <id>quick-tests</id>
+      <activation>
+        <property>
+          <name>!tests.excluded</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.jvms>2</tests.jvms>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class TlcProcess implements AutoCloseable {
 
   private static final List<String> JVM =
-      List.of("-Xmx1g", "-Xss16m", "-XX:+DisableExplicitGC", "-Dfile.encoding=UTF-8");
+      List.of("-Xms192m", "-Xmx1g", "-Xss16m", "-XX:+DisableExplicitGC", "-Dfile.encoding=UTF-8");
 
   /// For a run that visits many states with several threads.
   static final List<String> LONG = List.of("-XX:+UseParallelGC");
