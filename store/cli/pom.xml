@@ -20,20 +20,15 @@
     <integration.order>alphabetical</integration.order>
     <!-- For how long a load trains the class cache of a package. -->
     <package.load>60s</package.load>
+    <!-- ./holdfast builds the product first, and the additions when a command needs them. See src/main/distribution. -->
+    <product.skip>false</product.skip>
+    <additions.skip>false</additions.skip>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-commands</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.holdfast</groupId>
-      <artifactId>holdfast-spec</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.holdfast</groupId>
-      <artifactId>holdfast-chaos</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
@@ -84,6 +79,12 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
+            <id>default-compile</id>
+            <configuration>
+              <skipMain>${additions.skip}</skipMain>
+            </configuration>
+          </execution>
+          <execution>
             <id>picocli</id>
             <goals>
               <goal>compile</goal>
@@ -128,6 +129,7 @@
             </goals>
             <phase>prepare-package</phase>
             <configuration>
+              <skip>${product.skip}</skip>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
@@ -141,23 +143,39 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
+        <configuration>
+          <appendAssemblyId>false</appendAssemblyId>
+          <attach>false</attach>
+          <finalName>holdfast</finalName>
+          <formats>
+            <format>dir</format>
+          </formats>
+        </configuration>
         <executions>
           <execution>
-            <id>distribution</id>
+            <id>product</id>
             <goals>
               <goal>single</goal>
             </goals>
             <phase>package</phase>
             <configuration>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
+              <skipAssembly>${product.skip}</skipAssembly>
               <descriptors>
-                <descriptor>src/main/distribution/assembly.xml</descriptor>
+                <descriptor>src/main/distribution/product.xml</descriptor>
               </descriptors>
-              <finalName>holdfast</finalName>
-              <formats>
-                <format>dir</format>
-              </formats>
+            </configuration>
+          </execution>
+          <execution>
+            <id>additions</id>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <skipAssembly>${additions.skip}</skipAssembly>
+              <descriptors>
+                <descriptor>src/main/distribution/additions.xml</descriptor>
+              </descriptors>
             </configuration>
           </execution>
         </executions>
@@ -173,6 +191,7 @@
             </goals>
             <phase>prepare-package</phase>
             <configuration>
+              <skip>${additions.skip}</skip>
               <executable>sh</executable>
               <arguments>
                 <argument>-c</argument>
@@ -207,6 +226,25 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>additions</id>
+      <activation>
+        <property>
+          <name>additions.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.holdfast</groupId>
+          <artifactId>holdfast-spec</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>dev.holdfast</groupId>
+          <artifactId>holdfast-chaos</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>warm-up</id>
       <activation>
