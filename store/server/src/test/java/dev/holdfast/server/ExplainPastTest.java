@@ -21,11 +21,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: the explanation of an earlier time has the answer that DNS gave then, or reports that the
 /// journal does not show it.
+@Tag("thorough")
 class ExplainPastTest {
 
   private static final String WWW = "www.example.";

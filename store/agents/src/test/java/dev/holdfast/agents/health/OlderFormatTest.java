@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ class OlderFormatTest {
   }
 
   @Test
+  @Tag("thorough")
   void onlyVotesUntilTheStoreHasSources() throws Exception {
     Path plans = Files.createDirectory(folder.resolve("plans"));
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
