@@ -8,6 +8,9 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.drift.PlanObstacles;
+import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.server.translation.Times;
@@ -26,6 +29,7 @@ import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.GrantRoleRequest;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.OverviewServiceGrpc;
+import dev.holdfast.v1.PlanProgress;
 import dev.holdfast.v1.PreviewActionRequest;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RollBackRequest;
@@ -92,6 +96,32 @@ class DeadBackendsTest {
                 .build());
     one.node().plans().enactPlan(enact);
     assertThat(names.answer(WEB)).containsExactly(NEW);
+  }
+
+  /// Each search tries the first name again, so only the new verdict can show that the second one
+  /// is free.
+  @Test
+  void aBlockedPlanIsDueOnceTheBackendOfAnyOfItsNamesWorks() {
+    names.enact(pooled("api.example.", OLD));
+    names.down(NEW, "192.0.2.3");
+    names.seal(pooled("api.example.", "192.0.2.3"), pooled(WEB, NEW));
+    WaitingNames index = new WaitingNames();
+    PlanObstacles.Finding blocked = search(index);
+    assertThat(blocked.progress()).isEqualTo(PlanProgress.PLAN_PROGRESS_BLOCKED);
+    assertThat(blocked.waitingForBackends())
+        .map(DomainName::toString)
+        .containsExactly("api.example.", WEB);
+
+    names.up(NEW);
+
+    assertThat(search(index).progress()).isEqualTo(PlanProgress.PLAN_PROGRESS_DUE);
+  }
+
+  private PlanObstacles.Finding search(WaitingNames index) {
+    State state = one.replica().applied().state();
+    return new PlanObstacles(
+            index, state, state.clock(), state.plans().sealedNewestFirst().getFirst())
+        .find(Command.Mode.INDEPENDENT, DomainName.ROOT);
   }
 
   @Test
