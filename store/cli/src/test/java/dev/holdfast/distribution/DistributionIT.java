@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.process.Program;
+import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.verification.VerificationCommands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -119,7 +120,9 @@ class DistributionIT {
         .isDirectoryContaining("glob:**/holdfast.aot")
         .isDirectoryContaining("glob:**/commands.aot");
     assertThat(originOfMain(unpacked)).isEqualTo("shared objects file");
+    assertNodeUsesItsOwnCacheAndResizesItsHeap(unpacked);
     assertRunsOnTheSimplestProcessor(unpacked);
+    assertPackageNeedsOnlyTheSmallerCaches(unpacked);
 
     var copy = Files.move(unpacked, elsewhere.resolve("moved"));
     assertThat(originOfMain(copy)).isEqualTo("shared objects file");
@@ -129,6 +132,38 @@ class DistributionIT {
       Files.setLastModifiedTime(last.orElseThrow(), FileTime.from(Instant.EPOCH));
     }
     assertThat(originOfMain(copy)).startsWith("file:");
+  }
+
+  private void assertNodeUsesItsOwnCacheAndResizesItsHeap(Path distribution) throws Exception {
+    var config = TestNodeFile.single().write(Files.createDirectory(elsewhere.resolve("node")));
+    var command = distribution.resolve("bin/holdfast").toString();
+    try (var node =
+        Program.of(command, "node", "--config", config.toString(), "--set", "log.level=info")
+            .withVariables(Map.of("HOLDFAST_JAVA_OPTIONS", "-Xms64m -Xmx256m -Xlog:class+load,gc"))
+            .logTo(elsewhere.resolve("node.log"))
+            .start()) {
+      await()
+          .atMost(Duration.ofMinutes(5))
+          .pollInterval(Duration.ofSeconds(1))
+          .until(() -> !node.isAlive() || node.printed().contains("has resized its heap"));
+      assertThat(node.printed())
+          .contains("dev.holdfast.server.Node source: shared objects file", "has resized its heap")
+          .doesNotContain("PlannerLoop source: shared objects file", "Pause Full");
+    }
+  }
+
+  /// The runtime in the folder "java" only prints its arguments.
+  private static void assertPackageNeedsOnlyTheSmallerCaches(Path distribution) throws Exception {
+    var java = Files.writeString(distribution.resolve("java/bin/java"), "#!/bin/sh\necho \"$@\"\n");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    var script = Script.at(distribution.resolve("bin/holdfast"));
+    assertThat(script.run("planner").out()).contains("cache/holdfast.aot");
+
+    Files.delete(distribution.resolve("cache/holdfast.aot"));
+
+    assertThat(script.run("planner").out()).contains("cache/commands.aot");
+    assertThat(script.run("up").out()).contains("cache/node.aot");
+    Files.delete(java);
   }
 
   private void downStopsTheWarmUp(Terminal terminal) throws Exception {
