@@ -12,6 +12,8 @@ import java.util.List;
 /// failed.
 record AgentStatus(DataFolder folder) {
 
+  private static final String NODES_READY = "nodes-ready";
+
   /// The steps of a start, in their order.
   enum Step {
     STARTING("their process is starting"),
@@ -38,6 +40,19 @@ record AgentStatus(DataFolder folder) {
       // The agents of release 0.3.0 write no such file.
       return Step.DONE;
     }
+  }
+
+  void begin() throws IOException {
+    Files.deleteIfExists(file(NODES_READY));
+    reach(Step.STARTING);
+  }
+
+  void markNodesReady() throws IOException {
+    write(NODES_READY, "");
+  }
+
+  boolean areNodesReady() {
+    return Files.exists(file(NODES_READY));
   }
 
   void markFailed(String agent) throws IOException {

@@ -98,7 +98,7 @@ final class LocalCluster {
     if (!isProtected) {
       all.add("--insecure");
     }
-    new AgentStatus(folder).reach(AgentStatus.Step.STARTING);
+    new AgentStatus(folder).begin();
     start(name, AGENTS_HEAP, all);
   }
 

@@ -90,6 +90,7 @@ final class Readiness {
     for (int node : IntStream.rangeClosed(1, Ports.NODES).toArray()) {
       require("node-" + node, () -> obstacle(node));
     }
+    agents.markNodesReady();
   }
 
   /// Waits until the store is prepared and the agents have been started.

@@ -99,7 +99,7 @@ public final class RunLocalAgents implements Callable<Integer> {
 
   /// `up` ends this step itself if nothing happens. The pauses grow, so that it does not take these
   /// calls for progress.
-  private static void awaitPlan(FirstStart store, AgentStatus status)
+  private void awaitPlan(FirstStart store, AgentStatus status)
       throws IOException, InterruptedException {
     long began = System.nanoTime();
     while (status.step() == Step.PLAN) {
@@ -112,8 +112,10 @@ public final class RunLocalAgents implements Callable<Integer> {
     }
   }
 
-  /// There is no limit here, because `up` stops this process when the start makes no progress.
-  private static void untilAnswered(Call call) throws IOException, InterruptedException {
+  /// There is no limit here, because `up` stops this process when the start makes no progress. A
+  /// call is repeated only when the nodes are ready, because retries keep a node busy, and `up`
+  /// would take that for progress.
+  private void untilAnswered(Call call) throws IOException, InterruptedException {
     while (true) {
       try {
         call.run();
@@ -121,7 +123,9 @@ public final class RunLocalAgents implements Callable<Integer> {
       } catch (UnreachableException | OutcomeUnknownException silent) {
         LoggerFactory.getLogger(RunLocalAgents.class)
             .info("Waiting for the nodes. {}", silent.getMessage());
-        Thread.sleep(Duration.ofSeconds(1));
+        do {
+          Thread.sleep(Duration.ofSeconds(1));
+        } while (!new AgentStatus(DataFolder.of(data)).areNodesReady());
       }
     }
   }

@@ -10,8 +10,8 @@ import java.util.Set;
 /// Decides whether a start still makes progress, however slow the machine is.
 ///
 /// Progress is a state that has not been seen before, or a minute in which a process was busy. A
-/// busy process uses a tenth of a processor, or nearly always waits for a processor or the disk. A
-/// process that only idles or retries does neither.
+/// busy process uses a quarter of a processor, or nearly always waits for a processor or the disk.
+/// A process that only idles or retries does neither.
 final class StallDetector {
 
   static final Duration WINDOW = Duration.ofSeconds(60);
@@ -19,7 +19,9 @@ final class StallDetector {
   /// A process that uses this much processor time without reaching a new state is in a loop.
   static final Duration MOST_WORK = Duration.ofMinutes(5);
 
-  private static final Duration LEAST_WORK = WINDOW.dividedBy(10);
+  /// A node that finds no leader uses about a tenth of a processor for its elections.
+  private static final Duration LEAST_WORK = WINDOW.dividedBy(4);
+
   private static final double LEAST_RUNNABLE = 0.8;
 
   /// A window with fewer samples is extended, because the whole machine may have been paused.

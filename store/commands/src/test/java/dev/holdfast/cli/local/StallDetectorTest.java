@@ -37,7 +37,7 @@ class StallDetectorTest {
 
   @Test
   void givesUpOnAProcessThatOnlyRetries() {
-    assertThat(givenUpAt(4, second -> second % 3 == 0, _ -> "answers")).hasValue(60);
+    assertThat(givenUpAt(12, second -> second % 3 == 0, _ -> "answers")).hasValue(60);
   }
 
   @Test
