@@ -7,7 +7,6 @@ import dev.holdfast.spec.conformance.machine.Counterparts;
 import dev.holdfast.wanted.SelectionStep;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +37,6 @@ class ModuleComparisonTest {
     "Undo_overtaken,      EnactPlan RollBackPlan",
     "Retirement_together, Delete"
   })
-  @Tag("thorough")
   void specAndMachineAgreeInEveryStateOfASmallModel(
       String configuration, String acceptedAndRefused) {
     compare(configuration, ModuleComparison.ALL_STATES, acceptedAndRefused);
