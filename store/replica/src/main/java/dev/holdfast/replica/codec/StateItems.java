@@ -46,6 +46,10 @@ final class StateItems {
   /// content of its endpoint, so that each fail-over encodes it again.
   private final boolean separatesDefinitions;
 
+  /// Whether a reported content of the current endpoint has a definition. If none has, both
+  /// versions have the same definitions.
+  private boolean hasReportedDefinition;
+
   /// @param state gives the format of the items
   private StateItems(State state, Sink sink) {
     this.sink = sink;
@@ -157,9 +161,12 @@ final class StateItems {
 
   private void endpoint(
       DomainName zone, DomainName owner, Optional<Endpoint> was, Optional<Endpoint> is) {
+    hasReportedDefinition = false;
     contents(zone, owner, was, is);
-    definitions(GONE, zone, owner, was, is);
-    definitions(NEW, zone, owner, is, was);
+    if (hasReportedDefinition) {
+      definitions(GONE, zone, owner, was, is);
+      definitions(NEW, zone, owner, is, was);
+    }
     Optional<Provenance> then = provenance(was);
     Optional<Provenance> now = provenance(is);
     if (!then.equals(now)) {
@@ -224,6 +231,7 @@ final class StateItems {
   private void live(int sign, DomainName zone, DomainName owner, Live live) {
     ItemCodec.live(form.begin(0), zone, owner, live);
     if (separatesDefinitions && !live.definition().isEmpty()) {
+      hasReportedDefinition = true;
       ItemCodec.basisWithoutDefinition(form, live.basis());
     } else if (!live.basis().equals(Basis.NONE)) {
       form.storedOften(live.basis());

@@ -5,6 +5,6 @@
 /// and [DriftMonitor] runs it for the status and the metrics.
 ///
 /// Invariant: a survey reads only the ranges of [WaitingNames] that have changed, a limited number
-/// of further waiting names and orphans, and the names that are not normal. Only the survey of a
-/// drain reads whole zones.
+/// of further waiting names and orphans, and the names that are not normal. The survey of a drain
+/// reads only the blocks of names that the [AddressIndex] cannot rule out.
 package dev.holdfast.server.drift;
