@@ -47,7 +47,7 @@ class SimulationIT {
   /// The first seed and the number of seeds of each batch.
   static List<Arguments> batches() {
     return TestSize.choose(
-        List.of(arguments(21, 100)), List.of(arguments(121, 1065), arguments(1186, 1065)));
+        List.of(arguments(21, 200)), List.of(arguments(221, 1015), arguments(1236, 1015)));
   }
 
   @ParameterizedTest
