@@ -4,6 +4,7 @@ import dev.holdfast.dns.responder.CachedResponder;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Transport;
+import dev.holdfast.dns.traffic.TrafficSampler;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -25,6 +26,7 @@ final class DatagramResponder {
   private final RequestHandler handler;
   private final CachedResponder cached;
   private ReplyCounts counts;
+  private TrafficSampler sampler;
   private Optional<CompletableFuture<Reply.Message>> pendingResponse = Optional.empty();
   private long lastNanos;
 
@@ -46,8 +48,12 @@ final class DatagramResponder {
   /// Must be called before each batch of requests, on the thread that answers them. It starts the
   /// clock for the metrics.
   void beginBatch() {
-    counts = handler.counts();
+    if (counts == null) {
+      counts = handler.counts();
+      sampler = handler.sampler();
+    }
     lastNanos = System.nanoTime();
+    sampler.advanceTo(lastNanos);
   }
 
   /// Answers the first `length` octets of the request buffer, and returns the length of the
@@ -66,6 +72,9 @@ final class DatagramResponder {
 
   private int answer(int length, byte[] sender) {
     int octets = cached.respond(request, length, sender, response);
+    if (octets != 0 && sampler.isDue()) {
+      sample(length, sender, octets);
+    }
     if (octets == CachedResponder.LIMITED) {
       return 0;
     }
@@ -80,6 +89,15 @@ final class DatagramResponder {
     }
     lastNanos = now;
     return octets;
+  }
+
+  /// Samples a request that the cache has answered. The handler samples all other requests.
+  private void sample(int length, byte[] sender, int octets) {
+    Reply reply =
+        octets == CachedResponder.LIMITED
+            ? Reply.LIMITED
+            : new Reply.Message(Arrays.copyOf(response, octets), cached.rcode(), false);
+    sampler.record(client(sender), Arrays.copyOf(request, length), reply, lastNanos);
   }
 
   private int respondUncompiled(byte[] wholeRequest, Client client) {

@@ -1,6 +1,7 @@
 package dev.holdfast.dns.server;
 
 import dev.holdfast.dns.responder.Transport;
+import dev.holdfast.dns.traffic.TrafficSampler;
 
 /// Receives the events of a DNS server, for metrics. Called on the answering threads:
 /// implementations must be quick and must not block or throw.
@@ -11,6 +12,11 @@ public interface DnsServerListener {
   /// Called once for each object in which the server counts replies. Each answering thread has its
   /// own, and replies that are sent later share one.
   default void counts(ReplyCounts counts) {}
+
+  /// Creates the sampler of one answering thread.
+  default TrafficSampler sampler() {
+    return TrafficSampler.none();
+  }
 
   /// A reply was cut because it was too long for its client.
   default void truncated(Transport transport) {}

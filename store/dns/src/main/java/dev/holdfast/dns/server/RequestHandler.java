@@ -7,6 +7,7 @@ import dev.holdfast.dns.responder.CountedZones;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Responder;
 import dev.holdfast.dns.responder.Transport;
+import dev.holdfast.dns.traffic.TrafficSampler;
 import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.update.UpdateHandler;
 import dev.holdfast.zone.Zones;
@@ -27,6 +28,7 @@ final class RequestHandler {
   private final Optional<TransferResponder> transfers;
   private final DnsServerListener listener;
   private final ThreadLocal<ReplyCounts> counts;
+  private final ThreadLocal<TrafficSampler> samplers;
 
   /// Counts the replies that are completed on other threads, which synchronize on it.
   private final ReplyCounts lateCounts;
@@ -46,6 +48,7 @@ final class RequestHandler {
     this.updates = updates;
     this.transfers = transfers;
     this.listener = listener;
+    this.samplers = ThreadLocal.withInitial(listener::sampler);
     listener.counts(lateCounts);
     this.counts =
         ThreadLocal.withInitial(() -> {
@@ -58,6 +61,11 @@ final class RequestHandler {
   /// The counts of this thread.
   ReplyCounts counts() {
     return counts.get();
+  }
+
+  /// The sampler of this thread.
+  TrafficSampler sampler() {
+    return samplers.get();
   }
 
   DnsServerListener listener() {
@@ -98,6 +106,11 @@ final class RequestHandler {
                     count(lateCounts, transport, request, message.rcode(), start);
                   }
                 });
+      }
+      TrafficSampler sampler = sampler();
+      sampler.advanceTo(start);
+      if (sampler.isDue()) {
+        sampler.record(client, request, reply, start);
       }
       return reply;
     } catch (RuntimeException | Error bug) {
