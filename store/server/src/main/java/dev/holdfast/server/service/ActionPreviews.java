@@ -54,7 +54,9 @@ record ActionPreviews(Changes changes, Reads reads, ResponseHeaders headers) {
         .getHeaderBuilder()
         .setEffect(result.effect())
         .addAllWarnings(warnings(act))
-        .addAllWarnings(ValueWarnings.of(putSets(action, act.outcome())));
+        .addAllWarnings(ValueWarnings.of(putSets(action, act.outcome())))
+        .addAllWarnings(
+            WildcardWarnings.of(act.command(), act.before(), act.after(), act.caller()));
     for (EndpointUpdate update : result.listed()) {
       response
           .addChangesBuilder()

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.v1.DiffPlanRequest;
@@ -17,8 +18,10 @@ import dev.holdfast.v1.PreviewPlanRequest;
 import dev.holdfast.v1.Verdict;
 import io.grpc.stub.StreamObserver;
 import java.lang.ref.SoftReference;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Shows what enacting a plan would do. The state machine enacts the plan on the current state, and
 /// the new state is discarded.
@@ -61,8 +64,11 @@ final class PlanDiffs {
     if (!filled.nextToken().isEmpty()) {
       last = new SoftReference<>(judged);
     }
-    List<String> warnings =
-        after.isPresent() ? List.of() : limits.warnings(command, moment.state());
+    List<String> warnings = new ArrayList<>();
+    if (after.isEmpty()) {
+      warnings.addAll(limits.warnings(command, moment.state()));
+      warnings.addAll(WildcardWarnings.of(judged, Set.of(), CallerInterceptor.name()));
+    }
     return DiffPlanResponse.newBuilder()
         .setHeader(headers.of(moment).toBuilder().addAllWarnings(warnings))
         .addAllEndpoints(filled.messages())

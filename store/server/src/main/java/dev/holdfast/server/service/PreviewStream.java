@@ -14,6 +14,7 @@ import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.server.translation.Refusals;
@@ -30,6 +31,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -179,7 +181,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
                                     && OrphanSurvey.canBeOrphan(state.zones().at(it)))
                             .count())
                 .sum());
-    addEndpoints(files, preview, out);
+    addEndpoints(files, preview, names, out);
     PreviewedVersions.outdated(state, described.build(), isReadable)
         .forEach(zone -> partWithRoom(zone, out).addOutdatedZones(zone));
     names
@@ -200,10 +202,17 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
   }
 
   private void addEndpoints(
-      FilesPreview files, PlanPreview preview, ResponseStream<DiffPlanResponse> out) {
+      FilesPreview files,
+      PlanPreview preview,
+      MissingNames names,
+      ResponseStream<DiffPlanResponse> out) {
     var planned = files.plan().contents().endpoints();
     PlanDiff diff =
         new PlanDiff(files.state(), files.command(), preview, planned, ByteString.EMPTY);
+    Set<DomainName> retired = new TreeSet<>(names.fates().keySet());
+    retired.removeIf(owner -> !names.fates().get(owner).endsInRetirement());
+    part.getHeaderBuilder()
+        .addAllWarnings(WildcardWarnings.of(diff, retired, CallerInterceptor.name()));
     long unchanged =
         planned.keySet().stream()
             .filter(owner -> preview.at(owner) instanceof PlanPreview.Verdict.Unchanged)

@@ -52,6 +52,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -194,16 +195,21 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
   @Override
   public void putRecordSets(
       PutRecordSetsRequest request, StreamObserver<PutRecordSetsResponse> observer) {
+    Command command = RecordSetRequests.put(request);
+    Function<State, List<String>> shadowed = shadowedBy(command);
     changes.answer(
         RecordSetServiceGrpc.getPutRecordSetsMethod(),
         observer,
         request,
         request.getHeader(),
-        RecordSetRequests.put(request),
+        command,
         Outcome.RecordSetsPut.class,
         put ->
             PutRecordSetsResponse.newBuilder()
-                .setHeader(put.withWarnings(ValueWarnings.of(request.getRecordSetsList())).header())
+                .setHeader(
+                    put.withWarnings(ValueWarnings.of(request.getRecordSetsList()))
+                        .withWarnings(shadowed.apply(put.after()))
+                        .header())
                 .setGeneration(put.outcome().generation())
                 .setEnactedCount(put.outcome().endpoints())
                 .build());
@@ -212,16 +218,18 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
   @Override
   public void deleteRecordSets(
       DeleteRecordSetsRequest request, StreamObserver<DeleteRecordSetsResponse> observer) {
+    Command command = RecordSetRequests.delete(request);
+    Function<State, List<String>> shadowed = shadowedBy(command);
     changes.answer(
         RecordSetServiceGrpc.getDeleteRecordSetsMethod(),
         observer,
         request,
         request.getHeader(),
-        RecordSetRequests.delete(request),
+        command,
         Outcome.RecordSetsDeleted.class,
         deleted ->
             DeleteRecordSetsResponse.newBuilder()
-                .setHeader(deleted.header())
+                .setHeader(deleted.withWarnings(shadowed.apply(deleted.after())).header())
                 .setGeneration(deleted.outcome().generation())
                 .setDeletedCount(deleted.outcome().recordSets())
                 .build());
@@ -229,23 +237,33 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
 
   @Override
   public void transact(TransactRequest request, StreamObserver<TransactResponse> observer) {
+    Command command = TransactRequests.transact(request);
+    Function<State, List<String>> shadowed = shadowedBy(command);
     changes.answer(
         RecordSetServiceGrpc.getTransactMethod(),
         observer,
         request,
         request.getHeader(),
-        TransactRequests.transact(request),
+        command,
         Outcome.Transacted.class,
         made ->
             TransactResponse.newBuilder()
                 .setHeader(
                     made.withWarnings(
                             ValueWarnings.of(executed(request, made.outcome()).getPutList()))
+                        .withWarnings(shadowed.apply(made.after()))
                         .header())
                 .setComparisonsHeld(made.outcome().held())
                 .setGeneration(made.outcome().generation())
                 .setEnactedCount(made.outcome().endpoints())
                 .build());
+  }
+
+  /// Takes the state and the caller at once, because the response is made later, on another thread.
+  private Function<State, List<String>> shadowedBy(Command command) {
+    State before = changes.state();
+    String caller = CallerInterceptor.name();
+    return after -> WildcardWarnings.of(command, before, after, caller);
   }
 
   static TransactBranch executed(TransactRequest request, Outcome.Transacted outcome) {
