@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The response to one question in wire format. The parts that differ between queries are filled in
-/// when it is sent: the id, the RD flag, the upper and lower case of the question, and the address
-/// of a weighted set. [CachedResponder] appends the OPT record.
+/// when it is sent: the id, the RD flag, the upper and lower case of the question, the order of
+/// addresses, and the address of a weighted set. [CachedResponder] appends the OPT record.
 ///
 /// @param hash the hash of the question
 /// @param group identifies similar responses for the [RateLimit]
@@ -27,6 +27,7 @@ record CompiledAnswer(
     int group,
     byte[] message,
     Rcode rcode,
+    Rotation rotation,
     Optional<RecordSet> weighted,
     List<byte[]> signedDraws,
     ZoneVersion zone,
@@ -40,6 +41,7 @@ record CompiledAnswer(
   /// How many bytes of heap this answer takes.
   int octets() {
     return (message.length + OVERHEAD_OCTETS) * Math.max(1, signedDraws.size())
+        + rotation.heapBytes()
         + variants.map(CompiledVariants::octets).orElse(0);
   }
 
@@ -67,6 +69,7 @@ record CompiledAnswer(
     response[2] |= (byte) (request[2] & 1);
     System.arraycopy(
         request, UsualQuery.HEADER_OCTETS, response, UsualQuery.HEADER_OCTETS, query.nameOctets());
+    rotation.apply(template, draw.random(), response);
     if (weighted.isPresent() && !hasSignedDraws) {
       var address = draw.one(weighted.get());
       address.copyTo(response, length - address.length());

@@ -2,7 +2,7 @@ package dev.holdfast.dns.responder;
 
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Random numbers, for the choice among weighted addresses and for the rate limit.
+/// Random numbers, for the choice and order of addresses and for the rate limit.
 @FunctionalInterface
 public interface RandomSource {
 

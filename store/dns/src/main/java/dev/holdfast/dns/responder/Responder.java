@@ -68,7 +68,7 @@ public final class Responder {
         limit);
   }
 
-  /// @param random selects the address of a weighted set
+  /// @param random selects the address of a weighted set, and the first address of any other
   public Responder(
       AnswerPolicy policy,
       TsigVerifier tsig,
@@ -205,7 +205,7 @@ public final class Responder {
       int limit) {
     return ResponseWriter.write(
         query,
-        answer,
+        Rotation.rotated(answer, draw.random()),
         options.of(query.edns(), answer, cookies, choice.echo(), client.transport()),
         limit,
         Transport.UDP_PAYLOAD_OCTETS);

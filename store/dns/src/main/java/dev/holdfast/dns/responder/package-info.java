@@ -2,7 +2,7 @@
 ///
 /// It has no sockets and no threads; the package `server` passes requests in and sends the
 /// responses. The lookup is deterministic; [dev.holdfast.dns.responder.WeightedDraw] then selects
-/// among weighted addresses.
+/// among weighted addresses, and [dev.holdfast.dns.responder.Rotation] orders the others.
 ///
 /// Over UDP, a [dev.holdfast.dns.responder.CachedResponder] answers most queries from *compiled
 /// answers*: responses that were written in wire format once, and are then only copied. It must

@@ -59,7 +59,7 @@ class ResponderTest {
     assertThat(response.getRcode()).isEqualTo(Rcode.NOERROR);
     assertThat(response.getSection(Section.ANSWER))
         .extracting(Record::rdataToString)
-        .containsExactly("192.0.2.80", "192.0.2.81");
+        .containsExactlyInAnyOrder("192.0.2.80", "192.0.2.81");
     assertThat(response.getOPT()).isNull();
   }
 

@@ -6,9 +6,15 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.responder.CountedZones;
 import dev.holdfast.dns.responder.Messages;
+import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Responder;
+import dev.holdfast.dns.responder.ResponseOptions;
+import dev.holdfast.dns.responder.SignedAnswers;
 import dev.holdfast.dns.responder.Transport;
+import dev.holdfast.dns.signer.Signer;
+import dev.holdfast.dns.tsig.TsigKeys;
+import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.zone.Zones;
 import io.netty.buffer.ByteBuf;
@@ -43,7 +49,16 @@ class ConnectionFuzzTest {
           $GENERATE 1-40 big 60 A 10.0.0.$
           """);
 
-  private final Responder responder = new Responder(AnswerPolicy.ALWAYS);
+  /// Keeps the order of addresses, so that two responses to one request are equal.
+  private final Responder responder =
+      new Responder(
+          AnswerPolicy.ALWAYS,
+          new TsigVerifier(TsigKeys.NONE),
+          new SignedAnswers(Signer.withoutSecret()),
+          _ -> 0,
+          ResponseOptions.standard(),
+          RateLimit.none());
+
   private final RequestHandler handler =
       new RequestHandler(
           () -> ZONES,

@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -126,7 +128,8 @@ class SignedHereTest {
 
   private List<List<String>> records(Message response) {
     return Stream.of(Section.ANSWER, Section.AUTHORITY, Section.ADDITIONAL)
-        .map(section -> response.getSection(section).stream().map(this::comparable).toList())
+        .map(section ->
+            response.getSection(section).stream().map(this::comparable).sorted().toList())
         .toList();
   }
 
@@ -210,6 +213,23 @@ class SignedHereTest {
 
     assertThat(counts).containsOnlyKeys("192.0.2.1", "192.0.2.3");
     assertThat(counts.get("192.0.2.1")).isBetween(50, 150);
+  }
+
+  @Test
+  void eachAddressComesFirstUnderAValidSignature() throws Exception {
+    DNSKEYRecord key = zoneKey();
+    compiled("www.example. A");
+    for (boolean tcp : List.of(false, true)) {
+      Set<String> first = new HashSet<>();
+      for (int i = 0; i < 100 && first.size() < 2; i++) {
+        server.check();
+        Message response = server.ask("www.example. A", ExtendedFlags.DO, tcp);
+        RRset set = response.getSectionRRsets(Section.ANSWER).getFirst();
+        DNSSEC.verify(set, set.sigs().getFirst(), key);
+        first.add(response.getSection(Section.ANSWER).getFirst().rdataToString());
+      }
+      assertThat(first).containsOnly("192.0.2.1", "192.0.2.2");
+    }
   }
 
   private DNSKEYRecord zoneKey() throws IOException {
