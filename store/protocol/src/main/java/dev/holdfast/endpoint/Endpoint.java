@@ -13,7 +13,12 @@ import java.util.stream.Stream;
 ///
 /// @param removals see [Removals]
 public record Endpoint(
-    Live live, List<Live> history, Removals removals, Provenance provenance, Pools pools) {
+    Live live,
+    List<Live> history,
+    Removals removals,
+    Provenance provenance,
+    Pools pools,
+    Charges charges) {
 
   public Endpoint {
     history = List.copyOf(history);
@@ -21,12 +26,12 @@ public record Endpoint(
 
   /// An endpoint without pools.
   public Endpoint(Live live, List<Live> history, Removals removals, Provenance provenance) {
-    this(live, history, removals, provenance, Pools.NONE);
+    this(live, history, removals, provenance, Pools.NONE, Charges.NONE);
   }
 
   /// An endpoint that has had no contents before.
   public static Endpoint first(Live live) {
-    return new Endpoint(live, List.of(), Removals.NONE, Provenance.UNKNOWN, Pools.NONE);
+    return new Endpoint(live, List.of(), Removals.NONE, Provenance.UNKNOWN);
   }
 
   /// This endpoint with `next` live. Every write passes here, and the fence is checked here.
@@ -39,7 +44,7 @@ public record Endpoint(
     if (!next.change().isRefresh()) {
       requireNewer(next.fence(), live.fence());
     }
-    return new Endpoint(next, past(historyLimit), removals, provenance, pools);
+    return new Endpoint(next, past(historyLimit), removals, provenance, pools, charges);
   }
 
   /// This endpoint with the same contents under a newer generation. Nothing changed, so history,
@@ -60,7 +65,7 @@ public record Endpoint(
   }
 
   private Endpoint with(Live restated) {
-    return new Endpoint(restated, history, removals, provenance, pools);
+    return new Endpoint(restated, history, removals, provenance, pools, charges);
   }
 
   private static void requireNewer(long generation, long replaced) {
@@ -108,7 +113,9 @@ public record Endpoint(
         kept.add(past);
       }
     }
-    return failOvers <= most ? this : new Endpoint(live, kept, removals, provenance, pools);
+    return failOvers <= most
+        ? this
+        : new Endpoint(live, kept, removals, provenance, pools, charges);
   }
 
   /// The entry that brought what is wanted; the live one if the history no longer has it.
@@ -121,17 +128,24 @@ public record Endpoint(
   public Endpoint with(Removals counted) {
     return counted.equals(removals)
         ? this
-        : new Endpoint(live, history, counted, provenance, pools);
+        : new Endpoint(live, history, counted, provenance, pools, charges);
   }
 
   public Endpoint with(Provenance changed) {
-    return changed == provenance ? this : new Endpoint(live, history, removals, changed, pools);
+    return changed == provenance
+        ? this
+        : new Endpoint(live, history, removals, changed, pools, charges);
   }
 
   public Endpoint with(Pools changed) {
     return changed.equals(pools)
         ? this
-        : new Endpoint(live, history, removals, provenance, changed);
+        : new Endpoint(live, history, removals, provenance, changed, charges);
+  }
+
+  public Endpoint with(Charges changed) {
+    return new Endpoint(
+        live, history, removals, provenance, pools, changed.isEmpty() ? Charges.NONE : changed);
   }
 
   public boolean isRetired() {

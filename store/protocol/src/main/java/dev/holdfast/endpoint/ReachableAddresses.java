@@ -141,6 +141,11 @@ public record ReachableAddresses(List<Rdata> addresses, boolean outside, List<Pa
     return all;
   }
 
+  /// These addresses and `more`, without regard to variants.
+  public ReachableAddresses with(List<Rdata> more) {
+    return new ReachableAddresses(joined(addresses, more).stream().distinct().toList(), outside);
+  }
+
   /// How many addresses are known to be reached.
   public int size() {
     return addresses.size();
@@ -156,6 +161,15 @@ public record ReachableAddresses(List<Rdata> addresses, boolean outside, List<Pa
 
   public boolean hasV6() {
     return addresses.stream().anyMatch(address -> address.length() != V4_OCTETS);
+  }
+
+  /// The addresses that are the only one of their family, where `after` has that family too.
+  public List<Rdata> onlyOfFamiliesIn(ReachableAddresses after) {
+    List<Rdata> v4 = addresses.stream().filter(it -> it.length() == V4_OCTETS).limit(2).toList();
+    List<Rdata> v6 = addresses.stream().filter(it -> it.length() != V4_OCTETS).limit(2).toList();
+    return joined(
+        v4.size() == 1 && after.hasV4() ? v4 : List.of(),
+        v6.size() == 1 && after.hasV6() ? v6 : List.of());
   }
 
   /// How many of these addresses `after` does not reach; 0 if either leads out of the store,

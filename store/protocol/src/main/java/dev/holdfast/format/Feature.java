@@ -122,7 +122,10 @@ public enum Feature {
 
   /// A roll-back rejects the values that it undoes, and its freeze stops only plans. A put of a TTL
   /// keeps the pools.
-  ONE_UNDO(8);
+  ONE_UNDO(8),
+  /// Challenges and permitted leases take no budget, a record set that returns refunds its
+  /// deletion, and the replacement of an only address is judged for each family.
+  ROUTINE_WRITES(8);
 
   private final int format;
 

@@ -116,6 +116,11 @@ public interface Guard {
     @Stored(5)
     record RemovedTooFast(int percent, Duration window, int removed, int total, int removedEarlier)
         implements Violation {
+      /// Whether the change would pass once the earlier removals have left the window.
+      public boolean fitsLater() {
+        return !Percent.exceeds(removed - removedEarlier, total - removedEarlier, percent);
+      }
+
       @Override
       public String rule() {
         return Velocity.RULE;

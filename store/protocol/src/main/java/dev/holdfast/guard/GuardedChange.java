@@ -32,6 +32,12 @@ public record GuardedChange(
     return reached.size() == 1 && reachable.size() > 0;
   }
 
+  /// The addresses whose loss is no removal, because each is the only one of its family, and the
+  /// endpoint keeps that family.
+  public List<Rdata> replaceable() {
+    return reached.onlyOfFamiliesIn(reachable);
+  }
+
   /// The first violation that `guard` finds in the change as the clients of one variant see it.
   Optional<Guard.Violation> inAnyVariant(Function<GuardedChange, Optional<Guard.Violation>> guard) {
     if (reached.parts().isEmpty() && reachable.parts().isEmpty()) {
@@ -63,14 +69,7 @@ public record GuardedChange(
     if (more.isEmpty()) {
       return this;
     }
-    List<Rdata> all =
-        Stream.concat(reachable.addresses().stream(), more.stream()).distinct().toList();
-    return new GuardedChange(
-        settings,
-        live,
-        next,
-        reached,
-        new ReachableAddresses(all, reachable.outside()),
-        lostLately);
+
+    return new GuardedChange(settings, live, next, reached, reachable.with(more), lostLately);
   }
 }

@@ -48,6 +48,11 @@ public record Retirement(DomainName suffix, Terms terms, Change by, Spending spe
     return Math.max(0, terms.budget - spent.within(terms.window, now));
   }
 
+  /// This permission without one deletion that was made at `time`.
+  public Retirement refunded(Instant time) {
+    return new Retirement(suffix, terms, by, spent.refunded(time, terms.window));
+  }
+
   public Retirement spending(int names, Instant now) {
     return new Retirement(suffix, terms, by, spent.with(names, terms.window, now));
   }

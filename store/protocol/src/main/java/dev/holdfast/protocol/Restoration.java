@@ -133,7 +133,8 @@ public final class Restoration {
                   endpoint.history(),
                   endpoint.removals(),
                   endpoint.provenance(),
-                  endpoint.pools()));
+                  endpoint.pools(),
+                  endpoint.charges()));
         });
     return Zone.of(
             zone.name(),

@@ -2,6 +2,7 @@ package dev.holdfast.zone;
 
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Charges;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Pools;
@@ -39,6 +40,10 @@ public record NameState(DomainName owner, Optional<Zone> zone, Optional<Endpoint
 
   public Provenance provenance() {
     return endpoint.isPresent() ? endpoint.get().provenance() : Provenance.UNKNOWN;
+  }
+
+  public Charges charges() {
+    return endpoint.isPresent() ? endpoint.get().charges() : Charges.NONE;
   }
 
   public Pools pools() {

@@ -97,6 +97,11 @@ public record ZoneSettings(
         guards, guardsAt, historyLimit, signing, rollOutPolicy, changed, retirements);
   }
 
+  /// The permission with exactly this suffix.
+  public Optional<Retirement> retirement(DomainName suffix) {
+    return retirements.stream().filter(it -> it.suffix().equals(suffix)).findAny();
+  }
+
   public ZoneSettings withRetirements(List<Retirement> changed) {
     return new ZoneSettings(
         guards, guardsAt, historyLimit, signing, rollOutPolicy, gateTrial, List.copyOf(changed));

@@ -3,6 +3,7 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.format.Feature;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Command.Destination;
 import dev.holdfast.protocol.state.Command.Held;
@@ -57,6 +58,9 @@ final class FormatStory {
     long live = plans();
     overridesAndRollBacks(live);
     importing();
+    if (has(Feature.ROUTINE_WRITES)) {
+      refunds();
+    }
     targets(live);
     settings();
     repetitions();
@@ -195,6 +199,21 @@ final class FormatStory {
       refused(rest, "stale-generation");
     } else {
       submit(rest);
+    }
+  }
+
+  /// Leaves the charges of a deletion in the state, after another one was refunded.
+  private void refunds() {
+    DomainName zone = DomainName.of("refunds.example.");
+    DomainName owner = DomainName.of("www." + zone);
+    Duration day = Duration.ofDays(1);
+    submit(createZone(zone));
+    submit(new Command.SetRetirement(zone, Optional.of(new Retirement.Terms(day, 1, day))));
+    for (int round = 0; round < 2; round++) {
+      put(owner, 1);
+      submit(
+          new Command.DeleteRecordSets(
+              List.of(new Command.Deletion(owner, Optional.empty())), List.of(), NO_OVERRIDES));
     }
   }
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.TypeConversionException;
       "It never covers an apex, a name that is still in plan files, a name server of the zone, or the target of a live alias. A name that has left the files also stays while an MX, SRV, NS, HTTPS or SVCB record of the store points to it. While the plan files lack more names than the budget, or half of the zone, none of them is deleted."
     },
     footer = {
-      "  holdfast retire allow eu.example. --delay 1h --budget 10/1d",
+      "  holdfast retire allow eu.example. --delay 1h --budget 20/1d",
       "  holdfast retire allow apps.eu.example. --delay 10m --budget 50/1h"
     })
 final class AllowRetiring extends ClusterCommand {

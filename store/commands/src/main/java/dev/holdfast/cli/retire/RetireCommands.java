@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
     },
     subcommands = {AllowRetiring.class, RevokeRetiring.class, ListRetirements.class},
     footer = {
-      "  holdfast retire allow eu.example. --delay 1h --budget 10/1d",
+      "  holdfast retire allow eu.example. --delay 1h --budget 20/1d",
       "  holdfast retire list"
     })
 public final class RetireCommands {

@@ -34,8 +34,7 @@ public final class RetirementTransitions {
       return Transition.refused(state, new Refusal.InNoZone(suffix));
     }
     Zone zone = found.get();
-    Optional<Retirement> before =
-        zone.settings().retirements().stream().filter(it -> it.suffix().equals(suffix)).findAny();
+    Optional<Retirement> before = zone.settings().retirement(suffix);
     Outcome set = new Outcome.RetirementSet(command.terms());
     if (before.map(Retirement::terms).equals(command.terms())) {
       return Transition.of(state, set);

@@ -6,6 +6,7 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardedChange;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zones;
@@ -58,8 +59,13 @@ final class CountedRemovals {
   /// The removals of a name after an undo, which takes back as many as it restores, and adds none.
   Optional<Removals> afterUndo(NameState name, GuardedChange change) {
     Removals before = of(name);
-    return Optional.of(before.without(change.reachable().lost(change.reached())))
-        .filter(after -> !after.equals(before));
+    // The replacement of a family's only address was not counted.
+    List<Rdata> uncounted =
+        state.has(Feature.ROUTINE_WRITES)
+            ? change.reachable().onlyOfFamiliesIn(change.reached())
+            : List.of();
+    int restored = change.reachable().lost(change.reached().with(uncounted));
+    return Optional.of(before.without(restored)).filter(after -> !after.equals(before));
   }
 
   void put(DomainName owner, Removals removals) {

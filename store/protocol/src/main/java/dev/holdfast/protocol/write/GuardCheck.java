@@ -60,7 +60,7 @@ final class GuardCheck {
 
   /// What the guards on removals do not count.
   ///
-  /// @param back the addresses that health plans bring back
+  /// @param back the addresses that health plans bring back, or that return after a deletion
   /// @param spares the addresses whose loss takes no capacity
   /// @param isUndo whether earlier edits are taken back, in which nothing counts
   private record Return(Set<Rdata> back, Set<Rdata> spares, boolean isUndo) {
@@ -145,6 +145,14 @@ final class GuardCheck {
         all.spares().addAll(before.pools().sparesGivenUp(before.contents(), change.contents()));
       } else {
         addSpares(change, all.spares());
+        if (RoutineWrites.applyTo(state, writer) && !before.charges().isEmpty()) {
+          RecordSets restored = new ReturningSets(change, state.clock()).restoredForVelocity();
+          all.back().addAll(AliasResolver.of(after, restored).addresses());
+        }
+        if (RoutineWrites.applyTo(state, writer)
+            && RoutineWrites.isPermittedLease(state, change, overrides)) {
+          all.spares().addAll(ReachableAddresses.direct(before.contents()).addresses());
+        }
       }
     }
     return all.equals(Return.NONE) ? Return.NONE : all;
@@ -262,7 +270,8 @@ final class GuardCheck {
                     returning.back().contains(it) && !change.reached().addresses().contains(it))
                 .toList();
     GuardedChange rest =
-        returning == Return.NONE ? change : change.afterReturn(back, returning.spares());
+        (returning == Return.NONE ? change : change.afterReturn(back, returning.spares()))
+            .withAlso(state.has(Feature.ROUTINE_WRITES) ? change.replaceable() : List.of());
     (returning.isUndo()
             ? removals.afterUndo(name, change)
             : removals.after(name, back.size(), rest))
@@ -302,6 +311,7 @@ final class GuardCheck {
     }
     boolean isReplacement =
         state.has(Feature.EXEMPT_REMOVALS)
+            && !state.has(Feature.ROUTINE_WRITES)
             && Guards.OF_REMOVALS.contains(rule)
             && change.replacesOnlyAddress();
     boolean isLease =

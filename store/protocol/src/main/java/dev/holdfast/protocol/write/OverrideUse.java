@@ -2,6 +2,7 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -101,6 +102,12 @@ public final class OverrideUse {
     Optional<GuardOverride> found = offered.flatMap(all -> all.lifting(rule, endpoint, isLease));
     found.ifPresent(override -> used.add(override.id()));
     return found.isPresent();
+  }
+
+  /// Whether the command brings an override without an end for the DHCP leases at `endpoint`.
+  boolean permitsLeasesAt(DomainName endpoint) {
+    return !brought.isEmpty()
+        && brought.stream().anyMatch(it -> !it.hasEnd() && it.endsLease(NeverEmpty.RULE, endpoint));
   }
 
   /// As [#lift], but without the overrides for enactors.

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Lets an atomic command delete names under a standing permission. This is `Covered` and `Fits` in
 /// `Retirement.tla`.
@@ -28,6 +29,9 @@ final class RetirementLimit {
 
   /// The names that the command retires, by the suffix of their permission.
   private final SortedMap<DomainName, List<EndpointUpdate>> retired = new TreeMap<>();
+
+  /// Those of them that fit into their budgets.
+  private final Set<DomainName> lifted = new HashSet<>();
 
   RetirementLimit(State state, Writer writer) {
     this.state = state;
@@ -63,7 +67,7 @@ final class RetirementLimit {
         }
       }
     }
-    Set<DomainName> lifted = new HashSet<>();
+
     for (List<EndpointUpdate> updates : retired.values()) {
       Retirement permission = permissionFor(updates.getFirst()).orElseThrow();
       int left = permission.left(state.clock());
@@ -83,6 +87,18 @@ final class RetirementLimit {
     }
     broken.stream().filter(it -> !lifted.contains(it.name())).forEach(refusals::add);
     return refusals;
+  }
+
+  /// The deletions that a permission covers, whether or not they fit into its budget.
+  Stream<EndpointUpdate> covered() {
+    return retired.values().stream().flatMap(List::stream);
+  }
+
+  /// The suffix of the permission whose budget pays for `update`, if one does.
+  Optional<DomainName> payerOf(EndpointUpdate update) {
+    return lifted.contains(update.owner())
+        ? permissionFor(update).map(Retirement::suffix)
+        : Optional.empty();
   }
 
   /// Empty unless the update takes the name's last answer.

@@ -26,7 +26,7 @@ final class WriteGuards {
     this.state = state;
     this.writer = writer;
     this.overrides = overrides;
-    this.limit = new ChangeLimit(state, writer);
+    this.limit = new ChangeLimit(state, writer, overrides);
     this.stages = new StageLimit(state, generation, writer);
     this.removals = new CountedRemovals(state);
     this.retirements = new RetirementLimit(state, writer);
@@ -72,6 +72,7 @@ final class WriteGuards {
     Zones after = draft.zones();
     GuardCheck check = new GuardCheck(state, writer, state.zones(), after, overrides, removals);
     List<Refusal> refusals = retirements.judge(draft, check.refusals(draft.changed()));
+    retirements.covered().forEach(limit::addRetirement);
     refusals.addAll(
         KnownDs.refusals(state, state.zones(), after, draft.changed().all(), overrides));
     check.keepRemovals();
@@ -92,7 +93,12 @@ final class WriteGuards {
   Zones recordedIn(Draft draft, Change change) {
     Zones changed =
         state.has(Feature.NET_REMOVALS) ? draft.zones() : OldWriteRules.withRemovals(state, draft);
-    return stages.recorded(
-        limit.spent(removals.writtenTo(retirements.spent(changed.with(draft.restated())))), change);
+    Zones charged =
+        limit.spent(removals.writtenTo(retirements.spent(changed.with(draft.restated()))));
+    if (state.has(Feature.ROUTINE_WRITES)) {
+      charged =
+          new Refunds(state, writer, limit, retirements, charged).after(draft.changed().all());
+    }
+    return stages.recorded(charged, change);
   }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.replica.codec;
 
 import dev.holdfast.endpoint.Basis;
+import dev.holdfast.endpoint.Charges;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
@@ -54,7 +55,8 @@ final class ItemCodec {
     DEFINITION,
     SOURCE,
     VERDICT,
-    REJECTION
+    REJECTION,
+    CHARGES
   }
 
   private ItemCodec() {}
@@ -153,6 +155,10 @@ final class ItemCodec {
     for (Removals.Removal removal : removals.oldestFirst()) {
       form.instant(removal.at()).count(removal.addresses());
     }
+  }
+
+  static void charges(ItemEncoder form, DomainName zone, DomainName owner, Charges charges) {
+    of(form, Item.CHARGES).name(zone).name(owner).stored(charges);
   }
 
   static void provenance(

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Charges;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Live;
@@ -48,6 +49,8 @@ final class OwnerReader {
   private static final int BY_HAND = tag(5);
   private static final int POOLS = tag(6);
   private static final int DOUBT = tag(7);
+  private static final int CHARGES = tag(8);
+  private static final Form CHARGE_LIST = Forms.message(Charges.class);
   private static final Form POOL_LIST = Forms.message(Pools.class);
   private static final Form FILES_VERSION = Forms.message(FilesVersion.class);
   private static final Form HAND_EDIT = Forms.message(StateRecord.HandEdit.class);
@@ -181,6 +184,11 @@ final class OwnerReader {
           doubts.computeIfAbsent((Provenance) IN_DOUBT.read(new WireInput(in, changes)), it -> it);
       tag = in.readTag();
     }
+    Charges charges = Charges.NONE;
+    if (tag == CHARGES) {
+      charges = (Charges) CHARGE_LIST.read(new WireInput(in, changes));
+      tag = in.readTag();
+    }
     requireEnd(tag);
     building.endpoint(
         zone,
@@ -190,7 +198,8 @@ final class OwnerReader {
             lives.subList(1, lives.size()),
             removals.isEmpty() ? Removals.NONE : new Removals(removals),
             provenance,
-            pools));
+            pools,
+            charges));
   }
 
   private Pools pools(CodedInputStream in) throws IOException {

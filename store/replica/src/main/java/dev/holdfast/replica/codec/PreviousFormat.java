@@ -94,7 +94,7 @@ public final class PreviousFormat {
                 new StateRecord.HandEdit(
                     newPlace.applyAsInt(it.planned()), it.types(), it.definition()));
     return new StateRecord.InZone(
-        in.zone(), lives, in.removals(), in.files(), byHand, in.pools(), in.doubt());
+        in.zone(), lives, in.removals(), in.files(), byHand, in.pools(), in.doubt(), in.charges());
   }
 
   /// `contents` with only the catch-all of each set, and with one target for a CNAME.

@@ -11,6 +11,7 @@ import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Charges;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
@@ -250,7 +251,8 @@ sealed interface StateRecord {
       @Since(Feature.PROVENANCE) Optional<FilesVersion> files,
       @Since(Feature.PROVENANCE) Optional<HandEdit> byHand,
       @Since(Feature.POOLS) Optional<Pools> pools,
-      @Since(Feature.ONE_UNDO) Optional<Provenance.InDoubt> doubt) {}
+      @Since(Feature.ONE_UNDO) Optional<Provenance.InDoubt> doubt,
+      @Since(Feature.ROUTINE_WRITES) Optional<Charges> charges) {}
 
   /// @param planned the place of these contents among those of the owner
   record HandEdit(

@@ -128,7 +128,8 @@ public final class StateWriter {
               version,
               edit,
               Optional.of(endpoint.pools()).filter(it -> !it.isEmpty()),
-              doubt));
+              doubt,
+              Optional.of(endpoint.charges()).filter(it -> !it.isEmpty())));
     }
     List<StateRecord.Wanted> wanted =
         owner.wanted().stream()

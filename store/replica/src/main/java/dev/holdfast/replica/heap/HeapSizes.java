@@ -3,6 +3,7 @@ package dev.holdfast.replica.heap;
 import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Vote;
+import dev.holdfast.endpoint.Charges;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.protocol.state.Limits;
@@ -231,7 +232,17 @@ final class HeapSizes {
         + (endpoint.live().definition().hasTargets() ? INDEXED_NAME : 0)
         + (long) LIVE * (1 + past)
         + (past == 0 ? 0 : list(past))
-        + (long) SMALL_OBJECT * 2 * endpoint.removals().oldestFirst().size();
+        + (long) SMALL_OBJECT * 2 * endpoint.removals().oldestFirst().size()
+        + charges(endpoint.charges());
+  }
+
+  /// A deletion has a time, a list and a suffix, and each of its record sets has a digest.
+  private static long charges(Charges charges) {
+    return charges.isEmpty()
+        ? 0
+        : SMALL_OBJECT
+            * (1
+                + charges.deletions().stream().mapToLong(it -> 6 + 4L * it.missing().size()).sum());
   }
 
   static long list(int size) {

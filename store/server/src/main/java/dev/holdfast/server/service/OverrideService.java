@@ -159,7 +159,7 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
         && !request.getRulesList().equals(List.of(NeverEmpty.RULE))) {
       throw Field.of("without_end")
           .invalid(
-              "is allowed only for the rule never-empty, so that DHCP leases can end, and for fail-closed");
+              "is allowed only for the rule never-empty, so that DHCP leases can end, and for fail-closed. For leases, never-empty alone also lifts max-removal, velocity and max-endpoints-changed");
     }
     int uses = Field.of("uses").number(request.getUses(), 0, Limits.OVERRIDE_USES);
     // Planners may put each name into a plan of its own.

@@ -33,6 +33,7 @@ public final class RefusalText {
       "Wait until the claim expires, or forget the target with 'holdfast target forget TARGET'";
   private static final String NOTHING_TO_ROLL_BACK = "There is nothing to roll back";
   private static final String READ_AGAIN = "Read the endpoint again and decide again";
+  private static final String NEVER_FITS = "A change of this size can never fit. ";
   private static final String SEPARATE_CNAME = "Leave the CNAME or the other record sets out";
   private static final String CREATE_ZONE = "Create or import the zone first";
   private static final String SIGN_AGAIN =
@@ -196,6 +197,12 @@ public final class RefusalText {
       case Refusal.StillATarget it ->
           text("%s is the target of a live alias, or a name server of its zone", it.name())
               .then("Change or delete the records that lead to it first");
+      case Refusal.OverRetirementBudget it when it.names() > it.budget() ->
+          text(
+                  "%s is one of %d names that the change deletes, which can never fit into the budget of %d within %s",
+                  it.name(), it.names(), it.budget(), DurationText.text(it.window()))
+              .then(
+                  "Delete fewer names in one change, or raise the budget with 'holdfast retire allow'");
       case Refusal.OverRetirementBudget it ->
           text(
                   "%s is beyond the budget for deletions: %d of %d within %s are left, and the change needs %d",
@@ -622,12 +629,30 @@ public final class RefusalText {
                       it.removedEarlier(),
                       setting,
                       it.percent())
-                  .then(changeIt);
+                  .then(
+                      it.fitsLater()
+                          ? "Wait until the earlier removals no longer count, or grant %s an override"
+                              .formatted(name)
+                          : NEVER_FITS
+                              + "Remove fewer addresses, or grant %s an override".formatted(name));
           case Violation.TooManyChanged it ->
               text(
                       "%d of %d endpoints of zone %s would change together; the zone allows %d %%",
                       it.endpoints(), it.answering(), name, it.percent())
-                  .then("Check that this is meant; if it is, grant %s an override".formatted(name));
+                  .then(
+                      NEVER_FITS
+                          + "Check that this is meant; if it is, grant %s an override"
+                              .formatted(name));
+          case Violation.OverBudget it when it.endpoints() == 0 ->
+              text(
+                      "zone %s has had %d changes within %s, which is over its budget of %d %% of %d endpoints, so no name may be deleted",
+                      name,
+                      it.spent(),
+                      DurationText.text(it.window()),
+                      it.percent(),
+                      it.answering())
+                  .until(time(it.fitsAt().plusSeconds(60).minusNanos(1)))
+                  .then("Wait until then, or grant %s an override".formatted(name));
           case Violation.OverBudget it ->
               text(
                       "zone %s has had %d changes within %s, and %d more would exceed its budget of %d %% of %d endpoints",
