@@ -435,6 +435,21 @@ tests:
               summary: 'Planner p1 is stuck or gone: its zones follow neither files nor health checks'
               runbook: runbook.md#HoldfastPlannerStuck
 
+  - name: two nodes together refuse three updates of dhcp, and one refuses two of acme
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_dns_updates_refused{instance="n1", caller="dhcp"}', values: '2x10'}
+      - {series: 'holdfast_dns_updates_refused{instance="n2", caller="dhcp"}', values: '1x10'}
+      - {series: 'holdfast_dns_updates_refused{instance="n1", caller="acme"}', values: '2x10'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: HoldfastUpdatesRefused
+        exp_alerts:
+          - exp_labels: {severity: ticket, caller: dhcp}
+            exp_annotations:
+              summary: '3 DNS updates of dhcp were refused in the last hour'
+              runbook: runbook.md#HoldfastUpdatesRefused
+
   - name: planner p1 reports trouble and has missed a change, and p2 has restarted after one
     interval: 1m
     input_series:

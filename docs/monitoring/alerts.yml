@@ -287,6 +287,13 @@ groups:
           summary: 'No planner reports backends any more, so backends that fail stay in the answers'
           runbook: runbook.md#HoldfastNoHealthChecks
 
+      - alert: HoldfastUpdatesRefused
+        expr: sum by (job, caller) (holdfast_dns_updates_refused) >= 3
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $value }} DNS updates of {{ $labels.caller }} were refused in the last hour'
+          runbook: runbook.md#HoldfastUpdatesRefused
+
       - alert: HoldfastDnsSlow
         expr: >-
           histogram_quantile(0.99, sum by (instance, le) (rate(holdfast_dns_replies_seconds_bucket[5m]))) > 0.05

@@ -50,6 +50,7 @@ import dev.holdfast.server.metrics.RollOutMeter;
 import dev.holdfast.server.metrics.SecondaryMeter;
 import dev.holdfast.server.metrics.SigningMeter;
 import dev.holdfast.server.metrics.StoreMeter;
+import dev.holdfast.server.metrics.UpdateMeter;
 import dev.holdfast.server.overview.LostPlanners;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.refresh.Retirer;
@@ -64,6 +65,8 @@ import dev.holdfast.server.transfer.TransferRules;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.server.update.DnsUpdates;
 import dev.holdfast.server.update.LeaderCalls;
+import dev.holdfast.server.update.UpdateQueue;
+import dev.holdfast.server.update.UpdateReports;
 import dev.holdfast.server.update.UpdateTransaction;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.server.watch.RecentChanges;
@@ -82,6 +85,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -224,6 +228,7 @@ public final class Node implements AutoCloseable {
     SecondaryNotifier secondaries =
         closing.add(Secondaries.notifier(config, addresses.dns(), replica, zones, keys::tsigKey));
     SecondaryMeter.bind(secondaries, metrics.registry());
+    UpdateReports updateReports = new UpdateReports(replica.clock()::now);
     // The readiness needs the services, and exists before any port takes calls.
     CompletableFuture<NodeReadiness> readinessOfServices = new CompletableFuture<>();
     Services.Dependencies dependencies =
@@ -236,6 +241,7 @@ public final class Node implements AutoCloseable {
             journal,
             backends,
             lostPlanners,
+            updateReports,
             waiting,
             drift,
             refresher,
@@ -265,8 +271,11 @@ public final class Node implements AutoCloseable {
     HealthReporter health = new HealthReporter(readiness);
     Authentication authentication = authentication(nodeTls, replica);
     Optional<DnsServerTls> dnsTls = dnsTls(nodeTls, authentication);
+    DnsUpdates updates = updates(dependencies, services, keys::tsigKey, metrics);
     closing.add(
-        dns(replica, zones, services, peers, history, dnsTls, readiness, rateLimit, queries, keys));
+        dns(
+            replica, zones, services, updates, history, dnsTls, readiness, rateLimit, queries,
+            keys));
     AccessInterceptor gate = gate(nodeTls, replica, authentication);
     List<ServerInterceptor> interceptors =
         interceptors(replica, peers, calls, tracing, new CallerInterceptor(authentication), gate);
@@ -329,7 +338,7 @@ public final class Node implements AutoCloseable {
       Replica replica,
       Supplier<Zones> zones,
       Services services,
-      Peers peers,
+      DnsUpdates updates,
       ZoneHistory history,
       Optional<DnsServerTls> tls,
       NodeReadiness readiness,
@@ -346,7 +355,7 @@ public final class Node implements AutoCloseable {
             .withResponses(
                 new ResponseOptions(Optional.of(config.node()), limits.cookies(), places))
             .withRateLimit(rateLimit)
-            .withUpdates(updates(replica, services, peers, keys))
+            .withUpdates(updates)
             .withTransfers(
                 new TransferResponder(
                     new TsigVerifier(keys),
@@ -376,7 +385,11 @@ public final class Node implements AutoCloseable {
                 authentication::caller));
   }
 
-  private DnsUpdates updates(Replica replica, Services services, Peers peers, TsigKeys keys) {
+  private DnsUpdates updates(
+      Services.Dependencies node, Services services, TsigKeys keys, Metrics metrics) {
+    Replica replica = node.replica();
+    UpdateQueue queue = new UpdateQueue(Executors.newVirtualThreadPerTaskExecutor());
+    UpdateMeter.bind(queue, node.updates().refusals(), metrics);
     return new DnsUpdates(
         new TsigVerifier(keys),
         client ->
@@ -384,7 +397,13 @@ public final class Node implements AutoCloseable {
                 && client.address().isLoopbackAddress()
                 && !replica.applied().state().access().enabled(),
         new UpdateTransaction(
-            services::upToDate, replica::durable, new LeaderCalls(replica::standing, peers)));
+            services::upToDate,
+            replica::durable,
+            new LeaderCalls(replica::standing, node.peers()),
+            node.updates().lostAddresses(),
+            System::nanoTime),
+        queue,
+        node.updates().refusals());
   }
 
   private GrpcPort grpc(

@@ -14,6 +14,7 @@ import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RetirementServiceGrpc;
+import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.SetRetirementRequest;
 import dev.holdfast.v1.TsigAlgorithm;
 import dev.holdfast.v1.UnfreezeRequest;
@@ -221,6 +222,37 @@ class DnsUpdateTest {
   }
 
   @Test
+  void anOverrideAtTheApexLiftsTheGuardOfTheZone() {
+    new Planner(leader, "budget.")
+        .importZone(
+            Planner.address("a.budget.", "192.0.2.1"), Planner.address("b.budget.", "192.0.2.1"));
+    var guards = SetGuardsRequest.newBuilder().setZone("budget.");
+    guards
+        .getSettingsBuilder()
+        .setMaxEndpointsChangedPercent(1)
+        .getMaxEndpointsChangedWindowBuilder()
+        .setSeconds(3600);
+    leader.guards().setGuards(guards.build());
+    Updater program = new Updater(key(Clock.systemUTC(), SECRET));
+    program.send(leader, Updater.put("a.budget.", "A", "192.0.2.2"));
+    assertThat(program.send(leader, Updater.put("b.budget.", "A", "192.0.2.2")))
+        .isEqualTo("REFUSED");
+
+    leader
+        .overrides()
+        .grantOverride(
+            GrantOverrideRequest.newBuilder()
+                .setHeader(RequestHeader.newBuilder().setReason("a move"))
+                .addRules("max-endpoints-changed")
+                .addEndpoints("budget.")
+                .setExpiresIn(Times.message(Duration.ofHours(1)))
+                .build());
+
+    assertThat(program.send(leader, Updater.put("b.budget.", "A", "192.0.2.3")))
+        .isEqualTo("NOERROR");
+  }
+
+  @Test
   void aFrozenNameIsNotChanged() throws Exception {
     leader
         .freezes()
@@ -258,17 +290,9 @@ class DnsUpdateTest {
 
   @Test
   void concurrentUpdatesOfOneNameAreAllCarriedOut() throws Exception {
-    // Four at a time, because on a slow machine 19 others could overtake one until its time is up.
-    for (int first = 1; first <= 20; first += 4) {
-      addFourAtOnce(first);
-    }
-    assertThat(live("shared.updated.").getRecordSets(0).getValuesCount()).isEqualTo(20);
-  }
-
-  private void addFourAtOnce(int first) {
-    try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
+    try (ExecutorService threads = Executors.newFixedThreadPool(20)) {
       List<CompletableFuture<Integer>> answers =
-          IntStream.range(first, first + 4)
+          IntStream.rangeClosed(1, 20)
               .mapToObj(i ->
                   CompletableFuture.supplyAsync(
                       () -> {
@@ -287,6 +311,7 @@ class DnsUpdateTest {
               .toList();
       assertThat(answers).allSatisfy(answer -> assertThat(answer.join()).isZero());
     }
+    assertThat(live("shared.updated.").getRecordSets(0).getValuesCount()).isEqualTo(20);
   }
 
   @Test

@@ -55,6 +55,7 @@ class MetricsTest {
     planner.enactAll(plan);
     Failures.refusal(() -> planner.enactAll(zone));
     one.node().dig().ask("api.example.", "A");
+    Updater.withNewKey(one.node(), "dhcp").send(one.node(), Updater.delete("api.example."));
     var stages = SetRollOutPolicyRequest.newBuilder().setZone("example.");
     stages
         .getPolicyBuilder()

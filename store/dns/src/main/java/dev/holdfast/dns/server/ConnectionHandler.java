@@ -54,6 +54,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   /// Whether the next messages of the transfer are being built.
   private boolean buildingTransfer;
 
+  /// The responses that other threads still work on. A client that waits for one is not idle.
+  private int pendingResponses;
+
   ConnectionHandler(RequestHandler handler, Client client, OpenConnections.Connection connection) {
     this.handler = handler;
     this.client = client;
@@ -141,15 +144,20 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         transferThreads = stream.threads();
         continueTransfer(context);
       }
-      case Reply.Later later ->
-          later
-              .message()
-              .thenAcceptAsync(
-                  message -> {
+      case Reply.Later later -> {
+        pendingResponses++;
+        later
+            .message()
+            .whenCompleteAsync(
+                (message, failure) -> {
+                  pendingResponses--;
+                  if (failure == null) {
                     send(context, message.octets());
                     context.flush();
-                  },
-                  context.executor());
+                  }
+                },
+                context.executor());
+      }
     }
   }
 
@@ -200,7 +208,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof IdleStateEvent) {
+    if (event instanceof IdleStateEvent && pendingResponses == 0) {
       abandonTransfer("the client stopped reading");
       context.close();
     }

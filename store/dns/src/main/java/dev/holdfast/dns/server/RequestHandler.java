@@ -98,6 +98,10 @@ final class RequestHandler {
             later
                 .message()
                 .whenComplete((message, bug) -> {
+                  if (later.message().isCancelled()) {
+                    listener.ignored(transport);
+                    return;
+                  }
                   if (bug != null) {
                     failed(transport, bug);
                     return;

@@ -12,7 +12,8 @@ public interface UpdateHandler {
   /// (RFC 2136, section 1.3).
   int OPCODE_BITS = 5 << 3;
 
-  /// The response to `request`, for which [#isUpdate] holds. Returns at once.
+  /// The response to `request`, for which [#isUpdate] holds. Returns at once. The future is
+  /// cancelled if the request gets no response.
   CompletableFuture<Reply.Message> answer(byte[] request, Client client);
 
   /// Whether `message` is a request with the opcode UPDATE.

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.dns.Seed;
 import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.responder.Messages;
+import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.server.DnsClient.Connection;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.testing.TestTimeouts;
@@ -15,12 +16,15 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.Update;
 
 /// TCP connections: queries in any number and in pieces of any size are answered in order, and each
 /// client has limits.
@@ -142,6 +146,40 @@ class ConnectionTest {
         Connection idle = new Connection(front.addresses().getFirst())) {
       assertThat(idle.isClosedByServer()).isTrue();
     }
+  }
+
+  @Test
+  void aConnectionIsNotIdleWhileItsUpdateWaits() throws IOException {
+    byte[] update = new Update(Name.root).toWire();
+    CompletableFuture<Reply.Message> response = new CompletableFuture<>();
+    AtomicLong received = new AtomicLong();
+    DnsServerOptions options =
+        DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0))
+            .withConnections(new ConnectionLimits(512, 512, SHORT))
+            .withUpdates((_, _) -> {
+              received.incrementAndGet();
+              return response;
+            });
+    try (DnsServer front = DnsServer.start(options, () -> ZONES, AnswerPolicy.ALWAYS, counts)) {
+      // A pause of the machine can close a connection before its update is sent.
+      for (int attempt = 0; attempt < 10 && !response.isDone(); attempt++) {
+        try (Connection waiting = new Connection(front.addresses().getFirst())) {
+          waiting.send(update);
+          for (int timeouts = 0; timeouts < 2; timeouts++) {
+            try (Connection idle = new Connection(front.addresses().getFirst())) {
+              assertThat(idle.isClosedByServer()).isTrue();
+            }
+          }
+          if (received.get() > 0) {
+            response.complete(
+                new Reply.Message(update, dev.holdfast.dns.lookup.Rcode.NOERROR, false));
+            assertThat(waiting.receiveOctets()).isEqualTo(update);
+            assertThat(waiting.isClosedByServer()).isTrue();
+          }
+        }
+      }
+    }
+    assertThat(response).isDone();
   }
 
   @Test

@@ -56,6 +56,7 @@ public final class Overview {
       LostPlanners lost) {
     Concerns concerns = new Concerns();
     NameConcerns.add(viewer, conditions, concerns);
+    new UpdateConcerns(viewer, concerns).add(members);
     DriftConcerns drift =
         new DriftConcerns(
             viewer,

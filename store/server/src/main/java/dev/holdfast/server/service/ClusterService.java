@@ -28,6 +28,7 @@ import dev.holdfast.v1.ConfirmResponse;
 import dev.holdfast.v1.Role;
 import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.StatusResponse;
+import dev.holdfast.v1.UpdateReport;
 import dev.holdfast.zone.Zone;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -101,6 +102,10 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
         .setFormatVersion(formats.inUse())
         .setNewestFormatVersion(formats.newest())
         .setFormatWaitsFor(formats.waitingFor());
+    UpdateReport updates = node.updates().forCaller(state);
+    if (!updates.equals(UpdateReport.getDefaultInstance())) {
+      status.setUpdates(updates);
+    }
     count(state, status);
     freezes(state.freezes(), status);
     status.setDrainCount(state.drains().inForce(replica.clock().now()).size());

@@ -20,6 +20,7 @@ import dev.holdfast.server.overview.LostPlanners;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.signing.MemberReports;
 import dev.holdfast.server.signing.OutsideParents;
+import dev.holdfast.server.update.UpdateReports;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.server.watch.RecentChanges;
 import dev.holdfast.server.watch.WatchRegistry;
@@ -76,6 +77,7 @@ public final class Services {
       Journal journal,
       BackendHistory backends,
       LostPlanners lostPlanners,
+      UpdateReports updates,
       WaitingNames waiting,
       DriftMonitor drift,
       Refresher refresher,

@@ -4,6 +4,7 @@ import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.lookup.ExtendedError;
 import dev.holdfast.dns.lookup.Rcode;
+import dev.holdfast.dns.message.DnsjavaRecords;
 import dev.holdfast.dns.message.Edns;
 import dev.holdfast.dns.message.Request;
 import dev.holdfast.dns.message.RequestReader;
@@ -15,19 +16,20 @@ import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.tsig.Verification;
 import dev.holdfast.dns.update.UpdateHandler;
 import dev.holdfast.record.Digest;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.LogLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.EDNSOption;
@@ -38,15 +40,17 @@ import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Section;
 
-/// Answers DNS updates. It verifies the signature, carries the update out in the name of the key's
+/// Answers DNS updates. It verifies the signature, queues the update in the name of the key's
 /// owner, and signs the response.
 public final class DnsUpdates implements UpdateHandler {
 
   private static final Logger log = LoggerFactory.getLogger(DnsUpdates.class);
 
-  /// How many updates are carried out at a time. Each takes a thread, and concurrent updates of the
-  /// same name force each other to retry.
-  private static final int CONCURRENT = 64;
+  /// An estimate of the memory for a queued update, without its octets and records.
+  private static final int BYTES_PER_UPDATE = 2048;
+
+  /// A compressed name takes two octets of a message, but is stored in full.
+  private static final int BYTES_PER_RECORD = 768;
 
   private static final int ID_OCTETS = 20;
 
@@ -58,16 +62,22 @@ public final class DnsUpdates implements UpdateHandler {
   private final TsigVerifier signatures;
   private final Predicate<Client> trusted;
   private final UpdateTransaction transaction;
-  private final Semaphore free = new Semaphore(CONCURRENT);
-  private final Executor threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final UpdateQueue queue;
+  private final UpdateRefusals refusals;
   private final LogLimit lines = new LogLimit(System::nanoTime);
 
   /// @param trusted which clients need no signature
   public DnsUpdates(
-      TsigVerifier signatures, Predicate<Client> trusted, UpdateTransaction transaction) {
+      TsigVerifier signatures,
+      Predicate<Client> trusted,
+      UpdateTransaction transaction,
+      UpdateQueue queue,
+      UpdateRefusals refusals) {
     this.signatures = signatures;
     this.trusted = trusted;
     this.transaction = transaction;
+    this.queue = queue;
+    this.refusals = refusals;
   }
 
   /// An update with its sender, as far as that could be identified.
@@ -123,29 +133,60 @@ public final class DnsUpdates implements UpdateHandler {
   }
 
   private CompletableFuture<Reply.Message> carryOut(Received update, String id) {
-    return free.tryAcquire()
-        ? CompletableFuture.supplyAsync(() -> reply(update, outcome(update, id)), threads)
-        : completed(
-            update, UpdateOutcome.failed("more than %d updates at a time".formatted(CONCURRENT)));
+    UpdateTransaction.Order order =
+        transaction.order(
+            update.message(),
+            update.caller(),
+            id,
+            "DNS UPDATE from " + HostAndPort.text(update.client().address()));
+    UpdateQueue.Job job =
+        new UpdateQueue.Job(
+            id,
+            update.caller(),
+            transaction.names(order),
+            bytes(update.message()),
+            decided -> counted(update, outcome(order, decided)));
+    return queue
+        .add(job)
+        .map(later -> later.thenApply(outcome -> reply(update, outcome)))
+        .orElseGet(() -> CompletableFuture.failedFuture(new CancellationException()));
   }
 
-  private UpdateOutcome outcome(Received update, String id) {
+  /// The octets count twice, because the message is kept both as it came and in its parsed form.
+  private static int bytes(Message update) {
+    int records =
+        IntStream.rangeClosed(Section.ZONE, Section.ADDITIONAL)
+            .map(update.getHeader()::getCount)
+            .sum();
+    return BYTES_PER_UPDATE + BYTES_PER_RECORD * records + 2 * update.numBytes();
+  }
+
+  private UpdateOutcome outcome(UpdateTransaction.Order order, Runnable decided) {
     try {
-      return transaction.carryOut(
-          new UpdateTransaction.Order(
-              update.message(),
-              update.caller(),
-              id,
-              "DNS UPDATE from " + HostAndPort.text(update.client().address())));
+      return transaction.carryOut(order, decided);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      return UpdateOutcome.failed("the node is shutting down");
+      return UpdateOutcome.unknown("the node is shutting down");
     } catch (RuntimeException bug) {
       log.error("failed to carry out a DNS UPDATE", bug);
-      return UpdateOutcome.failed("a failure in the node; see its log");
-    } finally {
-      free.release();
+      return UpdateOutcome.BROKEN;
     }
+  }
+
+  /// Counts a refusal for the status. Only identified callers get here, because anybody could
+  /// otherwise raise an alert.
+  private UpdateOutcome counted(Received update, UpdateOutcome outcome) {
+    if (outcome.isRefusal()) {
+      DomainName zone = firstName(update, Section.ZONE).orElse(DomainName.ROOT);
+      refusals.add(update.caller(), zone, firstName(update, Section.UPDATE).orElse(zone), outcome);
+    }
+    return outcome;
+  }
+
+  private static Optional<DomainName> firstName(Received update, int section) {
+    return update.message().getSection(section).stream()
+        .findFirst()
+        .map(record -> DnsjavaRecords.name(record.getName()));
   }
 
   private static Message read(byte[] request) {
@@ -176,7 +217,11 @@ public final class DnsUpdates implements UpdateHandler {
   private static final class UpdateResponse {
 
     private static final int OTHER = 0;
-    private static final int MAX_REASON = 200;
+
+    /// A reason of this length fits into the usual payload beside the longest names and signature.
+    private static final int LONG_REASON = 550;
+
+    private static final int SHORT_REASON = 200;
 
     private UpdateResponse() {}
 
@@ -199,7 +244,7 @@ public final class DnsUpdates implements UpdateHandler {
       }
       if (request.getOPT() != null) {
         response.addRecord(
-            new OPTRecord(Transport.UDP_PAYLOAD_OCTETS, 0, 0, 0, reason(outcome)),
+            new OPTRecord(Transport.UDP_PAYLOAD_OCTETS, 0, 0, 0, reason(outcome, request.getOPT())),
             Section.ADDITIONAL);
       }
       return response.toWire();
@@ -213,7 +258,9 @@ public final class DnsUpdates implements UpdateHandler {
       return response;
     }
 
-    private static List<EDNSOption> reason(UpdateOutcome outcome) {
+    private static List<EDNSOption> reason(UpdateOutcome outcome, OPTRecord offered) {
+      int limit =
+          offered.getPayloadSize() >= Transport.UDP_PAYLOAD_OCTETS ? LONG_REASON : SHORT_REASON;
       String text = outcome.reason();
       int code =
           switch (outcome.rcode()) {
@@ -225,8 +272,7 @@ public final class DnsUpdates implements UpdateHandler {
       return text.isEmpty()
           ? List.of()
           : List.of(
-              new ExtendedErrorCodeOption(
-                  code, text.substring(0, Math.min(text.length(), MAX_REASON))));
+              new ExtendedErrorCodeOption(code, text.substring(0, Math.min(text.length(), limit))));
     }
   }
 }

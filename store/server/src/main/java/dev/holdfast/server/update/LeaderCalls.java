@@ -18,10 +18,10 @@ import java.util.function.Supplier;
 /// has identified.
 ///
 /// @param peers the channels to all members, including this node
-public record LeaderCalls(Supplier<NodeStanding> standing, Peers peers) {
+public record LeaderCalls(Supplier<NodeStanding> standing, Peers peers) implements Leader {
 
-  /// @throws io.grpc.StatusRuntimeException if the transaction fails
-  TransactResponse transact(TransactRequest request, String caller, Duration timeout) {
+  @Override
+  public TransactResponse transact(TransactRequest request, String caller, Duration timeout) {
     NodeStanding here = standing.get();
     Metadata identity = new Metadata();
     identity.put(CallMetadata.CALLER, caller);

@@ -4,6 +4,7 @@ import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.dns.update.UpdateResult;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -15,6 +16,7 @@ import dev.holdfast.v1.RecordSetKey;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.TransactBranch;
 import dev.holdfast.v1.TransactRequest;
+import java.util.Comparator;
 
 /// Builds the transaction for an update.
 final class TransactMessage {
@@ -66,17 +68,20 @@ final class TransactMessage {
   private static boolean mayCover(GuardOverride override, DomainName owner) {
     return override.endpoints().contains(owner)
         || override.endsLease(NeverEmpty.RULE, owner)
-        || override.rules().contains(Guards.SIGNED_ZONE)
+        || (override.rules().contains(Guards.SIGNED_ZONE)
+                || override.rules().contains(MaxEndpointsChanged.RULE))
             && override.endpoints().stream().anyMatch(owner::isWithin);
   }
 
   /// The valid overrides that may cover the changed names. They are selected here, because a DNS
-  /// message has no way to name them.
+  /// message has no way to name them. Those without an end come first, so that leases can always
+  /// end.
   private static Iterable<Long> overrides(State state, UpdateResult.Accepted update) {
     return state.overrides().values().stream()
         .filter(override -> !override.isExpired(state.clock()) && override.usesLeft() > 0)
         .filter(override ->
             update.changed().keySet().stream().anyMatch(owner -> mayCover(override, owner)))
+        .sorted(Comparator.comparing(GuardOverride::hasEnd))
         .map(override -> override.id())
         .limit(MAX_OVERRIDES)
         .toList();

@@ -16,17 +16,23 @@ import dev.holdfast.replica.Applied;
 import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.RefusalText;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
-import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Record;
@@ -37,94 +43,180 @@ import org.xbill.DNS.Section;
 /// If a name has changed since the update was evaluated, the transaction has no effect, and the
 /// update is evaluated again. Each attempt has a request id that is derived from the message, so a
 /// repeated message gets the outcome of the first copy.
+///
+/// A transaction whose response is lost may still be in the log. It is therefore sent again,
+/// unchanged, until the log has decided on its request id. An error before that could be untrue.
 public final class UpdateTransaction {
 
-  /// Clients repeat a message after 2 to 5 seconds.
-  private static final long TIMEOUT_SECONDS = 4;
+  /// No transaction begins later than this after the update's arrival. The search for a lost
+  /// outcome may take as long again.
+  static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private static final long PAUSE_MILLIS = 20;
+  /// How long an update waits for a cluster that decides nothing. Clients repeat a message after 2
+  /// to 5 seconds, and an early error lets them try another node.
+  static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(4);
+
+  private static final Duration PAUSE = Duration.ofMillis(50);
 
   private final Supplier<CompletableFuture<Applied>> upToDate;
   private final Supplier<Applied> answering;
-  private final LeaderCalls leader;
+  private final Leader leader;
+  private final LostAddresses lostAddresses;
+  private final LongSupplier nanos;
+
+  /// When attempts began to fail; empty if the last one has reached a decision. All updates share
+  /// it, so those that have waited through an outage in the queue do not wait for it again.
+  private final AtomicReference<OptionalLong> outageBegan =
+      new AtomicReference<>(OptionalLong.empty());
 
   /// @param upToDate the state with everything that was acknowledged before the call
   /// @param answering the state that this node's DNS answers come from
+  /// @param nanos a clock like [System#nanoTime]
   public UpdateTransaction(
       Supplier<CompletableFuture<Applied>> upToDate,
       Supplier<Applied> answering,
-      LeaderCalls leader) {
+      Leader leader,
+      LostAddresses lostAddresses,
+      LongSupplier nanos) {
     this.upToDate = upToDate;
     this.answering = answering;
     this.leader = leader;
+    this.lostAddresses = lostAddresses;
+    this.nanos = nanos;
   }
 
   /// An update to carry out.
   ///
   /// @param id the same for each copy of the message, and for no other message
   /// @param reason for the audit log
-  record Order(Message message, String caller, String id, String reason) {}
+  record Order(Message message, String caller, String id, String reason, long arrivedNanos) {}
 
-  UpdateOutcome carryOut(Order order) throws InterruptedException {
-    Deadline end = Deadline.after(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    String problem = "other changes kept changing the names of the update; try again";
-    int overtaken = 0;
-    while (!end.isExpired()) {
-      try {
-        Optional<UpdateOutcome> outcome = attempt(order, order.id() + "-" + overtaken, end);
-        if (outcome.isPresent()) {
-          return outcome.get();
-        }
-        overtaken++;
-      } catch (StatusRuntimeException thrown) {
-        Failure failure = Failure.of(thrown);
-        Optional<UpdateOutcome> refusal = refusal(failure);
-        if (refusal.isPresent()) {
-          return refusal.get();
-        }
-        problem = failure.message();
-        Thread.sleep(PAUSE_MILLIS);
-      } catch (ExecutionException | TimeoutException unconfirmed) {
-        problem = "this node has no contact to a majority of the nodes";
-        Thread.sleep(PAUSE_MILLIS);
+  /// The result of one attempt.
+  private sealed interface Attempt {
+
+    /// @param revision this node must answer DNS from it before the response is sent
+    record Decided(UpdateOutcome outcome, long revision) implements Attempt {
+      Decided(UpdateOutcome error) {
+        this(error, 0);
       }
     }
-    return UpdateOutcome.failed(problem);
+
+    /// A name has changed since it was read.
+    record Overtaken() implements Attempt {}
+
+    /// The leader works, but the caller is at one of its limits.
+    record Busy(String problem, Duration pause) implements Attempt {}
+
+    /// The cluster has decided nothing, and no transaction is under way.
+    record Failed(String problem) implements Attempt {}
   }
 
-  /// Empty if a name has changed since it was read.
-  private Optional<UpdateOutcome> attempt(Order order, String id, Deadline end)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    State state =
-        upToDate.get().get(end.timeRemaining(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS).state();
+  Order order(Message message, String caller, String id, String reason) {
+    return new Order(message, caller, id, reason, nanos.getAsLong());
+  }
+
+  /// The names at which `order` keeps its place in the queue. A name that the caller may not write
+  /// is paired with the caller, so that it cannot hold up the updates of the name's owners.
+  Set<?> names(Order order) {
+    State state = answering.get().state();
+    return Stream.of(Section.PREREQ, Section.UPDATE)
+        .flatMap(section -> order.message().getSection(section).stream())
+        .map(record -> endpoint(state, order, record))
+        .map(name ->
+            Permissions.judge(state, order.caller(), Role.OPERATOR, new Area.Name(name)).isEmpty()
+                ? name
+                : Map.entry(name, order.caller()))
+        .collect(Collectors.toSet());
+  }
+
+  /// After a success, waits until this node answers with it: clients read back what they wrote.
+  ///
+  /// @param decided is called before that wait
+  UpdateOutcome carryOut(Order order, Runnable decided) throws InterruptedException {
+    Attempt.Decided decision = decide(order);
+    decided.run();
+    long began = nanos.getAsLong();
+    while (answering.get().state().revision() < decision.revision() && !hasPassed(TIMEOUT, began)) {
+      Thread.sleep(2);
+    }
+    return decision.outcome();
+  }
+
+  private boolean hasPassed(Duration time, long sinceNanos) {
+    return nanos.getAsLong() - sinceNanos >= time.toNanos();
+  }
+
+  private Attempt.Decided decide(Order order) throws InterruptedException {
+    String problem = "it has waited %d s behind other updates".formatted(TIMEOUT.toSeconds());
+    int overtaken = 0;
+    while (!hasPassed(TIMEOUT, order.arrivedNanos())) {
+      switch (attempt(order, order.id() + "-" + overtaken)) {
+        case Attempt.Decided decided -> {
+          outageBegan.set(OptionalLong.empty());
+          return decided;
+        }
+        case Attempt.Overtaken _ -> {
+          problem = "other changes kept changing the names of the update";
+          overtaken++;
+        }
+        case Attempt.Busy busy -> {
+          problem = busy.problem();
+          Thread.sleep(busy.pause().plus(PAUSE));
+        }
+        case Attempt.Failed failed -> {
+          problem = failed.problem();
+          if (hasPassed(OUTAGE_TIMEOUT, noteOutage())
+              && hasPassed(OUTAGE_TIMEOUT, order.arrivedNanos())) {
+            return new Attempt.Decided(UpdateOutcome.failed(problem));
+          }
+          Thread.sleep(PAUSE);
+        }
+      }
+    }
+    return new Attempt.Decided(UpdateOutcome.failed(problem));
+  }
+
+  /// Returns when the outage began.
+  private long noteOutage() {
+    return outageBegan.updateAndGet(began -> OptionalLong.of(began.orElseGet(nanos))).orElseThrow();
+  }
+
+  private Attempt attempt(Order order, String id) throws InterruptedException {
+    State state;
+    try {
+      state = upToDate.get().get(OUTAGE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS).state();
+    } catch (ExecutionException | TimeoutException unconfirmed) {
+      return new Attempt.Failed("this node has no contact to a majority of the nodes");
+    }
     Optional<Refusal> forbidden = forbidden(state, order);
     if (forbidden.isPresent()) {
-      return Optional.of(UpdateOutcome.refused(RefusalText.of(forbidden.get())));
+      return refused(forbidden.get());
     }
     Optional<Outcome> earlier =
         state.requests().find(id).map(repeated -> repeated.reply().outcome());
     if (earlier.isPresent()) {
-      return outcome(
-          Disclosure.of(
-              Permissions.disclosed(earlier.get(), state, order.caller()), state, order.caller()));
+      return repeated(earlier.get(), state, order.caller());
     }
     return switch (UpdateEvaluation.evaluate(state.zones(), order.message())) {
       case UpdateResult.Rejected rejected ->
-          Optional.of(new UpdateOutcome(rejected.rcode(), rejected.reason()));
+          new Attempt.Decided(new UpdateOutcome(rejected.rcode(), rejected.reason()));
       case UpdateResult.Accepted accepted ->
-          accepted.changed().isEmpty() || transact(state, accepted, order, id, end)
-              ? Optional.of(UpdateOutcome.done(accepted.ignored()))
-              : Optional.empty();
+          accepted.changed().isEmpty()
+              ? new Attempt.Decided(UpdateOutcome.done(accepted.ignored()), state.revision())
+              : transact(state, accepted, order, id);
     };
   }
 
-  private static Optional<UpdateOutcome> outcome(Outcome earlier) {
-    return switch (earlier) {
-      case Outcome.Refused refused ->
-          Optional.of(UpdateOutcome.refused(RefusalText.of(refused.refusals().getFirst())));
-      case Outcome.Transacted made when !made.held() -> Optional.empty();
-      default -> Optional.of(UpdateOutcome.DONE);
+  private static Attempt repeated(Outcome earlier, State state, String caller) {
+    return switch (Disclosure.of(Permissions.disclosed(earlier, state, caller), state, caller)) {
+      case Outcome.Refused refused -> refused(refused.refusals().getFirst());
+      case Outcome.Transacted made when !made.held() -> new Attempt.Overtaken();
+      default -> new Attempt.Decided(UpdateOutcome.DONE, state.revision());
     };
+  }
+
+  private static Attempt refused(Refusal refusal) {
+    return new Attempt.Decided(UpdateOutcome.refused(RefusalText.of(refusal), refusal.rule()));
   }
 
   /// Checks the caller's roles. The leader checks them too, but without this check the answers to
@@ -156,41 +248,67 @@ public final class UpdateTransaction {
         .orElse(owner);
   }
 
-  /// Returns whether all names were still the same. After a change, waits until this node answers
-  /// with it: clients read back what they wrote.
-  private boolean transact(
-      State state, UpdateResult.Accepted update, Order order, String id, Deadline end)
+  private Attempt transact(State state, UpdateResult.Accepted update, Order order, String id)
       throws InterruptedException {
     RequestHeader header =
         RequestHeader.newBuilder().setRequestId(id).setReason(order.reason()).build();
-    TransactResponse response =
-        leader.transact(
-            TransactMessage.of(state, update, header),
-            order.caller(),
-            Duration.ofNanos(end.timeRemaining(TimeUnit.NANOSECONDS)));
-    while (response.getComparisonsHeld()
-        && answering.get().index() < response.getHeader().getLogIndex()
-        && !end.isExpired()) {
-      Thread.sleep(1);
+    TransactRequest request = TransactMessage.of(state, update, header);
+    long began = nanos.getAsLong();
+    boolean mayBeInLog = false;
+    while (true) {
+      try {
+        TransactResponse response = leader.transact(request, order.caller(), OUTAGE_TIMEOUT);
+        if (!response.getComparisonsHeld()) {
+          return new Attempt.Overtaken();
+        }
+        long revision = response.getHeader().getRevision();
+        lostAddresses.examine(state, update.changed(), order.caller(), revision);
+        return new Attempt.Decided(UpdateOutcome.done(update.ignored()), revision);
+      } catch (StatusRuntimeException thrown) {
+        Failure failure = Failure.of(thrown);
+        mayBeInLog |= failure instanceof Failure.OutcomeUnknown;
+        if (!mayBeInLog || isDecidedByLog(failure)) {
+          return failed(failure);
+        }
+        if (hasPassed(TIMEOUT, began)) {
+          return new Attempt.Decided(UpdateOutcome.unknown(failure.message()));
+        }
+        Thread.sleep(PAUSE);
+      }
     }
-    return response.getComparisonsHeld();
   }
 
-  /// Empty if another try may succeed.
-  private static Optional<UpdateOutcome> refusal(Failure failure) {
+  private static boolean isDecidedByLog(Failure failure) {
     return switch (failure) {
-      // A copy of the message was faster; the next try finds its outcome.
-      case Failure.Refused refused
-          when refused.refusals().getFirst().getRule().equals(Rule.REQUEST_ID_REUSED) ->
-          Optional.empty();
-      case Failure.Refused _, Failure.NotPermitted _, Failure.Unauthenticated _ ->
-          Optional.of(UpdateOutcome.refused(failure.message()));
-      case Failure.InvalidInput _ -> Optional.of(UpdateOutcome.refused(failure.message()));
-      case Failure.Throttled _, Failure.OverLimit _, Failure.Broken _ ->
-          Optional.of(UpdateOutcome.failed(failure.message()));
-      case Failure.Unavailable _, Failure.TlsMismatch _, Failure.TooLate _ -> Optional.empty();
-      case Failure.OutcomeUnknown _, Failure.OutcomeForgotten _ -> Optional.empty();
-      case Failure.NotFound _, Failure.HistoryGone _, Failure.AuditGone _ -> Optional.empty();
+      case Failure.Refused refused -> refused.header().isPresent();
+      case Failure.NotPermitted denied -> denied.header().isPresent();
+      case Failure.Throttled _ -> true;
+      default -> false;
+    };
+  }
+
+  private static Attempt failed(Failure failure) {
+    String reason = failure.message();
+    return switch (failure) {
+      case Failure.Refused refused -> {
+        String rule = refused.refusals().getFirst().getRule();
+        // A copy of the message was faster at another node; the next attempt finds its outcome.
+        yield rule.equals(Rule.REQUEST_ID_REUSED)
+            ? new Attempt.Busy(reason, Duration.ZERO)
+            : new Attempt.Decided(UpdateOutcome.refused(reason, rule));
+      }
+      case Failure.NotPermitted _, Failure.Unauthenticated _, Failure.InvalidInput _ ->
+          new Attempt.Decided(UpdateOutcome.refused(reason));
+      case Failure.OverLimit limit when limit.retryAfter().isPresent() ->
+          new Attempt.Busy(reason, limit.retryAfter().orElseThrow());
+      case Failure.Throttled _, Failure.OverLimit _ ->
+          new Attempt.Decided(UpdateOutcome.failed(reason));
+      case Failure.OutcomeUnknown _, Failure.OutcomeForgotten _, Failure.Broken _ ->
+          new Attempt.Decided(UpdateOutcome.unknown(reason));
+      case Failure.Unavailable _, Failure.TlsMismatch _, Failure.TooLate _ ->
+          new Attempt.Failed(reason);
+      case Failure.NotFound _, Failure.HistoryGone _, Failure.AuditGone _ ->
+          new Attempt.Failed(reason);
     };
   }
 }
