@@ -37,6 +37,7 @@ public final class TargetPass {
   private final HoldfastClient client;
   private final StoreReader store;
   private final TargetReports reports;
+  private final ReadBack readBack;
   private final SettledGenerations settled = new SettledGenerations(System::nanoTime);
   private final RefusedChanges refused = new RefusedChanges(System::nanoTime);
   private final Map<DomainName, TargetChange> waiting = new LinkedHashMap<>();
@@ -68,6 +69,7 @@ public final class TargetPass {
     this.zone = zone;
     this.repair = repair;
     this.client = client;
+    this.readBack = new ReadBack(target);
     this.store = new StoreReader(client, target, zone);
     this.reports = new TargetReports(client, target.name(), zone);
   }
@@ -108,7 +110,7 @@ public final class TargetPass {
       if (changes.isEmpty()) {
         return summary(written, notices, impossible);
       }
-      Target.Result result = write(changes);
+      Target.Result result = write(changes, notices);
       impossible.putAll(result.refused());
       written += result.written().size();
       if (!result.overtaken()) {
@@ -129,7 +131,7 @@ public final class TargetPass {
     if (changed.isEmpty()) {
       reports.report(
           target.answersAtOnce()
-              ? TargetReports.generations(held)
+              ? completeGenerations(held)
               : settled.of(held, target.underWay(zone)));
     }
     List<TargetChange> changes = changes(held, changed, notices);
@@ -141,9 +143,28 @@ public final class TargetPass {
     return changes;
   }
 
-  private Target.Result write(List<TargetChange> changes) {
+  private Map<DomainName, Long> completeGenerations(TargetZone held) {
+    Map<DomainName, Long> generations = TargetReports.generations(held);
+    generations.keySet().removeIf(owner -> readBack.notice(owner, held).isPresent());
+    return generations;
+  }
+
+  /// `confirmed` without the changes that the target has not wholly stored. Each of these gets a
+  /// notice.
+  private Target.Result verified(Target.Result confirmed, Set<String> notices) {
+    TargetZone held = readBack.after(confirmed.written(), copy.orElseThrow());
+    copy = Optional.of(held);
+    List<TargetChange> stored = new ArrayList<>();
+    for (TargetChange change : confirmed.written()) {
+      readBack.notice(change.owner(), held).ifPresentOrElse(notices::add, () -> stored.add(change));
+    }
+    return new Target.Result(stored, confirmed.overtaken(), confirmed.refused());
+  }
+
+  private Target.Result write(List<TargetChange> changes, Set<String> notices) {
     Target.Result result = target.write(zone, changes);
-    if (target.answersAtOnce()) {
+    if (target.answersAtOnce() && !result.written().isEmpty()) {
+      result = verified(result, notices);
       reports.report(result.written(), Optional.empty());
     }
     refused.add(changes, result.refused());
@@ -185,15 +206,15 @@ public final class TargetPass {
   /// After an exception, no changes wait any more, and the caller has to queue the whole zone.
   Summary writeTurn(List<TargetChange> preferred) {
     List<TargetChange> turn = target.turn(zone, preferred);
+    Set<String> notices = new LinkedHashSet<>();
     Target.Result result;
     try {
-      result = write(turn);
+      result = write(turn, notices);
     } catch (RuntimeException failure) {
       waiting.clear();
       throw failure;
     }
     turn.forEach(change -> waiting.remove(change.owner()));
-    Set<String> notices = new LinkedHashSet<>();
     overtakenTurns = result.overtaken() ? overtakenTurns + 1 : 0;
     if (overtakenTurns == ROUNDS) {
       overtakenTurns = 0;
@@ -278,7 +299,9 @@ public final class TargetPass {
     Map<DomainName, Refusal> refusals = guard.refusals(held, differences);
     List<TargetChange> changes = new ArrayList<>();
     for (Difference difference : differences) {
-      boolean edited = difference.kind() == Difference.Kind.EDITED;
+      boolean edited =
+          difference.kind() == Difference.Kind.EDITED
+              && readBack.notice(difference.owner(), held).isEmpty();
       if (edited) {
         notices.add(edit(difference));
       }

@@ -58,6 +58,7 @@ final class AdoptZones extends ClusterCommand {
       if (confirmed) {
         TargetPass.Summary summary = adoption.adopt();
         summary.notices().forEach(console::note);
+        refused |= !summary.notices().isEmpty() && adoption.compare().getEndpointsCount() > 0;
         console.note(
             "%s is adopted at %s: %s written."
                 .formatted(zone, target, Texts.counted(summary.written(), "endpoint")));
