@@ -27,6 +27,7 @@ import dev.holdfast.v1.ListConditionsResponse;
 import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListZoneSummariesRequest;
 import dev.holdfast.v1.NameCondition;
+import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.OutcomeServiceGrpc;
 import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
@@ -43,6 +44,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: a refusal or a repeated request contains nothing that its caller may not read.
 class DisclosureTest {
@@ -288,6 +291,36 @@ class DisclosureTest {
       assertThat(service.previewAction(rollBack.build()).toString())
           .contains("not-permitted")
           .doesNotContain("merger");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"geo.example.", "own.other."})
+  void thePreviewOfAnAliasShowsVariantsOnlyToReadersOfItsTarget(String target) {
+    var varied = Planner.set("geo.example.", "A", "192.0.2.7").toBuilder();
+    varied.addVariantsBuilder().addSubnets("10.9.0.0/16").addValues("10.9.0.1");
+    one.node()
+        .recordSets()
+        .putRecordSets(
+            PutRecordSetsRequest.newBuilder()
+                .addRecordSets(varied)
+                .addRecordSets(Planner.set("own.other.", "CNAME", "geo.example."))
+                .build());
+    var alias = Planner.endpoint("shop.other.").toBuilder();
+    alias.getDefinitionBuilder().addAliasesBuilder().setType("A").setTarget(target);
+    long plan =
+        one.node()
+            .plans()
+            .openPlan(OpenPlanRequest.newBuilder().setStatesDefinitions(true).build())
+            .getGeneration();
+    one.planner().seal(plan, alias.build());
+    DiffPlanRequest diff = DiffPlanRequest.newBuilder().setGeneration(plan).build();
+
+    assertThat(one.node().plans().diffPlan(diff).toString()).contains("10.9.0.0/16", "10.9.0.1");
+    try (RunningNode.Connection other = one.node().connectAs("stranger")) {
+      assertThat(PlanServiceGrpc.newBlockingStub(other.channel()).diffPlan(diff).toString())
+          .contains("192.0.2.7")
+          .doesNotContain("10.9.");
     }
   }
 }

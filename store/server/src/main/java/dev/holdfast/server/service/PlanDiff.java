@@ -12,6 +12,7 @@ import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.server.translation.DefinitionMessages;
+import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Refusals;
@@ -60,12 +61,17 @@ record PlanDiff(
     PlanPreview.Verdict verdict = preview.at(owner);
     PlannedChange change = preview.changeAt(owner);
 
+    RecordSets shown =
+        Disclosure.previewed(
+            change.after(),
+            state.zones().at(owner),
+            state.zones(),
+            RetirementService.readable(state));
     EndpointDiff.Builder diff =
         EndpointDiff.newBuilder()
             .setName(owner.toString())
             .setPlanned(
-                DefinitionMessages.planned(
-                    owner, change.after().contents(), Intent.of(change.after().definition())))
+                DefinitionMessages.planned(owner, shown, Intent.of(change.after().definition())))
             .setOutcome(outcome(verdict))
             .setRejected(rejected(owner))
             .setChangesContent(change.changesRecords())
