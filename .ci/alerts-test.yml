@@ -17,6 +17,19 @@ tests:
           - exp_labels: {severity: ticket, job: holdfast, instance: n1}
             exp_annotations: {summary: 'n1 is 20k log entries behind', runbook: runbook.md#HoldfastNodeBehind}
 
+  - name: the clock of a node jumps ahead
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_clock_jump_seconds{instance="n1"}', values: '0 7200x5'}
+      - {series: 'holdfast_clock_jump_seconds{instance="n2"}', values: '0x6'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: HoldfastClockJumped, exp_alerts: []}
+      - eval_time: 3m
+        alertname: HoldfastClockJumped
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: 'The clock of n1 has jumped ahead by 2h 0m 0s', runbook: runbook.md#HoldfastClockJumped}
+
   - name: a node cannot apply a log entry
     interval: 1m
     input_series:

@@ -80,6 +80,14 @@ groups:
           summary: 'The clock of {{ $labels.instance }} is off by {{ $value | humanizeDuration }}'
           runbook: runbook.md#HoldfastClockWrong
 
+      - alert: HoldfastClockJumped
+        expr: holdfast_clock_jump_seconds > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The clock of {{ $labels.instance }} has jumped ahead by {{ $value | humanizeDuration }}'
+          runbook: runbook.md#HoldfastClockJumped
+
       - alert: HoldfastCertificateEnds
         expr: holdfast_certificate_end_timestamp_seconds - time() < 14 * 86400
         labels: {severity: ticket}

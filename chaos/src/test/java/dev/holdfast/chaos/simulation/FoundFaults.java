@@ -63,7 +63,7 @@ final class FoundFaults {
                 edit(
                     REPLICA + "clock/StoreClock.java",
                     "later(median.minus(TOLERANCE), earlier(own, median.plus(TOLERANCE)))",
-                    "own"))
+                    "wall.instant()"))
             .from(17),
         Mutation.of(
                 "a change that changes nothing is an entry in the history",

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,8 +61,8 @@ class ClockTest {
   void storeTimeAdvancesAfterAClockWasAhead() {
     try (Cluster cluster = Cluster.unstarted(folder, List.of("n1"))) {
       InstantSource clock = clock("n1");
-      cluster.start("n1", clock);
       offsets.get("n1").set(DAY);
+      cluster.start("n1", clock);
       cluster.submit(put(1));
       Instant ahead = cluster.node("n1").applied().state().clock();
       cluster.stop("n1");
@@ -73,6 +74,31 @@ class ClockTest {
 
       assertThat(then).isAfter(ahead).isBefore(ahead.plus(TestTimeouts.WAIT));
       assertThat(cluster.node("n1").applied().state().clock()).isAfter(then);
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void aJumpOfAllClocksDoesNotMoveTheStoresTime() {
+    try (Cluster cluster = Cluster.unstarted(folder, Cluster.NODES)) {
+      Cluster.NODES.forEach(node -> cluster.start(node, clock(node)));
+      cluster.submit(put(1));
+
+      offsets.values().forEach(offset -> offset.set(DAY));
+      await()
+          .atMost(TestTimeouts.WAIT)
+          .untilAsserted(() ->
+              assertThat(Cluster.NODES)
+                  .allSatisfy(node -> {
+                    assertThat(cluster.node(node).clock().rightMembers()).hasSize(2);
+                    assertThat(cluster.node(node).clock().warning().orElseThrow())
+                        .contains("has jumped");
+                  }));
+
+      assertThat(Cluster.NODES)
+          .allSatisfy(node ->
+              assertThat(cluster.node(node).clock().now())
+                  .isBefore(Instant.now().plus(StoreClock.TOLERANCE).plusSeconds(1)));
     }
   }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,7 +140,8 @@ class OldCopyTest {
                 cluster.config(node),
                 KnownNodeIds.read(own),
                 seen,
-                MemberClocks.alone(node, InstantSource.system()))) {
+                new MemberClocks(
+                    node, InstantSource.system(), System::nanoTime, () -> Set.of(node)))) {
       await()
           .atMost(TestTimeouts.WAIT)
           .until(() ->

@@ -41,20 +41,26 @@ final class MemoryReplica implements Replica {
 
   private final StoreClock clock;
   private volatile Duration skipped = Duration.ZERO;
+  private volatile Duration wrongBy = Duration.ZERO;
 
   /// @param others ids of the other members
   MemoryReplica(String node, String... others) {
     this.node = node;
-    this.clock = StoreClock.alone(node, this::now);
+    this.clock = StoreClock.alone(node, this::now, () -> System.nanoTime() + skipped.toNanos());
     this.members = new FixedMembers(Stream.concat(Stream.of(node), Stream.of(others)).toList());
     lead();
   }
 
   private Instant now() {
-    return Instant.now().plus(skipped);
+    return Instant.now().plus(skipped).plus(wrongBy);
   }
 
-  /// Moves the clock ahead.
+  /// Sets the wall clock wrong, while no time passes.
+  void setClockAhead(Duration time) {
+    wrongBy = time;
+  }
+
+  /// Lets time pass.
   void skip(Duration time) {
     skipped = skipped.plus(time);
   }
@@ -105,7 +111,7 @@ final class MemoryReplica implements Replica {
 
   private synchronized Committed apply(Request request) {
     State before = applied.state();
-    var step = Protocol.apply(before, request, now());
+    var step = Protocol.apply(before, request, clock.stamp(() -> {}));
     applied = new Applied(applied.index() + 1, step.state());
     clock.reached(step.state().clock());
     listeners.forEach(listener -> listener.accept(Step.of(before, request, step)));

@@ -30,12 +30,15 @@ import dev.holdfast.server.drift.CommitProgress;
 import dev.holdfast.server.drift.HeadSurvey;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.translation.SourceRequests;
+import dev.holdfast.server.translation.Times;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AcceptVersionsRequest;
 import dev.holdfast.v1.AcceptedVersion;
 import dev.holdfast.v1.CheckCommitRequest;
 import dev.holdfast.v1.CheckCommitResponse;
 import dev.holdfast.v1.CommitAncestry;
+import dev.holdfast.v1.DrainRequest;
+import dev.holdfast.v1.DrainServiceGrpc;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.DriftSummary;
@@ -55,6 +58,7 @@ import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.ReportedZone;
+import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SampledFiles;
 import dev.holdfast.v1.SourceHead;
 import dev.holdfast.v1.VersionOffer;
@@ -174,6 +178,37 @@ class SourcesTest {
     assertThat(last.contents().isEmpty()).isTrue();
     assertThat(last.endpoint().orElseThrow().live().change().reason())
         .contains("commit bbbbbbbb by Ada");
+  }
+
+  @Test
+  void aClockThatJumpsAheadEndsNoDrainAndRetiresNoName() {
+    allowRetiring();
+    dns.offer("", "a", files(ZONE, 1).addAllAdded(NAMES));
+    dns.offer("", "ab", files(ZONE, 2).addLeft("a.example."));
+    Command retire = new Command.Retire("dns", DomainName.of(ZONE));
+    change(retire);
+    DrainServiceGrpc.newBlockingStub(one.node().channel())
+        .drain(
+            DrainRequest.newBuilder()
+                .setHeader(RequestHeader.newBuilder().setReason("repair"))
+                .addNetworks("192.0.2.9")
+                .setValidFor(Times.message(Duration.ofMinutes(10)))
+                .build());
+
+    one.replica().setClockAhead(Duration.ofDays(365));
+    change(retire);
+
+    assertThat(causes()).containsExactly(DRIFT_CAUSE_RETIRING);
+    assertThat(state().drains().inForce(state().clock())).hasSize(1);
+    assertThat(overview()).contains("its clock has jumped");
+    assertThat(one.node().currentMetrics())
+        .containsPattern("holdfast_clock_jump_seconds 3\\.15\\d*E7");
+
+    pass(11);
+    change(retire);
+
+    assertThat(causes()).isEmpty();
+    assertThat(state().drains().inForce(state().clock())).isEmpty();
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.cluster;
 
+import dev.holdfast.replica.clock.WallTime;
 import dev.holdfast.replica.storage.FolderState;
-import java.time.Instant;
 
 /// A message between nodes, with the sender's own data.
 ///
@@ -10,4 +10,4 @@ import java.time.Instant;
 /// @param clock the sender's clock
 /// @param folder the sender's folder state
 record Envelope(
-    int from, int epoch, Instant clock, long sentNanos, FolderState folder, Message message) {}
+    int from, int epoch, WallTime clock, long sentNanos, FolderState folder, Message message) {}

@@ -237,8 +237,7 @@ public final class Member {
 
   void send(int to, Message message) {
     FolderState folder = disk.folder(consensus.committed());
-    Envelope letter =
-        new Envelope(id, cluster.voteEpoch(id), clock.now(), nanos(), folder, message);
+    Envelope letter = new Envelope(id, cluster.voteEpoch(id), time.own(), nanos(), folder, message);
     Member receiver = cluster.member(to);
     cluster
         .network()

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.cluster;
 
 import dev.holdfast.replica.clock.MemberClocks;
 import dev.holdfast.replica.clock.StoreClock;
+import dev.holdfast.replica.clock.WallTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,11 +27,16 @@ final class NodeStoreClock {
   }
 
   /// Another node's clock showed this when it sent a message.
-  void read(int from, Instant clock, long sentNanos) {
+  void read(int from, WallTime clock, long sentNanos) {
     long now = member.nanos();
     if (now - sentNanos <= TIMEOUT_NANOS) {
       clocks.read(Member.name(from), Optional.of(clock), sentNanos, now);
     }
+    store.acceptCorrection();
+  }
+
+  WallTime own() {
+    return clocks.own();
   }
 
   /// This node has applied an entry, after which the state's clock shows this.

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -24,11 +25,12 @@ public final class MemberClocks {
   private static final Duration KEPT = Duration.ofMinutes(1);
 
   /// @param clock absent where the member runs a release that does not send its clock
-  private record Reading(Optional<Instant> clock, long atNanos) {}
+  private record Reading(Optional<WallTime> clock, long atNanos) {}
 
   private final String self;
   private final InstantSource wall;
   private final LongSupplier nanos;
+  private final ClockJumps jumps;
   private final Supplier<? extends Set<String>> voters;
   private final Map<String, Reading> readings = new ConcurrentHashMap<>();
 
@@ -41,10 +43,22 @@ public final class MemberClocks {
     this.wall = wall;
     this.nanos = nanos;
     this.voters = voters;
+    this.jumps = new ClockJumps(wall.instant(), nanos);
+  }
+
+  /// This node's clock.
+  public WallTime own() {
+    Instant shown = wall.instant();
+    return new WallTime(shown, jumps.in(shown));
+  }
+
+  /// Takes the jump in `own` as a correction.
+  void accept(WallTime own) {
+    jumps.accept(own.shown());
   }
 
   /// Stores a member's clock, read between two moments of the monotonic clock.
-  public void read(String member, Optional<Instant> clock, long sentNanos, long receivedNanos) {
+  public void read(String member, Optional<WallTime> clock, long sentNanos, long receivedNanos) {
     readings.put(member, new Reading(clock, sentNanos + (receivedNanos - sentNanos) / 2));
     synchronized (this) {
       notifyAll();
@@ -55,10 +69,14 @@ public final class MemberClocks {
   /// clock that is behind only delays expiry. Absent where the answers, with this node, are no
   /// majority.
   public Optional<Instant> median() {
+    return median(WallTime::shown);
+  }
+
+  Optional<Instant> median(Function<WallTime, Instant> time) {
     Set<String> all = voters.get();
     List<Instant> clocks = new ArrayList<>(all.size());
     for (String voter : all) {
-      clock(voter).ifPresent(clocks::add);
+      clock(voter).map(time).ifPresent(clocks::add);
     }
     Collections.sort(clocks);
     return clocks.size() > all.size() / 2
@@ -72,15 +90,16 @@ public final class MemberClocks {
         .filter(voter -> !voter.equals(self))
         .filter(voter ->
             clock(voter)
+                .map(WallTime::shown)
                 .filter(clock -> Duration.between(time, clock).abs().compareTo(tolerance) <= 0)
                 .isPresent())
         .sorted()
         .toList();
   }
 
-  private Optional<Instant> clock(String voter) {
+  private Optional<WallTime> clock(String voter) {
     if (voter.equals(self)) {
-      return Optional.of(wall.instant());
+      return Optional.of(own());
     }
     return reading(voter)
         .flatMap(reading ->
@@ -125,9 +144,4 @@ public final class MemberClocks {
   }
 
   private static final long ASK_AGAIN_MILLIS = 100;
-
-  /// Only this node's own clock, for a store of one node.
-  public static MemberClocks alone(String self, InstantSource wall) {
-    return new MemberClocks(self, wall, System::nanoTime, () -> Set.of(self));
-  }
 }

@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /// The store's time: the leader stamps log entries with it, and every node compares expiry times
@@ -15,6 +17,9 @@ import java.util.function.LongSupplier;
 /// If an earlier stamp is ahead, because a leader's clock once was, the time continues from that
 /// stamp by the monotonic clock, so that things expire after their given duration. It then runs a
 /// tenth slower, until both meet again.
+///
+/// Each clock counts without its jumps ahead, because one bad time server can move all clocks at
+/// once, and what has expired does not come back.
 public final class StoreClock {
 
   /// How far a clock may be from the members' median. Clocks that are kept right differ by
@@ -57,8 +62,8 @@ public final class StoreClock {
   }
 
   /// The clock of a store that has only one node.
-  public static StoreClock alone(String node, InstantSource wall) {
-    return new StoreClock(wall, System::nanoTime, MemberClocks.alone(node, wall));
+  public static StoreClock alone(String node, InstantSource wall, LongSupplier nanos) {
+    return new StoreClock(wall, nanos, new MemberClocks(node, wall, nanos, () -> Set.of(node)));
   }
 
   /// Called with the state's clock after each change of it. One thread at a time.
@@ -73,7 +78,23 @@ public final class StoreClock {
 
   /// The store's time.
   public Instant now() {
-    return later(timeOfDay(), goingOn());
+    return later(nearMedian(WallTime::steady), goingOn());
+  }
+
+  /// Accepts the jump of a clock that was behind the store's time before it, as after a start
+  /// without a battery.
+  public void acceptCorrection() {
+
+    WallTime own = members.own();
+    if (own.jump().isPositive()
+        && own.steady().plus(ClockJumps.LEAST.dividedBy(2)).isBefore(later(now(), FIRST_STAMP))) {
+      members.accept(own);
+    }
+  }
+
+  /// The jump of this node's clock that the store's time has not followed.
+  public Duration jump() {
+    return members.own().jump();
   }
 
   /// The stamp of a log entry that this node appends as the leader. Only one thread may call this.
@@ -88,21 +109,25 @@ public final class StoreClock {
     long at = nanos.getAsLong();
     Instant last = goingOn();
     if (heard || last.isBefore(FIRST_STAMP)) {
-      confirmed = Optional.of(new Reached(timeOfDay(), at));
+      confirmed = Optional.of(new Reached(nearMedian(WallTime::steady), at));
       return now();
     }
     Reached from = confirmed.orElseGet(() -> new Reached(last, at));
     confirmed = Optional.of(from);
     Instant most = from.stamp().plusNanos(at - from.nanos()).plus(TOLERANCE);
-    return later(last, earlier(wall.instant(), most));
+    return later(last, earlier(members.own().steady(), most));
   }
 
   /// The time of day: this node's clock, held within the tolerance of the members' median. Without
   /// a median, because too few answer, it is this node's clock alone.
   public Instant timeOfDay() {
-    Instant own = wall.instant();
+    return nearMedian(WallTime::shown);
+  }
+
+  private Instant nearMedian(Function<WallTime, Instant> time) {
+    Instant own = time.apply(members.own());
     return members
-        .median()
+        .median(time)
         .map(median -> later(median.minus(TOLERANCE), earlier(own, median.plus(TOLERANCE))))
         .orElse(own);
   }
@@ -125,6 +150,12 @@ public final class StoreClock {
       return Optional.of(
           "its clock is %s what most members' clocks say, and at most %d s are allowed; set it"
               .formatted(words(off.get()), TOLERANCE.toSeconds()));
+    }
+    Duration jump = jump();
+    if (jump.isPositive()) {
+      return Optional.of(
+          "its clock has jumped %d s ahead, which the store's time ignores so that nothing ends early; set the clock if it is wrong, or restart the node if it is right"
+              .formatted(jump.plusMillis(500).toSeconds()));
     }
     return Optional.of(storeAhead())
         .filter(StoreClock::isBeyondTolerance)

@@ -452,7 +452,7 @@ public final class RatisReplica implements Replica {
                       alarms,
                       data.acquaintances(),
                       data.seen(),
-                      clock,
+                      clocks::own,
                       memory.get().maxOctets())));
       members = raft.members(completions);
       follow(data);

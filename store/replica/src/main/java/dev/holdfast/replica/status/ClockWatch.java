@@ -51,6 +51,7 @@ public final class ClockWatch implements AutoCloseable {
   }
 
   private void look() {
+    clock.acceptCorrection();
     warn(clock.warning());
     if (clock.isOff() && leads.getAsBoolean()) {
       handOver(clock.rightMembers());

@@ -2,6 +2,7 @@ package dev.holdfast.replica.status;
 
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.clock.MemberClocks;
+import dev.holdfast.replica.clock.WallTime;
 import dev.holdfast.replica.codec.VitalsFormat.Vitals;
 import dev.holdfast.replica.codec.VitalsFormat.VitalsRequest;
 import dev.holdfast.replica.port.NodeChannels;
@@ -162,9 +163,12 @@ public final class MemberStatusClient implements AutoCloseable {
   private void readClock(String node, Future<Vitals> call, long sentNanos, long receivedNanos) {
     if (call.state() == Future.State.SUCCESS && call.resultNow().getNode().equals(node)) {
       long millis = call.resultNow().getUnixMillis();
+      Duration jump = Duration.ofMillis(call.resultNow().getJumpMillis());
       clocks.read(
           node,
-          millis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis)),
+          millis == 0
+              ? Optional.empty()
+              : Optional.of(new WallTime(Instant.ofEpochMilli(millis), jump)),
           sentNanos,
           receivedNanos);
     }

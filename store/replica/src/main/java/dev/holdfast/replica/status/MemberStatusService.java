@@ -6,6 +6,7 @@ import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.checkup.Alarm;
 import dev.holdfast.replica.checkup.OwnAlarms;
 import dev.holdfast.replica.checkup.StateSums;
+import dev.holdfast.replica.clock.WallTime;
 import dev.holdfast.replica.codec.StateSum;
 import dev.holdfast.replica.codec.VitalsFormat;
 import dev.holdfast.replica.codec.VitalsFormat.Vitals;
@@ -13,8 +14,8 @@ import dev.holdfast.replica.codec.VitalsFormat.VitalsRequest;
 import dev.holdfast.replica.port.RatisMarshallers;
 import dev.holdfast.replica.storage.KnownNodeIds;
 import dev.holdfast.replica.storage.SeenFolderStates;
-import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
@@ -35,7 +36,7 @@ public final class MemberStatusService {
   private final OwnAlarms alarms;
   private final KnownNodeIds acquaintances;
   private final SeenFolderStates seen;
-  private final InstantSource clock;
+  private final Supplier<WallTime> clock;
   private final long maxHeap;
 
   private MemberStatusService(
@@ -44,7 +45,7 @@ public final class MemberStatusService {
       OwnAlarms alarms,
       KnownNodeIds acquaintances,
       SeenFolderStates seen,
-      InstantSource clock,
+      Supplier<WallTime> clock,
       long maxHeap) {
     this.config = config;
     this.sums = sums;
@@ -63,7 +64,7 @@ public final class MemberStatusService {
       OwnAlarms alarms,
       KnownNodeIds acquaintances,
       SeenFolderStates seen,
-      InstantSource clock,
+      Supplier<WallTime> clock,
       long maxHeap) {
     MemberStatusService service =
         new MemberStatusService(config, sums, alarms, acquaintances, seen, clock, maxHeap);
@@ -91,6 +92,7 @@ public final class MemberStatusService {
     if (request.hasFolder()) {
       seen.note(request.getCaller(), StaleFolderCheck.decode(request.getFolder()));
     }
+    WallTime time = clock.get();
     caller.onNext(
         vitals
             .setNode(config.node())
@@ -98,7 +100,8 @@ public final class MemberStatusService {
             .setSum(sum)
             .setRecounted(sums.recounted())
             .setKnowsCaller(acquaintances.include(request.getCaller()))
-            .setUnixMillis(clock.millis())
+            .setUnixMillis(time.shown().toEpochMilli())
+            .setJumpMillis(time.jump().toMillis())
             .setMaxHeap(maxHeap)
             .addAllAlarms(alarms.now().stream().map(MemberStatusService::encode).toList())
             .build());

@@ -41,7 +41,17 @@ class StoreClockTest {
   }
 
   private void reportClock(String member, Duration offset) {
-    members.read(member, Optional.of(trueTime.plus(offset)), nanos(), nanos());
+    reportClock(member, offset, Duration.ZERO);
+  }
+
+  private void reportClock(String member, Duration offset, Duration jump) {
+    members.read(member, Optional.of(new WallTime(trueTime.plus(offset), jump)), nanos(), nanos());
+  }
+
+  /// The clock has been wrong from the start of the node, so there was no jump to notice.
+  private void startWith(Duration offset) {
+    ownOffset = offset;
+    members.accept(members.own());
   }
 
   /// Stamps an entry and applies it, as a leader does.
@@ -64,7 +74,7 @@ class StoreClockTest {
 
   @Test
   void aClockAheadIsHeldAtTheTolerance() {
-    ownOffset = DAY;
+    startWith(DAY);
     reportClock("b", Duration.ZERO);
     reportClock("c", Duration.ZERO);
     assertThat(stamp()).isEqualTo(trueTime.plus(TOLERANCE));
@@ -90,7 +100,7 @@ class StoreClockTest {
     stamp();
     ownOffset = DAY;
     pass(Duration.ofMillis(500));
-    assertThat(stamp()).isEqualTo(trueTime.plus(TOLERANCE));
+    assertThat(stamp()).isEqualTo(trueTime);
 
     ownOffset = DAY.negated();
     Instant before = stamp();
@@ -108,7 +118,7 @@ class StoreClockTest {
 
   @Test
   void theEarlierOfTwoClocksCounts() {
-    ownOffset = DAY;
+    startWith(DAY);
     reportClock("b", Duration.ZERO);
     assertThat(stamp()).isEqualTo(trueTime.plus(TOLERANCE));
 
@@ -149,7 +159,7 @@ class StoreClockTest {
   @Test
   void aLeaderWithoutContactDoesNotRunAhead() {
     clock.reached(trueTime);
-    ownOffset = DAY;
+    startWith(DAY);
     assertThat(clock.stamp(asked::incrementAndGet)).isEqualTo(trueTime.plus(TOLERANCE));
     assertThat(asked).hasPositiveValue();
     asked.set(0);
@@ -165,7 +175,7 @@ class StoreClockTest {
 
   @Test
   void repeatedLossesOfContactDoNotAddUp() {
-    ownOffset = DAY;
+    startWith(DAY);
     for (int loss = 0; loss < 3; loss++) {
       reportClock("b", Duration.ZERO);
       stamp();
@@ -181,7 +191,7 @@ class StoreClockTest {
     reportClock("c", Duration.ZERO);
     stamp();
     pass(Duration.ofHours(1));
-    ownOffset = DAY;
+    startWith(DAY);
     assertThat(members.haveMajority()).isFalse();
     assertThat(stamp()).isEqualTo(trueTime.plus(TOLERANCE));
     assertThat(asked).hasValue(0);
@@ -218,12 +228,75 @@ class StoreClockTest {
   void aReadingCountsFromMidCallAndExpires() {
     voters = new TreeSet<>(List.of("a", "b"));
     long sent = nanos();
-    members.read("b", Optional.of(trueTime), sent, sent + Duration.ofSeconds(1).toNanos());
+    members.read(
+        "b",
+        Optional.of(new WallTime(trueTime, Duration.ZERO)),
+        sent,
+        sent + Duration.ofSeconds(1).toNanos());
     pass(Duration.ofSeconds(1));
     assertThat(members.median()).contains(trueTime.minusMillis(500));
 
     pass(Duration.ofMinutes(2));
     assertThat(members.median()).isEmpty();
     assertThat(members.haveMajority()).isFalse();
+  }
+
+  @Test
+  void aJumpOfTheOnlyClockIsIgnoredForAsLongAsItLasts() {
+    voters = Set.of("a");
+    stamp();
+    ownOffset = DAY;
+    for (int day = 0; day < 3; day++) {
+      pass(DAY);
+      clock.acceptCorrection();
+      assertThat(stamp()).isEqualTo(trueTime);
+    }
+    assertThat(clock.warning().orElseThrow()).contains("has jumped 86400 s ahead");
+
+    ownOffset = Duration.ZERO;
+    assertThat(stamp()).isEqualTo(trueTime);
+    assertThat(clock.warning()).isEmpty();
+  }
+
+  @Test
+  void aJumpOfAllClocksCountsOnlyWhenMostNodesHaveRestarted() {
+    ownOffset = DAY;
+    reportClock("b", DAY, DAY);
+    reportClock("c", DAY);
+    clock.acceptCorrection();
+    assertThat(stamp()).isEqualTo(trueTime);
+    assertThat(clock.isOff()).isFalse();
+
+    reportClock("b", DAY);
+    clock.acceptCorrection();
+    assertThat(stamp()).isEqualTo(trueTime.plus(DAY));
+    assertThat(clock.warning()).isEmpty();
+  }
+
+  @Test
+  void aRestartedLeaderLearnsOfTheJumpFromTheOthers() {
+    startWith(DAY);
+    reportClock("b", DAY, DAY);
+    reportClock("c", DAY, DAY);
+    assertThat(stamp()).isEqualTo(trueTime.plus(TOLERANCE));
+  }
+
+  @Test
+  void aClockThatStartedBehindTheStoreMayJump() {
+    voters = Set.of("a");
+    clock.reached(trueTime.minusSeconds(600));
+    startWith(DAY.negated());
+    ownOffset = Duration.ZERO;
+    clock.acceptCorrection();
+    assertThat(stamp()).isEqualTo(trueTime);
+  }
+
+  @Test
+  void smallStepsAndTheReturnOfAClockAreNoJumps() {
+    voters = Set.of("a");
+    for (long seconds : List.of(-3600L, 0L, 59L, 118L)) {
+      ownOffset = Duration.ofSeconds(seconds);
+      assertThat(stamp()).isEqualTo(own());
+    }
   }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,8 @@ class CheckupRoundsTest {
                 config,
                 KnownNodeIds.read(folder.resolve("acquaintances")),
                 seen,
-                MemberClocks.alone("a", InstantSource.system()));
+                new MemberClocks(
+                    "a", InstantSource.system(), System::nanoTime, () -> Set.of("a")));
         CheckupRounds rounds =
             new CheckupRounds(
                 config,

@@ -139,6 +139,12 @@ public final class ReplicaMeter {
         replica,
         r -> seconds(r.clock().storeAhead()),
         registry);
+    gauge(
+        "holdfast.clock.jump.seconds",
+        "How far the node's clock has jumped ahead without the store's time",
+        replica,
+        r -> seconds(r.clock().jump()),
+        registry);
   }
 
   private static double seconds(Duration duration) {

@@ -33,7 +33,8 @@ class AuthenticationTest {
               Optional.of(NOW),
               new Change("ada", "a test needs it", NOW.minusSeconds(60), 1)));
 
-  private final StoreClock slow = StoreClock.alone("n1", () -> NOW.minus(Duration.ofHours(1)));
+  private final StoreClock slow =
+      StoreClock.alone("n1", () -> NOW.minus(Duration.ofHours(1)), System::nanoTime);
   private final Authentication authentication =
       new Authentication(Optional.empty(), "test", () -> access, slow);
 
