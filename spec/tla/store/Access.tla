@@ -16,6 +16,7 @@ EXTENDS Integers, FiniteSets, TLC, Rules
 
 CONSTANTS
     Principals,
+    Savers,       \* the principals that can get the role for backups
     Tokens        \* ids of bearer tokens
 
 VARIABLES
@@ -38,6 +39,9 @@ Names   == {Inside, Outside}
 Admin  == "admin"
 Writer == "operator"
 Roles  == {Admin, Writer}
+
+\* The role that only saves backups is granted over the whole store.
+Saver  == "backup"
 
 Includes(role, other) == role = other \/ role = Admin
 
@@ -119,6 +123,11 @@ NoteMembers(p) ==
     /\ Takes(p, Admin, Whole)
     /\ UNCHANGED <<enabled, grants, tokens, late>>
 
+(* A principal reports that it has saved a backup.                         *)
+ReportBackup(p) ==
+    /\ Takes(p, Saver, Whole)
+    /\ UNCHANGED <<enabled, grants, tokens, late>>
+
 (* A principal writes a name.  Only `kept` changes here, because Store.tla *)
 (* specifies the effect of a write.                                        *)
 Write(p, name) ==
@@ -152,6 +161,8 @@ WhyNotRevokeToken(p, t) ==
     ELSE IF t \notin tokens THEN {"no-such-token"} ELSE {}
 
 WhyNotNoteMembers(p) == IF ~May(p, Admin, Whole) THEN NotPermitted ELSE {}
+
+WhyNotReportBackup(p) == IF ~May(p, Saver, Whole) THEN NotPermitted ELSE {}
 
 WhyNotWrite(p, name) == IF ~May(p, Writer, name) THEN NotPermitted ELSE {}
 
@@ -195,6 +206,11 @@ Commands ==
     \/ \E p \in Principals, t \in Tokens : AddToken(p, t)
     \/ \E p \in Principals, t \in Tokens : RevokeToken(p, t)
     \/ \E p \in Principals : NoteMembers(p)
+    \/ \E p \in Principals : ReportBackup(p)
+    \/ \E p \in Principals, q \in Savers, role \in {Saver}, scope \in {Whole} :
+        GrantRole(p, q, role, scope)
+    \/ \E p \in Principals, q \in Savers, role \in {Saver}, scope \in {Whole} :
+        RevokeRole(p, q, role, scope)
 
 Travel ==
     \/ \E p \in Principals, name \in Names : Send(p, name)
@@ -211,7 +227,7 @@ CommandsSpec == Init /\ [][Commands \/ AtOnce]_vars
 -----------------------------------------------------------------------------
 TypeOK ==
     /\ enabled \in BOOLEAN
-    /\ grants \subseteq Principals \X Roles \X Scopes
+    /\ grants \subseteq Principals \X (Roles \cup {Saver}) \X Scopes
     /\ tokens \subseteq Tokens
     /\ late \subseteq Principals \X Names
     /\ Cardinality(late) <= 1

@@ -178,6 +178,7 @@ final class Translation {
       case "Drain", "Undrain" -> drain(event);
       case "JoinSource", "OfferVersions", "AcceptVersions", "ForgetSource", "Retire" ->
           rows.addNothing(event, "sources and their heads, which Head.tla is about");
+      case "ReportBackup" -> rows.addNothing(event, "the last backup, which changes no answer");
       case "NoteMembers" -> rows.addNothing(event, "a note in the audit log");
       case "ChangeKeys" -> changeKeys(event);
       case "ReportPlanner", "ForgetPlanner" ->

@@ -9,6 +9,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.SavedBackup;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.Digest;
@@ -126,6 +127,7 @@ final class AccessComparison {
     return switch (command.action()) {
       case "EnableAccess" -> new Command.EnableAccess();
       case "DisableAccess" -> new Command.DisableAccess();
+      case "ReportBackup" -> new Command.ReportBackup(new SavedBackup(1, Instant.EPOCH));
       case "NoteMembers" -> new Command.NoteMembers("remove n3", "requested");
       case "GrantRole" -> new Command.GrantRole(grant(arguments));
       case "RevokeRole" -> new Command.RevokeRole(grant(arguments));

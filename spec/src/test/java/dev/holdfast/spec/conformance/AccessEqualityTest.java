@@ -22,6 +22,7 @@ class AccessEqualityTest {
             "AddToken",
             "RevokeToken",
             "NoteMembers",
+            "ReportBackup",
             "Write");
     assertThat(result.refusals().keySet())
         .containsExactlyInAnyOrder(

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.server.RunningNode;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.server.TestNodeFile;
+import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +81,64 @@ class BackupCommandIT {
     assertThat(Cli.run("backup", "verify", folder.toString()).err()).contains("is a folder");
     Cli missing = Cli.run("backup", "verify", folder.resolve("none").toString());
     assertThat(missing.exitCode()).isEqualTo(2);
+  }
+
+  private static List<String> names(Path dated) throws IOException {
+    try (Stream<Path> files = Files.list(dated)) {
+      return files.map(file -> file.getFileName().toString()).toList();
+    }
+  }
+
+  @Test
+  void deletesOnlyTheOldestBackupsOfItsClusterAndOnlyAfterAGoodOne(@TempDir Path dated)
+      throws IOException {
+    List<String> kept =
+        List.of(
+            "cli-29990102T000000Z.backup",
+            "other-20200101T000000Z.backup",
+            "cli-monday.backup",
+            "holdfast-backup.1.part");
+    List<String> old = List.of("cli-20200101T000000Z.backup", "cli-29990101T000000Z.backup");
+    for (String name : Stream.concat(kept.stream(), old.stream()).toList()) {
+      Files.createFile(dated.resolve(name));
+    }
+    Files.setLastModifiedTime(
+        Files.createFile(dated.resolve("holdfast-backup.2.part")), FileTime.fromMillis(0));
+
+    Cli failed =
+        Cli.run(
+            "backup",
+            "save",
+            "--folder=" + dated,
+            "--keep=2",
+            "--timeout=100ms",
+            "--server=127.0.0.1:" + FreePorts.next());
+    assertThat(failed.exitCode()).isEqualTo(3);
+    assertThat(names(dated)).hasSize(6).containsAll(kept).containsAll(old);
+
+    Cli saved = SharedNode.done("backup", "save", "--folder=" + dated, "--keep=2");
+    assertThat(names(dated)).hasSize(5).containsAll(kept).doesNotContainAnyElementsOf(old);
+    Cli.run("backup", "verify", saved.lines().getFirst().replaceAll("Saved (.*)\\.", "$1"))
+        .succeeded();
+  }
+
+  @Test
+  void saveRefusesOptionsThatDoNotFit() {
+    String file = folder.resolve("unused").toString();
+    assertThat(
+            List.of(
+                SharedNode.run("backup", "save"),
+                SharedNode.run("backup", "save", file, "--folder=" + folder),
+                SharedNode.run("backup", "save", file, "--keep=1"),
+                SharedNode.run("backup", "save", "--folder=" + folder, "--keep=0"),
+                SharedNode.run("backup", "save", "--folder=" + file)))
+        .allMatch(run -> run.exitCode() == 2 && run.err().contains("--folder"));
+  }
+
+  @Test
+  void theRoleBackupCannotBeLimitedToAZone() {
+    assertThat(SharedNode.run("access", "grant", "timer", "backup", "--zone=saved.test.").err())
+        .contains("must be the whole store");
   }
 
   @Test

@@ -75,6 +75,7 @@ class UpgradeEndToEnd {
       cluster.second.start(NEW);
       cluster.lead(cluster.first);
       setUp(cluster.first.api());
+      cluster.command(NEW, "backup", "save", "of-old-leader.backup", "--timeout", "3m").output();
 
       // Both releases apply every command, whichever of them leads. The new leader is the harder
       // case, because it could write something that the old member cannot read.
@@ -347,6 +348,12 @@ class UpgradeEndToEnd {
     assertThat(refused.output()).contains("never-empty");
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(runOld("status")).contains("format " + Formats.NEWEST);
+    // The old command can read neither this role nor the record of a backup.
+    cluster
+        .first
+        .api()
+        .call("GrantRole", "principal: 'timer' role: ACCESS_ROLE_BACKUP scope {store: true}");
+    cluster.first.api().call("ReportBackup", "revision: 1 taken_at {seconds: 1}");
     runOld("backup", "save", "by-old-command.backup");
     for (Path launcher : List.of(old, NEW)) {
       cluster.command(launcher, "backup", "verify", "by-old-command.backup").output();

@@ -1,9 +1,11 @@
 package dev.holdfast.access;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import java.util.Locale;
 
-/// The roles. Every role may read; [dev.holdfast.protocol.controls.Permissions] lists what else
-/// each may do.
+/// The roles. Every role but [#BACKUP] may read; [dev.holdfast.protocol.controls.Permissions] lists
+/// what else each may do.
 public enum Role {
   /// Reads everything in its scope.
   READER,
@@ -14,14 +16,18 @@ public enum Role {
   /// Does both, and makes manual changes to endpoints and zones.
   OPERATOR,
   /// Grants roles, and does everything else too.
-  ADMIN;
+  ADMIN,
+  /// Saves backups, and does nothing else.
+  @Since(Feature.BACKUPS)
+  BACKUP;
 
   /// Whether this role permits everything that `other` permits.
   public boolean includes(Role other) {
     return switch (this) {
       case READER -> other == READER;
       case PLANNER, ENACTOR -> other == this || other == READER;
-      case OPERATOR -> other != ADMIN;
+      case OPERATOR -> other != ADMIN && other != BACKUP;
+      case BACKUP -> other == BACKUP;
       case ADMIN -> true;
     };
   }

@@ -113,6 +113,9 @@ public enum Feature {
   SOURCES(8),
   /// The store keeps a verdict on each backend, which only a new result or a lost vote changes.
   VERDICTS(8),
+
+  /// The store records the last backup that was saved, and a role permits only backups.
+  BACKUPS(8),
   /// A history keeps only its last fail-over, and ALIAS records follow their target in slices.
   FAIL_OVER_ROOM(8),
   /// An edit waits while its answer would be dead, and failing closed has its own permission.

@@ -51,6 +51,8 @@ public final class NewFields {
         }
         format = Math.max(format, formatOf(part, ofPart));
       }
+    } else if (value instanceof Enum<?> constant) {
+      format = Math.max(format, format(markOf(constant)));
     } else if (value instanceof Optional<?> optional && optional.isPresent()) {
       format = Math.max(format, formatOf(optional.get(), ofPart));
     } else if (value instanceof List<?> list) {
@@ -59,6 +61,15 @@ public final class NewFields {
       }
     }
     return format;
+  }
+
+  private static Optional<Since> markOf(Enum<?> constant) {
+    try {
+      return Optional.ofNullable(
+          constant.getDeclaringClass().getField(constant.name()).getAnnotation(Since.class));
+    } catch (NoSuchFieldException impossible) {
+      throw new IllegalStateException("the constant " + constant + " has no field", impossible);
+    }
   }
 
   private static int format(Optional<Since> since) {
@@ -75,6 +86,8 @@ public final class NewFields {
           case Optional<?> optional -> Optional.of(optional.flatMap(it -> without(it, isLeftOut)));
           case List<?> list ->
               Optional.of(list.stream().flatMap(it -> without(it, isLeftOut).stream()).toList());
+          case Enum<?> constant when markOf(constant).filter(isLeftOut).isPresent() ->
+              Optional.empty();
           case Object plain -> Optional.of(plain);
         };
     return (Optional<T>) rest;

@@ -5,13 +5,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Marks a stored record, or a component of one, that older formats lack.
+/// Marks a stored record, a component of one, or a constant of an enum, that older formats lack.
 ///
 /// This is the only statement that a field is new. [NewFields] derives from it which format a
 /// command needs, and what a backup for an older release leaves out. A new component must have a
 /// type that can be absent: a number, a flag, a text, a list or an optional value.
 @Retention(RetentionPolicy.RUNTIME)
-@Target({ElementType.TYPE, ElementType.RECORD_COMPONENT})
+@Target({ElementType.TYPE, ElementType.RECORD_COMPONENT, ElementType.FIELD})
 public @interface Since {
 
   Feature value();

@@ -2,6 +2,7 @@ package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.protocol.controls.AccessTransitions;
+import dev.holdfast.protocol.controls.BackupTransitions;
 import dev.holdfast.protocol.controls.DrainTransitions;
 import dev.holdfast.protocol.controls.FreezeTransitions;
 import dev.holdfast.protocol.controls.GuardTransitions;
@@ -94,6 +95,7 @@ final class CommandTable {
       case Command.RevokeRole revoke -> AccessTransitions.revokeRole(state, revoke);
       case Command.AddToken add -> AccessTransitions.addToken(state, add, change);
       case Command.RevokeToken revoke -> AccessTransitions.revokeToken(state, revoke);
+      case Command.ReportBackup(var backup) -> BackupTransitions.reportBackup(state, backup);
       case Command.NoteMembers note -> AccessTransitions.noteMembers(state, note);
     };
   }
@@ -184,6 +186,7 @@ final class CommandTable {
       case Command.RevokeRole(var grant) -> few(grant.principal(), grant);
       case Command.AddToken add -> few("token " + add.token(), add.principal());
       case Command.RevokeToken revoke -> few("token " + revoke.token());
+      case Command.ReportBackup(var backup) -> few("backup of revision " + backup.revision());
       case Command.NoteMembers note -> few(note.change());
     };
   }

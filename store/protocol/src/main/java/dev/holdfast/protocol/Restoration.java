@@ -106,13 +106,15 @@ public final class Restoration {
     return saved.verdicts().byCheck().isEmpty() ? saved.backends() : BackendReports.NONE;
   }
 
+  /// The new cluster has no backup yet: the schedule of the old one may not reach it.
   private Counters counters() {
     return new Counters(
         saved.revision() + leap,
         saved.clock(),
         generation(),
         generation(),
-        saved.lastOverride() + leap);
+        saved.lastOverride() + leap,
+        Optional.empty());
   }
 
   private Zones zones() {

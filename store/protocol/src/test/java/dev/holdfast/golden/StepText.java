@@ -104,7 +104,10 @@ final class StepText {
           "source " + o.source() + (o.isCertain() ? "" : ", only for the order");
       case Outcome.VersionsOffered o ->
           "%d refused, %d chosen, %d marked".formatted(o.refused(), o.chosen(), o.marked());
-      case Outcome.VersionsAccepted _, Outcome.SourceForgotten _, Outcome.MembersNoted _ ->
+      case Outcome.VersionsAccepted _,
+          Outcome.SourceForgotten _,
+          Outcome.MembersNoted _,
+          Outcome.BackupReported _ ->
           outcome.summary();
       case Outcome.Retired o -> "retired " + o.names();
       case Outcome.OrphansReported o ->

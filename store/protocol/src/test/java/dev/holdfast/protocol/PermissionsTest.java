@@ -24,6 +24,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.SavedBackup;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -114,6 +115,7 @@ class PermissionsTest {
           entry(Command.EnableAccess.class, ADMIN),
           entry(Command.DisableAccess.class, ADMIN),
           entry(Command.NoteMembers.class, ADMIN),
+          entry(Command.ReportBackup.class, Role.BACKUP),
           entry(Command.AddToken.class, ADMIN),
           entry(Command.RevokeToken.class, ADMIN));
 
@@ -218,6 +220,7 @@ class PermissionsTest {
         new Command.ChangeKeys(new KeyChange.UnsignZone(ZONE, false)),
         new Command.EnableAccess(),
         new Command.DisableAccess(),
+        new Command.ReportBackup(new SavedBackup(1, Instant.EPOCH)),
         new Command.NoteMembers("remove n3", "requested"),
         new Command.GrantRole(OF_ZONE),
         new Command.RevokeRole(OF_ZONE),
@@ -334,6 +337,14 @@ class PermissionsTest {
     }
     assertThat(refused).isEqualTo(Permissions.judge(store.state(), caller, command).isPresent());
     return !refused;
+  }
+
+  @Test
+  void theRoleBackupIncludesNoOtherAndOnlyAnAdminHasItToo() {
+    assertThat(Role.values()).filteredOn(Role.BACKUP::includes).containsExactly(Role.BACKUP);
+    assertThat(Role.values())
+        .filteredOn(role -> role.includes(Role.BACKUP))
+        .containsExactly(ADMIN, Role.BACKUP);
   }
 
   @Test

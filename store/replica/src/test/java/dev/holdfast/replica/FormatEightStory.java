@@ -13,6 +13,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.SavedBackup;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -29,6 +30,7 @@ import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -66,6 +68,7 @@ final class FormatEightStory {
     goingBack();
     secondTeam();
     forgetting();
+    backups();
     callerWithoutTheRole();
     submit(
         new Command.RollBack(
@@ -159,6 +162,11 @@ final class FormatEightStory {
     story.refused(new Command.ForgetSource("former", Optional.of(ZONE)), Rule.NO_SUCH_SOURCE);
     submit(new Command.ForgetSource("former", Optional.empty()));
     submit(new Command.NoteMembers("remove n3", "requested"));
+  }
+
+  private void backups() {
+    submit(new Command.GrantRole(new Grant(new Principal("timer"), Role.BACKUP, Scope.STORE)));
+    submit(new Command.ReportBackup(new SavedBackup(7, Instant.parse("2020-01-01T00:00:00Z"))));
   }
 
   private void callerWithoutTheRole() {

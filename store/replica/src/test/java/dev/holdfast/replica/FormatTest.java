@@ -118,6 +118,7 @@ class FormatTest {
                               "AcceptVersions",
                               "ForgetSource",
                               "NoteMembers",
+                              "ReportBackup",
                               "Retire")
                           .contains(name))
               .filter(name ->

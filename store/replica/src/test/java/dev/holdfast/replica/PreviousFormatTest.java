@@ -2,6 +2,7 @@ package dev.holdfast.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.access.Role;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Provenance;
@@ -77,6 +78,20 @@ class PreviousFormatTest {
     for (State state : states) {
       assertIsConverted(state);
     }
+  }
+
+  @Test
+  void leavesOutTheRoleBackupAndTheLastBackupForFormatSeven() throws IOException {
+    State state = story(Formats.NEWEST).getLast();
+    assertThat(state.access().grants().keySet()).anyMatch(it -> it.role() == Role.BACKUP);
+    assertThat(state.counters().lastBackup()).isPresent();
+
+    State copy = read(previous(state, 7));
+
+    assertThat(copy.access().grants().keySet())
+        .isNotEmpty()
+        .noneMatch(it -> it.role() == Role.BACKUP);
+    assertThat(copy.counters().lastBackup()).isEmpty();
   }
 
   @Test

@@ -190,7 +190,8 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
         of("TargetService/ListHeldEndpoints", Role.READER, Where.STORE, "target: 'edge'"),
         of("AuditService/StreamAudit", Role.READER, Where.STORE, ""),
         of("AuditService/ReadJournal", Role.READER, Where.ZONE, "names: 'api.example.'"),
-        of("BackupService/SaveBackup", Role.ADMIN, Where.STORE, ""),
+        of("BackupService/SaveBackup", Role.BACKUP, Where.STORE, ""),
+        of("BackupService/ReportBackup", Role.BACKUP, Where.STORE, "taken_at {seconds: 1}"),
         of(
             "RecordSetService/Transact",
             Role.OPERATOR,

@@ -50,7 +50,8 @@ record StateBuilder(SpecState seen, InitialState setting) {
             Numbers.drawnAt(seen.lastGeneration()),
             Numbers.generation(seen.lastGeneration()),
             Numbers.generation(seen.zone().floor()),
-            InitialState.idOf(seen.overrides().last()));
+            InitialState.idOf(seen.overrides().last()),
+            Optional.empty());
     return new State(
         start.rules(),
         counters,

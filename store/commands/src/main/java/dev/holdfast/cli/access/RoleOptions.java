@@ -16,7 +16,8 @@ final class RoleOptions {
     planner,
     enactor,
     operator,
-    admin
+    admin,
+    backup
   }
 
   @Parameters(

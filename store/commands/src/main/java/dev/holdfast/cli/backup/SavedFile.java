@@ -20,6 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.function.Function;
 
 /// A backup on its way from a cluster to its place on the disk: beside it first, synchronised, read
 /// back and checked as a whole, and only then under its name.
@@ -46,41 +48,58 @@ final class SavedFile {
     }
   }
 
+  /// A checked backup.
+  ///
+  /// @param age how far the node's copy may have been out of date when the backup was taken
+  record Received(Backup backup, Duration age) {}
+
   /// Saves a backup to `file`.
-  static Backup save(HoldfastClient client, ReadOptions read, Path file, Progress progress)
+  static Received save(HoldfastClient client, ReadOptions read, Path file, Progress progress)
       throws IOException {
     Path target = file.toAbsolutePath();
     refuseExisting(target);
     Path part = Files.createTempFile(target.getParent(), target.getFileName() + ".", ".part");
+    return save(client, read, part, _ -> target, progress);
+  }
+
+  /// Saves a backup into the empty file `part`, and moves that to the path which `naming` returns.
+  static Received save(
+      HoldfastClient client,
+      ReadOptions read,
+      Path part,
+      Function<Backup, Path> naming,
+      Progress progress)
+      throws IOException {
     try {
-      Backup backup = fetch(client, read, part, progress);
+      Received received = fetch(client, read, part, progress);
+      Path target = naming.apply(received.backup()).toAbsolutePath();
       refuseExisting(target);
       Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
       try (FileChannel folder = FileChannel.open(target.getParent(), StandardOpenOption.READ)) {
         folder.force(true);
       }
-      return backup;
+      return received;
     } finally {
       Files.deleteIfExists(part);
     }
   }
 
   /// Writes a backup to standard output, but only after all of it has been checked.
-  static Backup print(HoldfastClient client, ReadOptions read, Progress progress)
+  static Received print(HoldfastClient client, ReadOptions read, Progress progress)
       throws IOException {
     if (System.console() != null && System.console().isTerminal()) {
       throw CommandException.usage(
           "A backup is not text. Redirect the output to a file or to another program.");
     }
     try (FileChannel copy = BackupReader.temporaryFile()) {
-      download(client, read, copy, progress);
+      Duration age = download(client, read, copy, progress);
       Backup backup = check(copy);
       Channels.newInputStream(copy.position(0)).transferTo(System.out);
       if (System.out.checkError()) {
         throw CommandException.refused(
             "The backup could not be written to standard output, so the output is incomplete. Check the disk or the receiving program.");
       }
-      return backup;
+      return new Received(backup, age);
     }
   }
 
@@ -94,17 +113,18 @@ final class SavedFile {
   }
 
   /// A backup fetched into `file`, which is there and empty, and verified.
-  private static Backup fetch(HoldfastClient client, ReadOptions read, Path file, Progress progress)
-      throws IOException {
+  private static Received fetch(
+      HoldfastClient client, ReadOptions read, Path file, Progress progress) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-      download(client, read, channel, progress);
+      Duration age = download(client, read, channel, progress);
       channel.force(true);
-      return check(channel);
+      return new Received(check(channel), age);
     }
   }
 
-  private static void download(
+  /// Returns the age of the node's copy.
+  private static Duration download(
       HoldfastClient client, ReadOptions read, FileChannel file, Progress progress)
       throws IOException {
     SaveBackupRequest request =
@@ -113,6 +133,7 @@ final class SavedFile {
       OutputStream out = new BufferedOutputStream(new Shown(file, progress));
       download.writeTo(out);
       out.flush();
+      return Duration.ofSeconds(download.header().getHeader().getAge().getSeconds());
     } finally {
       progress.clear();
     }

@@ -115,6 +115,7 @@ final class NeededRoles {
       case Command.RevokeRole(var grant) -> List.of(Need.of(ADMIN, new Area.All(grant.scope())));
       case Command.AddToken _ -> List.of(Need.of(ADMIN, Area.store()));
       case Command.RevokeToken _ -> List.of(Need.of(ADMIN, Area.store()));
+      case Command.ReportBackup _ -> List.of(Need.of(Role.BACKUP, Area.store()));
       case Command.NoteMembers _ -> List.of(Need.of(ADMIN, Area.store()));
     };
   }

@@ -625,6 +625,11 @@ public sealed interface Command {
     }
   }
 
+  /// Records that a backup has been saved.
+  @Stored(52)
+  @Since(Feature.BACKUPS)
+  record ReportBackup(SavedBackup backup) implements Command, Bookkeeping, AddsNothing {}
+
   /// Adds a request to change the members, or its result, to the audit log. Raft changes the
   /// members with entries of its own, which have no caller. Only the leader proposes this command.
   @Stored(49)

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.state;
 
 import java.time.Instant;
+import java.util.Optional;
 
 /// The numbers of the store that only grow.
 ///
@@ -9,31 +10,41 @@ import java.time.Instant;
 /// @param lastGeneration the last generation drawn
 /// @param floor the floor of zones created from here on: see [dev.holdfast.zone.Zone#floor]
 /// @param lastOverride the last override id drawn
+/// @param lastBackup the reported backup with the highest revision
 public record Counters(
-    long revision, Instant clock, long lastGeneration, long floor, long lastOverride) {
+    long revision,
+    Instant clock,
+    long lastGeneration,
+    long floor,
+    long lastOverride,
+    Optional<SavedBackup> lastBackup) {
 
-  static final Counters ZERO = new Counters(0, Instant.EPOCH, 0, 0, 0);
+  static final Counters ZERO = new Counters(0, Instant.EPOCH, 0, 0, 0, Optional.empty());
 
   public Counters nextRevision() {
-    return new Counters(revision + 1, clock, lastGeneration, floor, lastOverride);
+    return new Counters(revision + 1, clock, lastGeneration, floor, lastOverride, lastBackup);
   }
 
   /// These counters at `stamp`, or at their own clock where that is later.
   public Counters at(Instant stamp) {
     return stamp.isAfter(clock)
-        ? new Counters(revision, stamp, lastGeneration, floor, lastOverride)
+        ? new Counters(revision, stamp, lastGeneration, floor, lastOverride, lastBackup)
         : this;
   }
 
   Counters drawingGeneration() {
-    return new Counters(revision, clock, lastGeneration + 1, floor, lastOverride);
+    return new Counters(revision, clock, lastGeneration + 1, floor, lastOverride, lastBackup);
   }
 
   public Counters drawingOverride() {
-    return new Counters(revision, clock, lastGeneration, floor, lastOverride + 1);
+    return new Counters(revision, clock, lastGeneration, floor, lastOverride + 1, lastBackup);
   }
 
   public Counters withFloor(long raised) {
-    return new Counters(revision, clock, lastGeneration, raised, lastOverride);
+    return new Counters(revision, clock, lastGeneration, raised, lastOverride, lastBackup);
+  }
+
+  public Counters with(SavedBackup backup) {
+    return new Counters(revision, clock, lastGeneration, floor, lastOverride, Optional.of(backup));
   }
 }

@@ -123,6 +123,7 @@ public sealed interface Outcome {
       case TokenAdded added ->
           "added" + added.expiresAt().map(end -> ", valid until " + end).orElse("");
       case TokenRevoked _ -> "revoked";
+      case BackupReported _ -> "saved";
       case MembersNoted noted -> noted.result();
       case Refused _ -> "refused";
     };
@@ -391,6 +392,10 @@ public sealed interface Outcome {
   @Stored(48)
   @Since(Feature.ONE_UNDO)
   record MembersNoted(String result) implements Outcome {}
+
+  @Stored(51)
+  @Since(Feature.BACKUPS)
+  record BackupReported() implements Outcome {}
 
   /// Nothing changed, for these reasons; there is at least one.
   @Stored(14)

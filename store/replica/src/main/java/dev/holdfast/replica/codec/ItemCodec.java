@@ -77,6 +77,7 @@ final class ItemCodec {
     if (spentIds > 0) {
       form.number(spentIds);
     }
+    state.counters().lastBackup().ifPresent(form::stored);
   }
 
   static void zone(ItemEncoder form, Zone zone) {

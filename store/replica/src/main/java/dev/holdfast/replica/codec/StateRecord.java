@@ -31,6 +31,7 @@ import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.RequestTable;
+import dev.holdfast.protocol.state.SavedBackup;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -83,7 +84,8 @@ sealed interface StateRecord {
       long lastOverride,
       long nextSequence,
       long lastAudit,
-      boolean accessEnabled)
+      boolean accessEnabled,
+      @Since(Feature.BACKUPS) Optional<SavedBackup> lastBackup)
       implements StateRecord {
 
     static Totals of(State state) {
@@ -95,7 +97,8 @@ sealed interface StateRecord {
           state.lastOverride(),
           state.requests().nextSequence(),
           state.audit().last(),
-          state.access().enabled());
+          state.access().enabled(),
+          state.counters().lastBackup());
     }
   }
 

@@ -31,6 +31,7 @@ final class AlwaysAdmitted {
           Command.ForgetPlanner _,
           Command.ForgetSource _,
           Command.NoteMembers _,
+          Command.ReportBackup _,
           Command.RevokeOverride _,
           Command.RevokeRole _,
           Command.RevokeToken _ ->

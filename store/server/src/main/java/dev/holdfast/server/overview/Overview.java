@@ -41,6 +41,7 @@ public final class Overview {
               Command.ClaimEnactment.class,
               Command.ReportEnactment.class,
               Command.ReportBackends.class,
+              Command.ReportBackup.class,
               Command.ForgetPlanner.class,
               Command.JoinSource.class)
           .map(Class::getSimpleName)

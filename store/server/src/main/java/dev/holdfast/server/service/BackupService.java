@@ -1,26 +1,38 @@
 package dev.holdfast.server.service;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.SavedBackup;
 import dev.holdfast.replica.backup.BackupManifest;
 import dev.holdfast.replica.backup.BackupWriter;
+import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.BackupHeader;
 import dev.holdfast.v1.BackupServiceGrpc;
+import dev.holdfast.v1.ReportBackupRequest;
+import dev.holdfast.v1.ReportBackupResponse;
 import dev.holdfast.v1.ResponseHeader;
 import dev.holdfast.v1.SaveBackupRequest;
 import dev.holdfast.v1.SaveBackupResponse;
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
+import java.util.List;
 
 /// Streams a backup while it is being written, at the receiver's speed. The backup is made from one
 /// immutable state, so it is consistent.
 final class BackupService extends BackupServiceGrpc.BackupServiceImplBase {
 
+  /// The methods that the leader carries out.
+  static final List<MethodDescriptor<?, ?>> CHANGING =
+      List.of(BackupServiceGrpc.getReportBackupMethod());
+
   private static final int PIECE_OCTETS = 256 << 10;
 
+  private final Changes changes;
   private final Reads reads;
   private final ResponseHeaders headers;
   private final String cluster;
@@ -29,12 +41,37 @@ final class BackupService extends BackupServiceGrpc.BackupServiceImplBase {
 
   /// @param version of this software
   BackupService(
-      Reads reads, ResponseHeaders headers, String cluster, String version, InstantSource clock) {
+      Changes changes,
+      Reads reads,
+      ResponseHeaders headers,
+      String cluster,
+      String version,
+      InstantSource clock) {
+    this.changes = changes;
     this.reads = reads;
     this.headers = headers;
     this.cluster = cluster;
     this.version = version;
     this.clock = clock;
+  }
+
+  @Override
+  public void reportBackup(
+      ReportBackupRequest request, StreamObserver<ReportBackupResponse> observer) {
+    if (!request.hasTakenAt()) {
+      throw Field.of("taken_at").invalid("is missing; take it from the header of the backup");
+    }
+    if (request.getRevision() < 0) {
+      throw Field.of("revision").invalid("is too large; take it from the header of the backup");
+    }
+    SavedBackup backup =
+        new SavedBackup(
+            request.getRevision(), Times.instant(Field.of("taken_at"), request.getTakenAt()));
+    changes.acknowledge(
+        request,
+        new Command.ReportBackup(backup),
+        observer,
+        ReportBackupResponse.getDefaultInstance());
   }
 
   @Override

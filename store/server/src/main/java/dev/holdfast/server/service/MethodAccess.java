@@ -265,7 +265,7 @@ final class MethodAccess {
     put(AccessServiceGrpc.getListRolesMethod(), EVERYTHING);
     put(AccessServiceGrpc.getListTokensMethod(), EVERYTHING);
     put(OutcomeServiceGrpc.getGetOutcomeMethod(), ANYTHING);
-    put(BackupServiceGrpc.getSaveBackupMethod(), ADMINISTERING);
+    put(BackupServiceGrpc.getSaveBackupMethod(), new RequiredAccess.OverStore(Role.BACKUP));
   }
 
   private void cluster() {

@@ -144,7 +144,7 @@ public final class Services {
             new AuditService(
                 replica, reads, headers, node.audit(), journal, node.bookmarkInterval()),
             new BackupService(
-                reads, headers, node.cluster(), node.version(), InstantSource.system()),
+                changes, reads, headers, node.cluster(), node.version(), InstantSource.system()),
             new MembershipService(replica, node.members(), node.refusedRules()),
             new AccessService(changes, reads, headers, encryption),
             new OutcomeService(reads, headers),
@@ -180,6 +180,7 @@ public final class Services {
             RecordSetService.CHANGING,
             PlanService.CHANGING,
             CleanUpService.CHANGING,
+            BackupService.CHANGING,
             FreezeService.CHANGING,
             DrainService.CHANGING,
             RollOutService.CHANGING,

@@ -36,6 +36,11 @@ public final class AccessRequests {
   }
 
   private static Grant grant(String principal, AccessRole role, AccessScope scope) {
+    if (role == AccessRole.ACCESS_ROLE_BACKUP && !scope.hasStore()) {
+      throw Field.of("scope")
+          .invalid(
+              "must be the whole store for the role backup, because a backup contains all zones");
+    }
     return new Grant(principal(principal), role(role), scope(Field.of("scope"), scope));
   }
 
@@ -55,6 +60,7 @@ public final class AccessRequests {
       case ACCESS_ROLE_PLANNER -> Role.PLANNER;
       case ACCESS_ROLE_ENACTOR -> Role.ENACTOR;
       case ACCESS_ROLE_OPERATOR -> Role.OPERATOR;
+      case ACCESS_ROLE_BACKUP -> Role.BACKUP;
       case ACCESS_ROLE_ADMIN -> Role.ADMIN;
       case ACCESS_ROLE_UNSPECIFIED, UNRECOGNIZED ->
           throw Field.of("role").invalid("is missing, or none of those known here");
