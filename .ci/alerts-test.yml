@@ -112,17 +112,53 @@ tests:
           - exp_labels: {severity: ticket, instance: n1, outcome: failed}
             exp_annotations: {summary: n1 could not write a snapshot, runbook: runbook.md#HoldfastSnapshotFailed}
 
-  - name: a certificate expires in 10 days
+  - name: certificates, a token and a key expire in 10 days, and the backup of one cluster is overdue
     interval: 1m
     input_series:
-      - {series: 'holdfast_certificate_end_timestamp_seconds{instance="n1"}', values: '864000x5'}
-      - {series: 'holdfast_certificate_end_timestamp_seconds{instance="n2"}', values: '8640000x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n1",kind="node",name="n1"}', values: '864300x5'}
+      - {series: 'holdfast_expiry_warning{instance="n1",kind="node",name="n1"}', values: '1x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n2",kind="node",name="n1"}', values: '864300x5'}
+      - {series: 'holdfast_expiry_warning{instance="n2",kind="node",name="n1"}', values: '1x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n2",kind="node",name="n2"}', values: '864300x5'}
+      - {series: 'holdfast_expiry_warning{instance="n2",kind="node",name="n2"}', values: '0x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n1",kind="ca",name="root"}', values: '864300x5'}
+      - {series: 'holdfast_expiry_warning{instance="n1",kind="ca",name="root"}', values: '1x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n1",kind="caller",name="planner"}', values: '864300x5'}
+      - {series: 'holdfast_expiry_warning{instance="n1",kind="caller",name="planner"}', values: '1x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n1",kind="token",name="ci"}', values: '864300x5'}
+      - {series: 'holdfast_expiry_warning{instance="n1",kind="token",name="ci"}', values: '1x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n1",kind="token",name="short"}', values: '864300x5'}
+      - {series: 'holdfast_expiry_warning{instance="n1",kind="token",name="short"}', values: '0x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n1",kind="key",name="dhcp"}', values: '864300x5'}
+      - {series: 'holdfast_expiry_warning{instance="n1",kind="key",name="dhcp"}', values: '1x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n1",kind="backup",name="main"}', values: '0x5'}
+      - {series: 'holdfast_expiry_warning{instance="n1",kind="backup",name="main"}', values: '1x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n2",kind="backup",name="other"}', values: '864300x5'}
+      - {series: 'holdfast_expiry_warning{instance="n2",kind="backup",name="other"}', values: '0x5'}
+      - {series: 'holdfast_expiry_timestamp_seconds{instance="n3",kind="backup",name="other"}', values: '0x5'}
+      - {series: 'holdfast_expiry_warning{instance="n3",kind="backup",name="other"}', values: '1x5'}
     alert_rule_test:
-      - eval_time: 0m
+      - eval_time: 5m
         alertname: HoldfastCertificateEnds
         exp_alerts:
-          - exp_labels: {severity: ticket, instance: n1}
-            exp_annotations: {summary: The certificate of n1 expires in 10d 0h 0m 0s, runbook: runbook.md#HoldfastCertificateEnds}
+          - exp_labels: {severity: ticket, kind: node, name: n1}
+            exp_annotations: {summary: The certificate of node n1 expires in 10d 0h 0m 0s, runbook: runbook.md#HoldfastCertificateEnds}
+          - exp_labels: {severity: ticket, kind: ca, name: root}
+            exp_annotations: {summary: The certificate of ca root expires in 10d 0h 0m 0s, runbook: runbook.md#HoldfastCertificateEnds}
+          - exp_labels: {severity: ticket, kind: caller, name: planner}
+            exp_annotations: {summary: The certificate of caller planner expires in 10d 0h 0m 0s, runbook: runbook.md#HoldfastCertificateEnds}
+      - eval_time: 5m
+        alertname: HoldfastTokenEnds
+        exp_alerts:
+          - exp_labels: {severity: ticket, kind: token, name: ci}
+            exp_annotations: {summary: The token ci expires in 10d 0h 0m 0s, runbook: runbook.md#HoldfastTokenEnds}
+          - exp_labels: {severity: ticket, kind: key, name: dhcp}
+            exp_annotations: {summary: The key dhcp expires in 10d 0h 0m 0s, runbook: runbook.md#HoldfastTokenEnds}
+      - eval_time: 5m
+        alertname: HoldfastBackupOverdue
+        exp_alerts:
+          - exp_labels: {severity: ticket, name: main}
+            exp_annotations: {summary: A backup of cluster main is overdue by 5m 0s, runbook: runbook.md#HoldfastBackupOverdue}
 
   - name: 2 % of the DNS answers take over 50 ms, or 0.5 %
     interval: 1m

@@ -89,11 +89,33 @@ groups:
           runbook: runbook.md#HoldfastClockJumped
 
       - alert: HoldfastCertificateEnds
-        expr: holdfast_certificate_end_timestamp_seconds - time() < 14 * 86400
+        expr: >-
+          min by (job, kind, name) (holdfast_expiry_timestamp_seconds{kind=~"node|ca|caller"} and holdfast_expiry_warning == 1) - time()
+        for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: 'The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}'
+          summary: 'The certificate of {{ $labels.kind }} {{ $labels.name }} expires in {{ $value | humanizeDuration }}'
           runbook: runbook.md#HoldfastCertificateEnds
+
+      - alert: HoldfastTokenEnds
+        expr: >-
+          min by (job, kind, name) (holdfast_expiry_timestamp_seconds{kind=~"token|key"} and holdfast_expiry_warning == 1) - time()
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The {{ $labels.kind }} {{ $labels.name }} expires in {{ $value | humanizeDuration }}'
+          runbook: runbook.md#HoldfastTokenEnds
+
+      # All nodes must agree, because a node that is cut off misses the reports of backups.
+      - alert: HoldfastBackupOverdue
+        expr: >-
+          time() - max by (job, name) (holdfast_expiry_timestamp_seconds{kind="backup"})
+          and min by (job, name) (holdfast_expiry_warning{kind="backup"}) == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A backup of cluster {{ $labels.name }} is overdue by {{ $value | humanizeDuration }}'
+          runbook: runbook.md#HoldfastBackupOverdue
 
       - alert: HoldfastSnapshotFailed
         expr: increase(holdfast_snapshots_total{outcome="failed"}[1h]) > 0

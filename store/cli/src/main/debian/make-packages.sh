@@ -26,7 +26,7 @@ make_package() { # distribution, architecture, sentence on Java, further line of
   put /usr/share/bash-completion/completions "$target/help/completion.bash"
   mv "$work/usr/share/bash-completion/completions/completion.bash" "$work/usr/share/bash-completion/completions/holdfast"
   put /usr/share/zsh/vendor-completions "$sources/_holdfast"
-  put /lib/systemd/system "$sources"/*.service
+  put /lib/systemd/system "$sources"/*.service "$sources"/*.timer
   put /usr/share/holdfast/etc "$sources"/etc/*
   put /usr/share/holdfast/monitoring "$root"/docs/monitoring/*
   put /usr/share/doc/holdfast "$root"/docs/*.md "$root/CHANGELOG.md" "$root/LICENSE"

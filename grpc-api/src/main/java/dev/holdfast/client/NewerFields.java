@@ -81,6 +81,7 @@ final class NewerFields {
           field("ReportPlannerRequest.knows_sources", ANY),
           field("RequestHeader.with_effect", ANY),
           field("SaveBackupRequest.newest_format_version", ANY),
+          field("StatusRequest.with_certificates", ANY),
           field("StatusRequest.with_drift", ANY),
           field("StatusRequest.with_zone_replies", ANY),
           field("UnsignZoneRequest.override_ids", ANY),

@@ -157,6 +157,11 @@ public final class ReloadingTls implements AutoCloseable {
     return loaded.own().orElseThrow().chain().get(0);
   }
 
+  /// The certificates of the trusted authorities.
+  public List<X509Certificate> authorities() {
+    return loaded.ca();
+  }
+
   /// When the certificate in use expires.
   public Instant end() {
     return loaded.own().orElseThrow().end();

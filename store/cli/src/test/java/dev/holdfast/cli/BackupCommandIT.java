@@ -123,6 +123,13 @@ class BackupCommandIT {
   }
 
   @Test
+  void statusShowsTheSavedBackup() {
+    assertThat(SharedNode.done("status").out()).containsPattern("last backup +cli +20");
+    assertThat(SharedNode.done("status", "--output", "json").out())
+        .contains("\"kind\":\"EXPIRY_KIND_BACKUP\",\"name\":\"cli\",\"beganAt\"");
+  }
+
+  @Test
   void saveRefusesOptionsThatDoNotFit() {
     String file = folder.resolve("unused").toString();
     assertThat(

@@ -56,7 +56,9 @@ class ConfigCommandsTest {
         .content()
         .contains(
             "HOLDFAST_SERVERS=192.0.2.1:7201,[2001:db8::2]:7201,ns3.example.net:7201\n",
-            "'/etc/holdfast/certs/planner-n2.crt'");
+            "'/etc/holdfast/certs/planner-n2.crt'",
+            "OPTIONS='--check-networks 10.0.0.0/8,");
+    assertThat(target.resolve("n2/backup.env")).content().contains("backup-n2.crt", "--keep 14");
     assertThat(target.resolve("ada.env")).content().contains("export ", target + "/ada/ada.key'");
     assertThat(target.resolve("n1/certs/ca.key")).doesNotExist();
   }
@@ -64,6 +66,17 @@ class ConfigCommandsTest {
   @Test
   void createRefusesWhatWouldNotWork() {
     String there = folder.toString();
+    assertThat(
+            Cli.run(
+                    "config",
+                    "create",
+                    "--cluster=main",
+                    "--folder",
+                    there,
+                    "--check-networks=all",
+                    "n1=192.0.2.1")
+                .err())
+        .contains("--check-networks: ");
     assertThat(Cli.run("config", "create", "--cluster", "c", "--folder", there, "n1=::1").err())
         .contains("exists already");
     String other = folder.resolve("c").toString();

@@ -108,7 +108,7 @@ class OutageIT {
               () -> Cli.at(cluster, "backup", "save", backup, "--timeout", "5s"),
               "There is no leader");
       assertThat(save.err()).contains("This command works without a leader if you add --local.");
-      done("backup", "save", backup, "--local");
+      assertThat(done("backup", "save", backup, "--local").err()).contains("its report failed");
     } finally {
       lost.forEach(NodeProcess::start);
       cluster.awaitReady();

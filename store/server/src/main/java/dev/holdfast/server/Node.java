@@ -31,6 +31,8 @@ import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.console.Console;
 import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.expiry.ExpiryMonitor;
+import dev.holdfast.server.expiry.RecentCallers;
 import dev.holdfast.server.http.HttpPort;
 import dev.holdfast.server.http.Pages;
 import dev.holdfast.server.journal.Journal;
@@ -41,6 +43,7 @@ import dev.holdfast.server.metrics.CertificateMeter;
 import dev.holdfast.server.metrics.ConditionMeter;
 import dev.holdfast.server.metrics.DnsMeter;
 import dev.holdfast.server.metrics.DriftMeter;
+import dev.holdfast.server.metrics.ExpiryMeter;
 import dev.holdfast.server.metrics.JournalMeter;
 import dev.holdfast.server.metrics.Metrics;
 import dev.holdfast.server.metrics.PlaceMeter;
@@ -225,6 +228,8 @@ public final class Node implements AutoCloseable {
     NodeKeys keys = new NodeKeys(config.keys(), replica);
     SigningMeter.bind(keys.signer(), replica, metrics.registry());
     RollOutMeter.bind(replica, metrics);
+    ExpiryMonitor expiries = new ExpiryMonitor(config, nodeTls.tls(), replica, peers);
+    ExpiryMeter.bind(expiries, metrics);
     SecondaryNotifier secondaries =
         closing.add(Secondaries.notifier(config, addresses.dns(), replica, zones, keys::tsigKey));
     SecondaryMeter.bind(secondaries, metrics.registry());
@@ -244,6 +249,7 @@ public final class Node implements AutoCloseable {
             updateReports,
             waiting,
             drift,
+            expiries,
             refresher,
             secondaries::secondaries,
             config.keys().resolver(),
@@ -269,7 +275,7 @@ public final class Node implements AutoCloseable {
             .heeding(() -> replica.failedEntry().map(FailedEntry::toString).stream().toList());
     readinessOfServices.complete(readiness);
     HealthReporter health = new HealthReporter(readiness);
-    Authentication authentication = authentication(nodeTls, replica);
+    Authentication authentication = authentication(nodeTls, replica, expiries.callers());
     Optional<DnsServerTls> dnsTls = dnsTls(nodeTls, authentication);
     DnsUpdates updates = updates(dependencies, services, keys::tsigKey, metrics);
     closing.add(
@@ -445,9 +451,13 @@ public final class Node implements AutoCloseable {
     return all;
   }
 
-  private Authentication authentication(NodeTls nodeTls, Replica replica) {
+  private Authentication authentication(NodeTls nodeTls, Replica replica, RecentCallers callers) {
     return new Authentication(
-        nodeTls.tls(), config.cluster(), () -> replica.applied().state().access(), replica.clock());
+        nodeTls.tls(),
+        config.cluster(),
+        () -> replica.applied().state().access(),
+        replica.clock(),
+        callers);
   }
 
   private static AccessInterceptor gate(

@@ -8,6 +8,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Json;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NodeReport;
+import dev.holdfast.v1.Expiry;
 import dev.holdfast.v1.GetOverviewResponse;
 import dev.holdfast.v1.Member;
 import dev.holdfast.v1.StatusRequest;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Shows whether each node answers, which node is the leader, and how far each has" + " come.",
-      "It then lists what needs attention, the gravest first, as the console does."
+      "It then lists what runs out, and what needs attention, the gravest first, as the console does."
           + " The exit code is 3 if no node answers,"
           + " and otherwise 0. With --output json, it prints one line for each node that"
           + " answers."
@@ -48,6 +49,12 @@ public final class Status extends ClusterCommand {
   private boolean hash;
 
   @Option(
+      names = "--expiries",
+      description =
+          "List all certificates, tokens and keys that run out, and not only the most urgent of each kind.")
+  private boolean allExpiries;
+
+  @Option(
       names = "--check",
       description = "Also exit with 3 if no node has a leader. Use this in scripts and probes.")
   private boolean check;
@@ -64,10 +71,23 @@ public final class Status extends ClusterCommand {
     List<NodeReport> strangers = strangers(reports);
     List<NodeReport> members =
         reports.stream().filter(report -> !strangers.contains(report)).toList();
+    Optional<GetOverviewResponse> overview = overview(client, members, console);
+    List<Expiry> expiries = overview.map(GetOverviewResponse::getExpiriesList).orElse(List.of());
     if (console.isJson()) {
-      NodeReport.answers(reports).forEach(status -> console.out().println(Json.line(status)));
+      NodeReport.answers(reports)
+          .forEach(status ->
+              console
+                  .out()
+                  .println(Json.line(status.toBuilder().addAllExpiries(expiries).build())));
     } else {
-      console.out().println(StatusText.of(members, overview(client, members, console), hash));
+      console
+          .out()
+          .println(
+              StatusText.of(
+                  members,
+                  overview,
+                  allExpiries ? expiries : ExpiryText.firstOfEachKind(expiries),
+                  hash));
     }
     console.out().flush();
     if (members.stream().anyMatch(NodeReport.Silent.class::isInstance)) {

@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.drift.DriftText;
 import dev.holdfast.client.NodeReport;
+import dev.holdfast.v1.Expiry;
 import dev.holdfast.v1.FailedEntry;
 import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.GetOverviewResponse;
@@ -27,7 +28,11 @@ final class StatusText {
   private StatusText() {}
 
   /// @param overview empty for nodes of earlier releases, whose own warnings are printed instead
-  static String of(List<NodeReport> reports, Optional<GetOverviewResponse> overview, boolean hash) {
+  static String of(
+      List<NodeReport> reports,
+      Optional<GetOverviewResponse> overview,
+      List<Expiry> expiries,
+      boolean hash) {
     List<StatusResponse> answers = NodeReport.answers(reports);
     Table table =
         Table.of(
@@ -54,6 +59,7 @@ final class StatusText {
             + (overview.isPresent() ? "" : freezes(furthest) + drains(furthest))
             + "\n"
             + versions(answers)
+            + ExpiryText.of(expiries)
             + overview
                 .map(ConcernText::of)
                 .orElseGet(() ->

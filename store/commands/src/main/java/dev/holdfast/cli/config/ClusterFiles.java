@@ -19,7 +19,13 @@ import java.util.stream.Collectors;
 /// @param hosts the machine of each node, by its id
 /// @param admin the caller who will set up access
 /// @param folder does not exist yet
-record ClusterFiles(String cluster, Map<String, String> hosts, String admin, Path folder) {
+/// @param checkNetworks the networks in which the planners check backends
+record ClusterFiles(
+    String cluster,
+    Map<String, String> hosts,
+    String admin,
+    Path folder,
+    List<String> checkNetworks) {
 
   static final String PROMETHEUS = "prometheus";
 
@@ -55,12 +61,20 @@ record ClusterFiles(String cluster, Map<String, String> hosts, String admin, Pat
   private void write(CertificateAuthority authority, String id, String host) throws IOException {
     Path certificates = withAuthority(folder.resolve(id).resolve("certs"));
     authority.node(cluster, id, List.of(host), VALIDITY).write(certificates, id);
-    for (String agent : List.of("planner", "enactor")) {
+    Map<String, String> options =
+        Map.of(
+            "planner",
+            "--check-networks " + String.join(",", checkNetworks),
+            "enactor",
+            "",
+            "backup",
+            "--keep 14 --timeout 1m");
+    for (String agent : options.keySet()) {
       String caller = agent + "-" + id;
       authority.caller(caller, VALIDITY).write(certificates, caller);
       Files.writeString(
           folder.resolve(id).resolve(agent + ".env"),
-          environment("", INSTALLED, caller) + "OPTIONS=\n");
+          environment("", INSTALLED, caller) + "OPTIONS='%s'\n".formatted(options.get(agent)));
     }
     Files.writeString(folder.resolve(id).resolve("node.yaml"), configuration(id));
     Files.copy(secret(), certificates.resolve(SECRET_FILE));

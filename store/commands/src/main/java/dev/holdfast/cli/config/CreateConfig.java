@@ -4,6 +4,8 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Hosts;
 import dev.holdfast.cli.console.UserName;
+import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Network;
 import dev.holdfast.server.certificate.CertificateAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,10 +64,24 @@ final class CreateConfig implements Callable<Integer> {
       description = "A new folder for the files. Default: the cluster's name.")
   private Optional<Path> folder = Optional.empty();
 
+  @Option(
+      names = "--check-networks",
+      split = ",",
+      paramLabel = "NETWORK",
+      defaultValue = "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16",
+      description =
+          "The networks of your backends. The planners check no others. Default: ${DEFAULT-VALUE}.")
+  private List<String> checkNetworks;
+
   @Override
   public Integer call() throws Exception {
     checked(cluster);
     checked(admin);
+    try {
+      checkNetworks.forEach(Network::of);
+    } catch (InvalidRecordException invalid) {
+      throw CommandException.usage("--check-networks: " + invalid.getMessage());
+    }
     Map<String, String> hosts = new LinkedHashMap<>();
     for (String node : nodes) {
       String[] parts = node.split("=", 2);
@@ -84,7 +100,7 @@ final class CreateConfig implements Callable<Integer> {
           "%s exists already, and keys are not overwritten. Choose another --folder."
               .formatted(target));
     }
-    new ClusterFiles(cluster, hosts, admin, target).write();
+    new ClusterFiles(cluster, hosts, admin, target, checkNetworks).write();
     spec.commandLine()
         .getOut()
         .println(

@@ -6,6 +6,7 @@ import com.google.protobuf.Duration;
 import dev.holdfast.client.NodeReport;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.StatusResponse;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ class StatusTextTest {
             .<NodeReport>map(node -> new NodeReport.Answered("127.0.0.1:1", node.build()))
             .toList(),
         Optional.empty(),
+        List.of(),
         false);
   }
 

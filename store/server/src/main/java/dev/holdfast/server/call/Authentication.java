@@ -8,6 +8,7 @@ import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.clock.StoreClock;
+import dev.holdfast.server.expiry.RecentCallers;
 import dev.holdfast.tls.PeerNames;
 import dev.holdfast.tls.ReloadingTls;
 import io.grpc.Metadata;
@@ -35,10 +36,16 @@ public final class Authentication {
   private final String cluster;
   private final Supplier<Access> access;
   private final StoreClock clock;
+  private final RecentCallers callers;
 
   /// @param clock tokens expire by the store's time, and certificates by the machine's time of day
   public Authentication(
-      Optional<ReloadingTls> tls, String cluster, Supplier<Access> access, StoreClock clock) {
+      Optional<ReloadingTls> tls,
+      String cluster,
+      Supplier<Access> access,
+      StoreClock clock,
+      RecentCallers callers) {
+    this.callers = callers;
     this.tls = tls;
     this.cluster = cluster;
     this.access = access;
@@ -98,14 +105,19 @@ public final class Authentication {
                 unauthenticated(
                     "The certificate of %s names no caller of cluster %s"
                         .formatted(certificate.getSubjectX500Principal().getName(), cluster)));
+    callers.add(printable(name), certificate, clock.timeOfDay());
     return new Identity.Named(
-        printable(name), Optional.of(certificate.getNotAfter().toInstant()), Optional.empty());
+        name, Optional.of(certificate.getNotAfter().toInstant()), Optional.empty());
   }
 
   /// The caller that the certificate of a connection names; empty without a valid one.
   public Optional<String> caller(SSLSession session) {
     try {
-      return certificate(session).flatMap(PeerNames::callerOf).filter(Authentication::isPrintable);
+      Optional<X509Certificate> certificate = certificate(session);
+      Optional<String> caller =
+          certificate.flatMap(PeerNames::callerOf).filter(Authentication::isPrintable);
+      caller.ifPresent(name -> callers.add(name, certificate.orElseThrow(), clock.timeOfDay()));
+      return caller;
     } catch (StatusRuntimeException invalid) {
       return Optional.empty();
     }

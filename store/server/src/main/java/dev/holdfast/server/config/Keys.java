@@ -363,6 +363,14 @@ final class Keys {
               + " each 128 bytes of a fail-over's answer that names do not share. The"
               + " latest change is always kept.");
 
+  static final Key<Optional<Duration>> BACKUP_MAX_AGE =
+      key(
+          "backup.max_age",
+          ValueTypes.orNone("unlimited", ValueTypes.duration("1m", "366d")),
+          "36h",
+          "The age of the last backup at which the node [warns](../tasks/expiry.md#backups)."
+              + " Give all nodes the same value.");
+
   static final Key<Duration> JOURNAL_MAX_AGE =
       key(
           "journal.max_age",

@@ -19,6 +19,7 @@ import java.util.Optional;
 /// @param tracing where it sends spans of calls; absent where there are none
 /// @param tls its certificate and key, and the authority of the certificates it accepts; absent
 ///   where its ports are not protected
+/// @param backupMaxAge when the last backup is overdue; absent if never
 public record NodeConfig(
     String cluster,
     String node,
@@ -35,7 +36,8 @@ public record NodeConfig(
     Optional<TlsFiles> tls,
     KeyConfig keys,
     Listen listen,
-    Journal journal) {
+    Journal journal,
+    Optional<Duration> backupMaxAge) {
 
   public NodeConfig {
     members = List.copyOf(members);

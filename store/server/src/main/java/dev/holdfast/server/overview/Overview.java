@@ -5,6 +5,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Routine;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.expiry.Expiries;
 import dev.holdfast.server.refresh.NameConditions;
 import dev.holdfast.server.signing.MemberReports;
 import dev.holdfast.server.translation.AuditMessages;
@@ -54,7 +55,8 @@ public final class Overview {
       MemberReports members,
       NameConditions conditions,
       WaitingNames waiting,
-      LostPlanners lost) {
+      LostPlanners lost,
+      Expiries expiries) {
     Concerns concerns = new Concerns();
     NameConcerns.add(viewer, conditions, concerns);
     new UpdateConcerns(viewer, concerns).add(members);
@@ -77,6 +79,7 @@ public final class Overview {
             .addAllNodes(participants.nodes(members))
             .addAllEnactors(participants.enactors(members))
             .addAllWaitingPlans(drift.waitingPlans())
+            .addAllExpiries(ExpiryConcerns.add(viewer, expiries, concerns))
             .setPartial(!viewer.seesAll());
     if (viewer.seesAll()) {
       List<AuditEntry> newestFirst =

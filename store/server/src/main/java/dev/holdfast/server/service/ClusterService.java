@@ -18,6 +18,7 @@ import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
 import dev.holdfast.server.Version;
 import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.call.Identity;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.translation.FreezeMessages;
@@ -115,6 +116,11 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
     status.addAllEnactors(List.copyOf(enactors));
     if (request.getWithZoneReplies()) {
       zoneReplies(state, status);
+    }
+    if (request.getWithCertificates()
+        && (CallerInterceptor.identity() instanceof Identity.Node
+            || Permissions.mayRead(state, CallerInterceptor.name(), Area.store()))) {
+      status.addAllCertificates(node.expiries().ownCertificates());
     }
     if (request.getWithDrift()) {
       drift(status);

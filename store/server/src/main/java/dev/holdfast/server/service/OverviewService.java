@@ -31,6 +31,7 @@ import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Serves the overview, the summaries of zones, and previews of actions.
 final class OverviewService extends OverviewServiceGrpc.OverviewServiceImplBase {
@@ -66,8 +67,10 @@ final class OverviewService extends OverviewServiceGrpc.OverviewServiceImplBase 
       GetOverviewRequest request, StreamObserver<GetOverviewResponse> observer) {
     // Other calls must not wait while a node is silent.
     SerialExecutor.pass();
+    CompletableFuture<Void> certificates = node.expiries().askMembers();
     MemberReports members =
         node.askMembers().with(cluster.status(StatusRequest.getDefaultInstance()));
+    certificates.join();
     ReadState moment = reads.at(LOCAL);
     observer.onNext(
         Overview.of(
@@ -75,7 +78,8 @@ final class OverviewService extends OverviewServiceGrpc.OverviewServiceImplBase 
                 members,
                 node.refresher().currentConditions(),
                 node.waiting(),
-                node.lostPlanners())
+                node.lostPlanners(),
+                node.expiries().list())
             .setHeader(headers.of(moment))
             .build());
     observer.onCompleted();

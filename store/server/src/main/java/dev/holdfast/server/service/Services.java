@@ -13,6 +13,7 @@ import dev.holdfast.server.call.RequiredAccess;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.expiry.ExpiryMonitor;
 import dev.holdfast.server.journal.Journal;
 import dev.holdfast.server.journal.JournalPages;
 import dev.holdfast.server.journal.JournalReader;
@@ -80,6 +81,7 @@ public final class Services {
       UpdateReports updates,
       WaitingNames waiting,
       DriftMonitor drift,
+      ExpiryMonitor expiries,
       Refresher refresher,
       Supplier<List<Secondary>> secondaries,
       Optional<HostPort> resolver,

@@ -23,6 +23,10 @@ public record MemberReports(SortedMap<String, Optional<StatusResponse>> byId) {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   public static MemberReports ask(Collection<String> members, Peers peers) {
+    return ask(members, peers, StatusRequest.getDefaultInstance());
+  }
+
+  public static MemberReports ask(Collection<String> members, Peers peers, StatusRequest request) {
     Map<String, Optional<Future<StatusResponse>>> calls = new TreeMap<>();
     for (String id : members) {
       calls.put(
@@ -32,7 +36,7 @@ public record MemberReports(SortedMap<String, Optional<StatusResponse>> byId) {
               .map(channel ->
                   ClusterServiceGrpc.newFutureStub(channel)
                       .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                      .status(StatusRequest.getDefaultInstance())));
+                      .status(request)));
     }
     SortedMap<String, Optional<StatusResponse>> reports = new TreeMap<>();
     calls.forEach((id, call) -> reports.put(id, call.flatMap(MemberReports::result)));

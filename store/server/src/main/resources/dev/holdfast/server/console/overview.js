@@ -78,6 +78,23 @@ const recent = ({ changes = [], refused = [] }, set) => part('Recent changes',
     grid('Refused', ['when', 'command', 'subject', 'caller', 'first cause'], refused.map(refusal))),
   p({}, a({ href: '#/audit' }, 'The audit log has the rest.')));
 
+const EXPIRY_KINDS = {
+  EXPIRY_KIND_NODE: 'certificate of node',
+  EXPIRY_KIND_CA: 'certificate of CA',
+  EXPIRY_KIND_CALLER: 'certificate of caller',
+  EXPIRY_KIND_TOKEN: 'token',
+  EXPIRY_KIND_KEY: 'TSIG key',
+  EXPIRY_KIND_BACKUP: 'last backup',
+};
+
+const minute = time => (time ? `${time.slice(0, 16).replace('T', ' ')} UTC` : 'never');
+
+const expiry = ({ kind, name, beganAt, endsAt, warnsAt, needsAttention }) =>
+  [EXPIRY_KINDS[kind], name, minute(beganAt), minute(endsAt), needsAttention ? strong({}, 'needs attention') : minute(warnsAt)];
+
+const runningOut = expiries =>
+  part('What runs out', grid('Expiries', ['what', 'name', 'from', 'until', 'warns from'], expiries.map(expiry)));
+
 function headline(overview, error) {
   const [severity, text] = error || isOld() ? ['warning', 'The state of DNS is unknown.']
     : overview ? [SEVERITIES[overview.severity] || 'note', overview.summary] : [undefined, 'Overview'];
@@ -96,6 +113,7 @@ export function view(data, user) {
       overview.concerns && ol({ class: 'concerns', 'aria-label': 'Concerns' }, overview.concerns.map(one => concern(one, set, user))),
       part('The cluster', picture(overview, rates)),
       !overview.partial && recent(overview, set),
+      overview.expiries && runningOut(overview.expiries),
     ])),
     confirmation(data, set));
 }
