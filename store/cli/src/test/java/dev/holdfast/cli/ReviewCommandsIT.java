@@ -2,6 +2,7 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.GateVerdict;
 import dev.holdfast.v1.ReportGateRequest;
@@ -87,6 +88,73 @@ class ReviewCommandsIT {
             "+ 3600 A pool spare: 127.0.0.66")
         .endsWith("`````");
     assertThat(SharedNode.run("plan", "list", "--output", "markdown").exitCode()).isEqualTo(2);
+  }
+
+  @Test
+  void checkDiffAndPutReportAChallengeThatTakesTheAddressOfAWildcard() throws IOException {
+    String zone = "wild.review.test.";
+    String wildcard = "'*.apps': {type: A, value: 192.0.2.1}\n";
+    String warning = "shop.apps.%1$s gets no address from the wildcard *.apps.%1$s".formatted(zone);
+    load(zone, wildcard);
+    String changed = file(zone, wildcard + "_acme-challenge.shop.apps: {type: TXT, value: t}");
+
+    assertThat(Cli.run("plan", "check", changed).succeeded().out()).contains(warning);
+    assertThat(Cli.run("plan", "check", changed, "--strict").exitCode()).isOne();
+    assertThat(SharedNode.done("plan", "diff", changed).err()).containsOnlyOnce(warning);
+    SharedNode.done("freeze", "--zone", zone, "--reason", "maintenance");
+    Cli held = SharedNode.run("plan", "diff", changed, "--output", "markdown");
+    SharedNode.done("unfreeze", "--zone", zone);
+    assertThat(held.out()).contains(warning);
+
+    String[] put = {"records", "put", "_acme-challenge.shop.apps." + zone, "60", "TXT", "t"};
+    assertThat(SharedNode.done(Cli.with(put, "--dry-run")).err()).contains(warning);
+    assertThat(SharedNode.done(Cli.with(put, "--replace")).err()).contains(warning);
+  }
+
+  @Test
+  void aCommentThatIsCutKeepsTheRefusalAndTheDeletion() throws IOException {
+    String zone = "cut.review.test.";
+    String www = "www: {type: A, ttl: %d, value: 192.0.2.3}\n";
+    String first =
+        file(
+            zone,
+            names(899, "192.0.2.1") + www.formatted(600) + "voucher: {type: A, value: 192.0.2.2}");
+    SharedNode.done(
+        "plan", "submit", first, "--create-zones", SERVER, "--source", "cut", "--enact");
+    SharedNode.done("guards", "set", zone, "--ttl-range", "5s..1h");
+    SharedNode.done("retire", "allow", zone, "--budget", "10/1d");
+    String changed = file(zone, names(899, "192.0.2.2") + www.formatted(3));
+
+    assertThat(
+            SharedNode.run("plan", "diff", changed, "--source", "cut", "--output", "markdown")
+                .out())
+        .hasSizeLessThan(65_536)
+        .containsSubsequence(
+            "www." + zone,
+            "ttl-range",
+            "voucher." + zone,
+            "n0." + zone,
+            "leaves out 0 refusals, 0 deletions");
+  }
+
+  @Test
+  void theCheckPrintsWarningsOfOneCauseTogetherAndListsAllInJson() throws IOException {
+    String option = "%s: {type: A, value: 192.0.2.1, team: web}\n";
+    file("a.test.", option.formatted("x") + option.formatted("y"));
+    file("b.test.", option.formatted("x") + names(50, "gone.a.test.").replace(" A,", " CNAME,"));
+
+    assertThat(Cli.run("plan", "check", folder.toString()).out())
+        .hasLineCount(5)
+        .containsSubsequence("team", "likewise at", "b.test.yaml:1", "gone.a.test.", "and 39 more");
+    assertThat(
+            JsonParser.parseString(
+                    Cli.run("plan", "check", folder.toString(), "--output", "json").out())
+                .getAsJsonObject()
+                .getAsJsonArray("warnings"))
+        .hasSize(52)
+        .allSatisfy(it ->
+            assertThat(it.getAsJsonObject().keySet())
+                .containsExactly("file", "line", "key", "reason"));
   }
 
   @Test

@@ -53,6 +53,11 @@ public final class CombinedZones {
     return contents;
   }
 
+  /// The contents of the files of one zone that [was read][#isRead].
+  PlannedContents contentsOf(DomainName zone) {
+    return accepted.get(zone);
+  }
+
   public boolean isRead(DomainName zone) {
     return accepted.getOrDefault(zone, PlannedContents.NONE) != PlannedContents.NONE;
   }

@@ -1,23 +1,18 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.dns.zonefile.Place;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Rdata;
-import dev.holdfast.record.RecordSet;
-import dev.holdfast.record.RecordSets;
-import dev.holdfast.record.RecordType;
-import dev.holdfast.wanted.Definition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// All that is wrong or doubtful in plan files. The check needs no store and no network.
 ///
@@ -29,14 +24,15 @@ public record PlanCheck(
     List<PlanProblem> warnings,
     PlannedContents contents) {
 
-  /// The position of the name in the data of an MX record.
-  private static final int MX_OFFSET = 2;
-
   public static PlanCheck of(PlanSource source) throws IOException {
-    Map<DomainName, Place> places = new HashMap<>();
+    Map<DomainName, Map<DomainName, Place>> places = new HashMap<>();
     PlanFolder folder;
     try {
-      folder = new PlanFolder(source, places::putIfAbsent);
+      folder =
+          new PlanFolder(
+              source,
+              (zone, owner, place) ->
+                  places.computeIfAbsent(zone, _ -> new HashMap<>()).putIfAbsent(owner, place));
     } catch (InvalidPlanException invalid) {
       return new PlanCheck(invalid.all(), invalid.total(), List.of(), PlannedContents.NONE);
     }
@@ -55,94 +51,47 @@ public record PlanCheck(
       errors.add(new PlanProblem(number.get().toString(), 0, "", NumberFile.INVALID));
     }
     PlannedContents files = folder.readSoFar();
-    List<PlanProblem> warnings = new ArrayList<>(files.remarks());
-    for (DomainName owner : files.endpoints().keySet()) {
-      Place place = places.get(owner.plain());
+    for (DomainName owner : files.pools().keySet()) {
       if (new AliasTargets(files).isLoop(owner)) {
+        Place place = places.get(Delegation.zoneOf(owner, files).orElseThrow()).get(owner);
         errors.add(
             new PlanProblem(place.file(), place.line(), "", "the ALIAS leads back to " + owner));
       }
-      targets(files, owner)
-          .forEach((target, type) -> {
-            if (isMissing(target, files, folder.zones())) {
-              warnings.add(
-                  new PlanProblem(
-                      place.file(),
-                      place.line(),
-                      "",
-                      "the %s of %s leads to %s, which is not in the files"
-                          .formatted(type, owner.plain(), target)));
-            }
-          });
     }
     if (errors.isEmpty() && files.isEmpty()) {
       errors.add(new PlanProblem(source.path().toString(), 0, "", "it names no endpoint"));
     }
-    files.zones().stream()
-        .sorted()
-        .filter(zone -> !files.isEmpty() && !files.mentions(zone) && !files.hasNamesBelow(zone))
-        .forEach(zone ->
-            warnings.add(
-                new PlanProblem(
-                    source.path().toString(),
-                    0,
-                    "",
-                    "the files of zone %s are empty".formatted(zone))));
+    List<PlanProblem> warnings =
+        Stream.concat(onFiles(folder, files).stream(), onRecords(folder, files, places).stream())
+            .toList();
     return new PlanCheck(errors, errors.size() + unlisted, warnings, files);
   }
 
-  /// The names to which the entry leads, each with the type of its record.
-  private static Map<DomainName, String> targets(PlannedContents files, DomainName owner) {
-    Map<DomainName, String> targets = new TreeMap<>();
-    Definition definition = files.definition(owner);
-    if (definition.hasTargets()) {
-      definition
-          .targets()
-          .forEach(
-              target -> targets.put(target, definition.aliases().isEmpty() ? "CNAME" : "ALIAS"));
-    }
-    for (RecordType type : List.of(RecordType.CNAME, RecordType.MX, RecordType.NS)) {
-      for (Rdata value :
-          files.endpoints().get(owner).find(type).map(RecordSet::rdata).orElse(List.of())) {
-        targets.put(
-            DomainName.fromWire(value.toBytes(), type.equals(RecordType.MX) ? MX_OFFSET : 0),
-            TypeText.print(type));
-      }
-    }
-    return targets;
+  private static List<PlanProblem> onFiles(PlanFolder folder, PlannedContents files) {
+    Set<Path> read = new HashSet<>(folder.opened());
+    read.add(folder.source().path());
+    read.addAll(folder.layout().included());
+    return UnreadFiles.addedTo(files.remarks(), folder.layout(), read);
   }
 
-  /// Whether the target is in a zone of the files, and neither an entry, a wildcard nor a
-  /// delegation answers for it.
-  private static boolean isMissing(
-      DomainName target, PlannedContents files, Set<DomainName> zones) {
-    if (exists(target, files)) {
-      return false;
+  private static List<PlanProblem> onRecords(
+      PlanFolder folder, PlannedContents files, Map<DomainName, Map<DomainName, Place>> places) {
+    StatedNames names = new StatedNames(files, folder.zones());
+    Map<DomainName, DomainName> loops = names.cnameLoops();
+    List<PlanProblem> warnings = new ArrayList<>();
+    for (DomainName zone : files.zones().stream().sorted().toList()) {
+      warnings.addAll(
+          new ZoneCheck(zone, folder.contentsOf(zone), places.getOrDefault(zone, Map.of()), names)
+              .run(loops, folder.hasYaml(zone)));
+      if (!files.isEmpty() && !files.mentions(zone) && !files.hasNamesBelow(zone)) {
+        warnings.add(
+            new PlanProblem(
+                folder.source().path().toString(),
+                0,
+                "",
+                "the files of zone %s are empty".formatted(zone)));
+      }
     }
-    boolean mayHaveWildcard = true;
-    for (int labels = target.labelCount(); labels >= 0; labels--) {
-      DomainName above = target.ancestor(labels);
-      RecordSets sets = files.endpoints().getOrDefault(above, RecordSets.NONE);
-      if (sets.has(RecordType.DNAME)
-          || mayHaveWildcard && !above.equals(target) && exists(above.wildcard(), files)) {
-        return false;
-      }
-      if (zones.contains(above)) {
-        return files.zones().contains(above);
-      }
-      if (sets.has(RecordType.NS)) {
-        return false;
-      }
-      DomainName next =
-          files.endpoints().tailMap(above, true).keySet().stream()
-              .findFirst()
-              .orElse(DomainName.ROOT);
-      mayHaveWildcard &= !next.isWithin(above);
-    }
-    return false;
-  }
-
-  private static boolean exists(DomainName owner, PlannedContents files) {
-    return files.mentions(owner) && !RecordSets.NONE.equals(files.endpoints().get(owner));
+    return warnings;
   }
 }

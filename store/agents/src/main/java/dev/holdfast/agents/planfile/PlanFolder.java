@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
@@ -37,36 +36,23 @@ public final class PlanFolder {
   private final List<String> ignored = new ArrayList<>();
 
   private final PlanSource source;
-  private final ZoneFiles.Observer observer;
+  private final Places places;
   private final CombinedZones combined = new CombinedZones(remarks::add);
 
   /// The checksum of each file, from before it was read.
   private final Map<Path, Long> checksums = new HashMap<>();
 
-  /// @param places receives the file and line of each name
-  PlanFolder(PlanSource source, BiConsumer<DomainName, Place> places) throws IOException {
+  /// Receives the file and line of each name.
+  interface Places {
+    void add(DomainName zone, DomainName owner, Place place);
+  }
+
+  PlanFolder(PlanSource source, Places places) throws IOException {
     if (!Files.exists(source.path())) {
       throw new NoSuchFileException(source.path().toString());
     }
     this.source = source;
-    this.observer =
-        new ZoneFiles.Observer() {
-          @Override
-          public void included(Path file) {
-            included.add(file);
-            checksums.computeIfAbsent(file, PlanFolder::checksum);
-          }
-
-          @Override
-          public void entry(DomainName owner, String file, int line) {
-            places.accept(owner, new Place(file, line));
-          }
-
-          @Override
-          public void remarks(List<PlanProblem> all) {
-            remarks.addAll(all);
-          }
-        };
+    this.places = places;
     this.isConfigured = PlanLayout.isConfiguration(source.path());
     this.layout = isConfigured ? PlanLayout.ofConfiguration(source) : PlanLayout.ofFolder(source);
   }
@@ -86,7 +72,7 @@ public final class PlanFolder {
 
   /// The files, for one call of [#read()].
   public static PlanFolder of(PlanSource source) throws IOException {
-    return new PlanFolder(source, (_, _) -> {});
+    return new PlanFolder(source, (_, _, _) -> {});
   }
 
   /// Whether a new reading would find the same files with the same bytes. That takes a small part
@@ -136,6 +122,20 @@ public final class PlanFolder {
     return combined.contents().withNotes(included, ignored, remarks);
   }
 
+  /// The contents of one of the zones of [#readSoFar].
+  PlannedContents contentsOf(DomainName zone) {
+    return combined.contentsOf(zone);
+  }
+
+  boolean hasYaml(DomainName zone) {
+    return !files.get(zone).stream().allMatch(PlanFileName::isZoneFile);
+  }
+
+  /// All plan files and included files, also those with errors.
+  Set<Path> opened() {
+    return checksums.keySet();
+  }
+
   /// All zones that have files.
   Set<DomainName> zones() {
     return files.keySet();
@@ -177,7 +177,7 @@ public final class PlanFolder {
     try {
       int firstInclude = included.size();
       PlannedContents contents =
-          ZoneFiles.read(zone, own, layout.rules(zone, own), Map.of(), observer).contents();
+          ZoneFiles.read(zone, own, layout.rules(zone, own), Map.of(), observer(zone)).contents();
       Set<Path> read = new HashSet<>(own);
       read.addAll(included.subList(firstInclude, included.size()));
       inputs.put(zone, read);
@@ -186,6 +186,26 @@ public final class PlanFolder {
       problems.addAll(invalid);
       return Optional.empty();
     }
+  }
+
+  private ZoneFiles.Observer observer(DomainName zone) {
+    return new ZoneFiles.Observer() {
+      @Override
+      public void included(Path file) {
+        included.add(file);
+        checksums.computeIfAbsent(file, PlanFolder::checksum);
+      }
+
+      @Override
+      public void entry(DomainName owner, String file, int line) {
+        places.add(zone, owner, new Place(file, line));
+      }
+
+      @Override
+      public void remarks(List<PlanProblem> all) {
+        remarks.addAll(all);
+      }
+    };
   }
 
   private void listAll() throws IOException {

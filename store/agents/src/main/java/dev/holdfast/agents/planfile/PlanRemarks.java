@@ -32,7 +32,8 @@ final class PlanRemarks {
               first.line(),
               first.key(),
               "%s (and at %d more %s in this file)"
-                  .formatted(first.reason(), more, more == 1 ? "place" : "places"));
+                  .formatted(first.reason(), more, more == 1 ? "place" : "places"),
+              first.group());
     }
   }
 
@@ -59,7 +60,8 @@ final class PlanRemarks {
             problem.file(),
             problem.line(),
             problem.key(),
-            "the name is skipped: " + problem.reason()));
+            "the name is skipped: " + problem.reason(),
+            problem.toString()));
   }
 
   List<PlanProblem> all() {

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.dns.review.Targets;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.dns.text.ValueReview;
@@ -46,6 +47,12 @@ record ValueReader(
     if (options.isLenient()) {
       remarks.add(line, key, "a name lacks its final dot; it is read as a whole name");
       return rdata;
+    }
+    for (String name : ValueReview.relativeNames(type, text)) {
+      Optional<String> mistake = Targets.mistake(name);
+      if (mistake.isPresent()) {
+        throw new InvalidRecordException("'%s' is %s".formatted(name, mistake.get()));
+      }
     }
     throw new InvalidRecordException(
         NAMES.contains(type)

@@ -104,12 +104,16 @@ final class YamlEntryReader {
   }
 
   private void remarkDoubledZone(DomainName owner, String name, int line, String key) {
-    if (!zone.isRoot() && (name + ".").toLowerCase(Locale.ROOT).endsWith(end)) {
+    if (!zone.isRoot() && ("." + Idn.toAscii(name) + ".").toLowerCase(Locale.ROOT).endsWith(end)) {
       remarks.add(
           line,
           key,
-          "names are relative to the zone, so this is %s; leave out the zone if that is not meant"
-              .formatted(owner));
+          "names are relative to the zone, so this is %s; %s if that is not meant"
+              .formatted(
+                  owner,
+                  owner.labelCount() == 2 * zone.labelCount()
+                      ? "write '' for the apex"
+                      : "leave out the zone"));
     }
   }
 

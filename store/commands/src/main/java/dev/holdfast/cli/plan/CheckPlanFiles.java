@@ -2,6 +2,7 @@ package dev.holdfast.cli.plan;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.holdfast.agents.planfile.PlanCheck;
 import dev.holdfast.agents.planfile.PlanProblem;
@@ -12,8 +13,10 @@ import dev.holdfast.cli.console.Texts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,13 +29,15 @@ import picocli.CommandLine.Spec;
     name = "check",
     description = {
       "Checks plan files, and lists their errors and warnings with file and line.",
-      "The command needs no cluster and no network. It also warns of a CNAME, ALIAS, MX or NS whose target is missing from the files of its zone. The exit code is 1 if there is an error."
+      "The command needs no cluster and no network. It also warns of records that cannot work, such as a missing target, a loop of CNAMEs or a name that loses the address of a wildcard, and of zone files that are not read. Warnings with the same cause are printed as one. The exit code is 1 if there is an error."
     },
     footer = {
       "  holdfast plan check plans/",
       "  holdfast plan check config.yaml --strict --output json"
     })
 final class CheckPlanFiles implements Callable<Integer> {
+
+  private static final int PLACES_SHOWN = 10;
 
   @Spec private CommandSpec spec;
 
@@ -80,7 +85,10 @@ final class CheckPlanFiles implements Callable<Integer> {
   private String text() {
     List<String> lines = new ArrayList<>();
     errors.forEach(error -> lines.add("error: " + error));
-    warnings.forEach(warning -> lines.add("warning: " + warning));
+    warnings.stream()
+        .collect(Collectors.groupingBy(PlanProblem::group, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .forEach(group -> lines.addAll(lines(group)));
     // A value with a line break must not begin a line, where a CI system could read it as a
     // command.
     lines.replaceAll(line -> line.replaceAll("\\R", " "));
@@ -99,13 +107,43 @@ final class CheckPlanFiles implements Callable<Integer> {
     return String.join("\n", lines);
   }
 
+  private static List<String> lines(List<PlanProblem> group) {
+    String first = "warning: " + group.getFirst();
+    if (group.size() == 1) {
+      return List.of(first);
+    }
+    int unnamed = group.size() - 1 - PLACES_SHOWN;
+    return List.of(
+        first,
+        "  likewise at "
+            + group.stream()
+                .skip(1)
+                .limit(PLACES_SHOWN)
+                .map(PlanProblem::place)
+                .collect(Collectors.joining(", "))
+            + (unnamed > 0 ? " and %d more, which --output json lists".formatted(unnamed) : ""));
+  }
+
+  private static JsonArray array(List<PlanProblem> problems) {
+    JsonArray array = new JsonArray();
+    for (PlanProblem problem : problems) {
+      JsonObject one = new JsonObject();
+      one.addProperty("file", problem.file());
+      one.addProperty("line", problem.line());
+      one.addProperty("key", problem.key());
+      one.addProperty("reason", problem.reason());
+      array.add(one);
+    }
+    return array;
+  }
+
   private String json(boolean passes) {
     Gson gson = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
     JsonObject result = new JsonObject();
     result.addProperty("passed", passes);
     result.addProperty("errorCount", errorCount);
-    result.add("errors", gson.toJsonTree(errors));
-    result.add("warnings", gson.toJsonTree(warnings));
+    result.add("errors", array(errors));
+    result.add("warnings", array(warnings));
     return gson.toJson(result);
   }
 }

@@ -12,6 +12,8 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.OutputFormat;
 import dev.holdfast.cli.console.SourceName;
+import dev.holdfast.cli.plan.ReviewComment.Entry;
+import dev.holdfast.cli.plan.ReviewComment.Kind;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.state.Command.Desired;
@@ -145,17 +147,19 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
             client);
     review.unjudged().ifPresent(why -> console.note("The store cannot judge the files: " + why));
     CatchAllWarnings.of(review.diff().getEndpointsList()).ifPresent(console::note);
-    console.show(
-        review.diff(), () -> text(console, ReviewText.details(review), ReviewText.summary(review)));
+    console.show(review.diff(), () -> text(console, review));
     return review.refusedCount() == 0 && review.diff().getChangeRefusalsCount() == 0
         ? ExitCode.DONE
         : ExitCode.REFUSED;
   }
 
-  private static String text(Console console, List<String> details, String summary) {
+  private static String text(Console console, FileReview review) {
+    List<Entry> details = ReviewText.details(review);
+    String summary = ReviewText.summary(review);
     return console.format() == OutputFormat.markdown
-        ? ReviewText.markdown(summary, details)
-        : Stream.concat(details.stream(), Stream.of(summary)).collect(Collectors.joining("\n"));
+        ? ReviewComment.of(summary, review.diff().getHeader().getWarningsList(), details)
+        : Stream.concat(ReviewComment.lines(details), Stream.of(summary))
+            .collect(Collectors.joining("\n"));
   }
 
   private List<Desired> named(List<Desired> files) {
@@ -181,15 +185,21 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
     CatchAllWarnings.of(whole.getEndpointsList()).ifPresent(console::note);
     console.show(
         whole,
-        () -> {
-          String text = DiffText.of(generation, whole, atomic) + next(whole);
-          return console.format() == OutputFormat.markdown
-              ? ReviewText.markdown("This is plan %d.".formatted(generation), text.lines().toList())
-              : text;
-        });
+        () ->
+            console.format() == OutputFormat.markdown
+                ? comment(whole)
+                : DiffText.of(generation, whole, atomic) + next(whole));
     return whole.getWouldRefuseCount() == 0 && whole.getChangeRefusalsCount() == 0
         ? ExitCode.DONE
         : ExitCode.REFUSED;
+  }
+
+  private String comment(DiffPlanResponseOrBuilder diff) {
+    List<Entry> entries = new ArrayList<>(DiffText.details(diff));
+    String end = DiffText.summary(generation, diff, atomic) + next(diff);
+    entries.add(new Entry(Kind.NOTICE, "summary", end.lines().toList()));
+    return ReviewComment.of(
+        "This is plan %d.".formatted(generation), diff.getHeader().getWarningsList(), entries);
   }
 
   /// The command that does what was shown, where there is something to do and it can be done.

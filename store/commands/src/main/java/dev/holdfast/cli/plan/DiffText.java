@@ -4,6 +4,8 @@ import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.WeightedValues;
+import dev.holdfast.cli.plan.ReviewComment.Entry;
+import dev.holdfast.cli.plan.ReviewComment.Kind;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.server.translation.DefinitionText;
@@ -11,9 +13,14 @@ import dev.holdfast.v1.Definition;
 import dev.holdfast.v1.DiffPlanResponseOrBuilder;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.RecordSet;
+import dev.holdfast.v1.Refusal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Prints the differences as `-` and `+` lines below each endpoint's name.
 public final class DiffText {
@@ -30,12 +37,53 @@ public final class DiffText {
   }
 
   static String of(long generation, DiffPlanResponseOrBuilder diff, boolean atomic) {
+    return Stream.concat(
+            ReviewComment.lines(details(diff)), Stream.of(summary(generation, diff, atomic)))
+        .collect(Collectors.joining("\n"));
+  }
+
+  static List<Entry> details(DiffPlanResponseOrBuilder diff) {
+    return Stream.concat(
+            diff.getEndpointsList().stream().map(it -> entry(it, outcome(it))),
+            refusalsOfWholeChange(diff).stream())
+        .toList();
+  }
+
+  static List<Entry> refusalsOfWholeChange(DiffPlanResponseOrBuilder diff) {
+    return diff.getChangeRefusalsList().stream()
+        .map(it -> Entry.of(Kind.REFUSAL, "whole " + it.getRule(), "! " + ErrorReport.line(it)))
+        .toList();
+  }
+
+  static Entry entry(EndpointDiff endpoint, String outcome) {
+    List<String> lines = lines(endpoint, outcome);
+    if (endpoint.getRefusalsCount() > 0) {
+      return new Entry(
+          Kind.REFUSAL,
+          endpoint.getRefusalsList().stream()
+              .map(Refusal::getRule)
+              .collect(Collectors.joining(" ")),
+          lines);
+    }
+    Map<String, Integer> planned = new HashMap<>();
+    endpoint
+        .getPlanned()
+        .getRecordSetsList()
+        .forEach(it -> planned.put(it.getType(), it.getValuesCount()));
+    List<RecordSet> live = endpoint.getLive().getRecordSetsList();
+    if (live.stream().anyMatch(it -> !planned.containsKey(it.getType()))) {
+      return new Entry(Kind.DELETION, planned.isEmpty() ? "name" : "record set", lines);
+    }
+    if (live.stream().anyMatch(it -> planned.get(it.getType()) < it.getValuesCount())) {
+      return new Entry(Kind.DELETION, "value", lines);
+    }
+    return endpoint.getRejected().isEmpty()
+        ? new Entry(Kind.CHANGE, "", lines)
+        : new Entry(Kind.NOTICE, "rejected", lines);
+  }
+
+  static String summary(long generation, DiffPlanResponseOrBuilder diff, boolean atomic) {
     List<String> lines = new ArrayList<>();
-    diff.getEndpointsList().forEach(endpoint -> lines.add(of(endpoint)));
-    diff.getChangeRefusalsList().stream()
-        .map(ErrorReport::line)
-        .map("! "::concat)
-        .forEach(lines::add);
     if (diff.getChangeRefusalsCount() >= Limits.NAMES_PER_CALL) {
       lines.add(
           "The store lists only the first %d of these refusals. To see others, compare a part of the plan: holdfast plan diff %d NAME..."
@@ -58,7 +106,7 @@ public final class DiffText {
     return String.join("\n", lines);
   }
 
-  static List<String> lines(EndpointDiff endpoint, String outcome) {
+  private static List<String> lines(EndpointDiff endpoint, String outcome) {
     List<String> lines = new ArrayList<>();
     lines.add("%s  %s".formatted(endpoint.getName(), outcome));
     TreeSet<String> live =

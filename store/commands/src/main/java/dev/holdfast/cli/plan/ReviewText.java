@@ -1,26 +1,23 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.Texts;
+import dev.holdfast.cli.plan.ReviewComment.Entry;
+import dev.holdfast.cli.plan.ReviewComment.Kind;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.Orphan;
 import dev.holdfast.v1.Verdict;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Prints what plan files would do.
 final class ReviewText {
 
   private static final int UNPLANNED_SHOWN = 20;
 
-  /// GitHub accepts comments of up to 65 536 characters.
-  private static final int COMMENT_CHARACTERS = 60_000;
-
   private ReviewText() {}
 
-  static List<String> details(FileReview review) {
+  static List<Entry> details(FileReview review) {
     DiffPlanResponse diff = review.diff();
     List<String> lines = new ArrayList<>(OutdatedFiles.of(diff).lines());
     if (diff.getSourceUncertain()) {
@@ -28,34 +25,48 @@ final class ReviewText {
           "The files share only some names with source %s, and are shown as its next version. Name their source with --source."
               .formatted(diff.getSource()));
     }
-    diff.getEndpointsList().forEach(endpoint -> lines.addAll(lines(endpoint)));
-    diff.getChangeRefusalsList().forEach(refusal -> lines.add("! " + ErrorReport.line(refusal)));
-    diff.getOrphansList()
-        .forEach(
-            it -> lines.add("%s  has left the files; %s".formatted(it.getName(), it.getDetail())));
+    List<Entry> entries = new ArrayList<>();
+    lines.forEach(line -> entries.add(Entry.of(Kind.NOTICE, "version", line)));
+    diff.getEndpointsList().forEach(endpoint -> entries.add(entry(endpoint)));
+    entries.addAll(DiffText.refusalsOfWholeChange(diff));
+    for (Orphan orphan : diff.getOrphansList()) {
+      entries.add(
+          Entry.of(
+              orphan.hasDueAt() ? Kind.DELETION : Kind.NOTICE,
+              "left the files",
+              "%s  has left the files; %s".formatted(orphan.getName(), orphan.getDetail())));
+    }
     addSome(
-        lines,
+        entries,
+        Kind.DELETION,
         diff.getUndecidedNamesList(),
         "is live and in no file; it can be deleted if an earlier version of these files had it");
     addSome(
-        lines,
+        entries,
+        Kind.CHANGE,
         diff.getUnplannedNamesList(),
         diff.getSource().isEmpty()
             ? "is live and in no file, but is not known to be from a plan"
             : "is live and in no file, but does not belong to source " + diff.getSource());
-    return lines;
+    return entries;
   }
 
-  private static void addSome(List<String> lines, List<String> names, String remark) {
-    names.stream().limit(UNPLANNED_SHOWN).forEach(name -> lines.add(name + "  " + remark));
+  private static void addSome(List<Entry> entries, Kind kind, List<String> names, String remark) {
+    names.stream()
+        .limit(UNPLANNED_SHOWN)
+        .forEach(name -> entries.add(Entry.of(kind, remark, name + "  " + remark)));
     if (names.size() > UNPLANNED_SHOWN) {
-      lines.add("There are more such names. 'holdfast records list' lists all live names.");
+      entries.add(
+          Entry.of(
+              Kind.NOTICE,
+              remark,
+              "More live names are in no file. 'holdfast records list' lists all live names."));
     }
   }
 
-  private static List<String> lines(EndpointDiff endpoint) {
+  private static Entry entry(EndpointDiff endpoint) {
     if (FileReview.waitsForStage(endpoint) || FileReview.waitsForZone(endpoint)) {
-      return DiffText.lines(
+      return DiffText.entry(
           endpoint.toBuilder().clearRefusals().build(),
           FileReview.waitsForZone(endpoint)
               ? "would change once its zone is created"
@@ -63,7 +74,7 @@ final class ReviewText {
     }
     boolean isKept =
         endpoint.getOutcome() == Verdict.Outcome.OUTCOME_ENACTED && !FileReview.changes(endpoint);
-    return DiffText.lines(
+    return DiffText.entry(
         endpoint,
         isKept
             ? "would stay as it is"
@@ -109,34 +120,5 @@ final class ReviewText {
         + (review.unjudged().isEmpty()
             ? ""
             : " Guards, freezes and missing names were not checked.");
-  }
-
-  /// A comment for a pull request. All text of users is in a code block, whose fence is longer than
-  /// any row of backticks in it.
-  static String markdown(String summary, List<String> details) {
-    StringBuilder block = new StringBuilder();
-    int shown = 0;
-    int fence = 3;
-    for (String line : details) {
-      int needed =
-          Math.max(
-              fence,
-              Stream.of(line.split("[^`]+", -1)).mapToInt(String::length).max().orElse(0) + 1);
-      if (block.length() + line.length() + 2 * needed > COMMENT_CHARACTERS) {
-        break;
-      }
-      fence = needed;
-      // The sign at the start of a line gives it its colour.
-      block.append(line.stripLeading().replaceAll("\\R", " ")).append('\n');
-      shown++;
-    }
-    String ticks = "`".repeat(fence);
-    return "### DNS changes\n\n"
-        + summary
-        + (shown == 0 ? "" : "\n\n" + ticks + "diff\n" + block + ticks)
-        + (shown == details.size()
-            ? ""
-            : "\n\n%d more lines are left out. `holdfast plan diff` shows them all."
-                .formatted(details.size() - shown));
   }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.Verdict;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// The last line of `plan diff` predicts what `plan enact` does.
@@ -30,6 +31,38 @@ class DiffTextTest {
 
     assertThat(DiffText.of(7, diff, true)).isEqualTo(REFUSED);
     assertThat(DiffText.of(7, diff, false)).contains("would go live at 8 endpoints");
+  }
+
+  @Test
+  void neitherManyRefusalsNorHugeValuesHideAnotherCauseInAComment() {
+    EndpointDiff.Builder huge = diff.addEndpointsBuilder().setName("huge.");
+    huge.addRefusalsBuilder().setRule("size").setMessage("too large");
+    var texts = huge.getPlannedBuilder().addRecordSetsBuilder().setType("TXT");
+    for (int i = 0; i < 5_000; i++) {
+      texts.addValues(i + "`".repeat(i == 0 ? 70_000 : 20));
+      diff.addEndpointsBuilder()
+          .setName("n" + i)
+          .addRefusalsBuilder()
+          .setRule("frozen")
+          .setMessage("frozen");
+    }
+    diff.addEndpointsBuilder()
+        .setName("www.")
+        .addRefusalsBuilder()
+        .setRule("ttl-range")
+        .setMessage("too short");
+    diff.addEndpointsBuilder()
+        .setName("zoo.")
+        .getLiveBuilder()
+        .addRecordSetsBuilder()
+        .setType("MX")
+        .addValues("1 mx.");
+
+    assertThat(ReviewComment.of("Summary", List.of("a warning"), DiffText.details(diff)))
+        .hasSizeLessThan(65_536)
+        .containsSubsequence(
+            "! a warning", "huge.", "too large", "www.", "too short", "zoo.", "- 0 MX 1 mx.")
+        .containsPattern("leaves out 4.?\\d{3} refusals, 0 deletions");
   }
 
   @Test

@@ -32,10 +32,6 @@ final class OwnerRecords {
     return find(type).isPresent();
   }
 
-  boolean hasAddress() {
-    return has(RecordType.A) || has(RecordType.AAAA);
-  }
-
   Optional<CollectedSet> find(RecordType type) {
     for (CollectedSet set : sets) {
       if (set.type().equals(type)) {
