@@ -522,6 +522,26 @@ tests:
               summary: 'Planner p1 noticed a difference only in its slow comparison of all names'
               runbook: runbook.md#HoldfastPlannerMissedChange
 
+  # The reader of n1 is slow, that of n2 is absent, and that of n3 was restarted once.
+  - interval: 1m
+    input_series:
+      - {series: 'holdfast_dnstap_lost_total{instance="n1"}', values: '0+50x20'}
+      - {series: 'holdfast_dnstap_disconnected{instance="n2"}', values: '1x20'}
+      - {series: 'holdfast_dnstap_lost_total{instance="n3"}', values: '0x12 50x8'}
+      - {series: 'holdfast_dnstap_disconnected{instance="n3"}', values: '0x20'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HoldfastDnstapLoses
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations:
+              summary: 'n1 cannot write all its dnstap messages'
+              runbook: runbook.md#HoldfastDnstapLoses
+          - exp_labels: {severity: ticket, instance: n2}
+            exp_annotations:
+              summary: 'n2 cannot write all its dnstap messages'
+              runbook: runbook.md#HoldfastDnstapLoses
+
   - interval: 1m
     input_series:
       - {series: 'holdfast_dns_places_unusable{instance="n1"}', values: '0x1500'}

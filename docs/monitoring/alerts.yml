@@ -366,6 +366,14 @@ groups:
           summary: 'The keys of {{ $value }} zones wait for a node, a secondary or the parent'
           runbook: runbook.md#HoldfastSigningWaits
 
+      - alert: HoldfastDnstapLoses
+        expr: increase(holdfast_dnstap_lost_total[5m]) > 0 or holdfast_dnstap_disconnected == 1
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} cannot write all its dnstap messages'
+          runbook: runbook.md#HoldfastDnstapLoses
+
       - alert: HoldfastPlacesUnusable
         expr: holdfast_dns_places_unusable > 0
         for: 5m

@@ -98,6 +98,10 @@ public final class HoldfastClient implements AutoCloseable {
     return new ExplainClient(calls);
   }
 
+  public TrafficClient traffic() {
+    return new TrafficClient(calls);
+  }
+
   public DrainClient drains() {
     return new DrainClient(calls);
   }

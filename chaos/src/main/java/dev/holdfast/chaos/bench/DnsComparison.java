@@ -89,7 +89,7 @@ public final class DnsComparison {
     return comparison.table.markdown();
   }
 
-  private static byte[][] queries(Options options, boolean dnssecOk) {
+  static byte[][] queries(Options options, boolean dnssecOk) {
     int endpoints = options.endpoints();
     Random random = new Random(1);
     byte[][] queries = new byte[Math.max(QUERIES, endpoints)][];
@@ -244,6 +244,11 @@ public final class DnsComparison {
   }
 
   private QueryLoad.Result load(InetSocketAddress address, Duration duration) {
+    return load(options, queries, address, duration);
+  }
+
+  static QueryLoad.Result load(
+      Options options, byte[][] queries, InetSocketAddress address, Duration duration) {
     QueryLoad.Result result =
         options.tcp()
             ? TcpQueryLoad.run(address, queries, IN_FLIGHT, duration)

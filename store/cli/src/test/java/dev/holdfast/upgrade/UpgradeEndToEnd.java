@@ -18,10 +18,13 @@ import dev.holdfast.v1.ListFreezesRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.NodeTraffic;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.ReadTrafficRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetKey;
+import dev.holdfast.v1.TrafficState;
 import dev.holdfast.v1.Zone;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -76,6 +79,7 @@ class UpgradeEndToEnd {
       cluster.lead(cluster.first);
       setUp(cluster.first.api());
       cluster.command(NEW, "backup", "save", "of-old-leader.backup", "--timeout", "3m").output();
+      readTraffic(client);
 
       // Both releases apply every command, whichever of them leads. The new leader is the harder
       // case, because it could write something that the old member cannot read.
@@ -122,7 +126,19 @@ class UpgradeEndToEnd {
     return new ServerSocket(port, 4096, InetAddress.getByName(address));
   }
 
-  /// Switches access control on, and stores names whose text or place is unusual.
+  /// Switches access control on, and stores names whose text or place is unusual. The client asks
+  /// the old node first.
+  private void readTraffic(HoldfastClient client) {
+    cluster.untilAsserted(
+        "the new node names the old one as missing from the traffic",
+        () ->
+            assertThat(
+                    client.traffic().read(ReadTrafficRequest.getDefaultInstance()).getNodesList())
+                .extracting(NodeTraffic::getState)
+                .containsExactly(
+                    TrafficState.TRAFFIC_STATE_OLDER_RELEASE, TrafficState.TRAFFIC_STATE_COUNTED));
+  }
+
   private void setUp(Api api) {
     Subjects subjects = new Subjects(api, cluster.dnsAddress());
     api.call(

@@ -38,6 +38,7 @@ import dev.holdfast.cli.retire.RetireCommands;
 import dev.holdfast.cli.rollout.AbortRollOut;
 import dev.holdfast.cli.rollout.RollOutCommands;
 import dev.holdfast.cli.source.SourceCommands;
+import dev.holdfast.cli.traffic.ShowTraffic;
 import dev.holdfast.cli.zone.ZoneCommands;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,6 +124,7 @@ final class Holdfast {
                 ShowConditions.class,
                 ShowDrift.class,
                 ShowHealth.class,
+                ShowTraffic.class,
                 ShowAudit.class,
                 ShowOutcome.class)),
         new Task(

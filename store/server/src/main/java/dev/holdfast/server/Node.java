@@ -1,12 +1,15 @@
 package dev.holdfast.server;
 
 import dev.holdfast.contract.RepeatedWork;
+import dev.holdfast.dns.dnstap.DnstapWriter;
 import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.ResponseOptions;
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.server.DnsServerOptions;
 import dev.holdfast.dns.server.DnsServerTls;
 import dev.holdfast.dns.subnet.PlaceFile;
+import dev.holdfast.dns.traffic.TrafficLists;
+import dev.holdfast.dns.traffic.TrafficSampler;
 import dev.holdfast.dns.transfer.SecondaryNotifier;
 import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
@@ -42,6 +45,7 @@ import dev.holdfast.server.metrics.CallMeter;
 import dev.holdfast.server.metrics.CertificateMeter;
 import dev.holdfast.server.metrics.ConditionMeter;
 import dev.holdfast.server.metrics.DnsMeter;
+import dev.holdfast.server.metrics.DnstapMeter;
 import dev.holdfast.server.metrics.DriftMeter;
 import dev.holdfast.server.metrics.ExpiryMeter;
 import dev.holdfast.server.metrics.JournalMeter;
@@ -223,8 +227,12 @@ public final class Node implements AutoCloseable {
                 nodeTls.toNodes(),
                 Map.of(config.self().grpc().toString(), addresses.grpcFromHere())));
     RateLimit rateLimit = config.dns().limits().rateLimit();
-    DnsMeter queries = new DnsMeter(metrics.registry(), rateLimit);
     Supplier<Zones> zones = Secondaries.zones(config, replica);
+    Optional<TrafficLists> traffic =
+        config.traffic().lists()
+            ? Optional.of(new TrafficLists(zones, System::nanoTime))
+            : Optional.empty();
+    DnsMeter queries = new DnsMeter(metrics.registry(), rateLimit, samplers(traffic, metrics));
     NodeKeys keys = new NodeKeys(config.keys(), replica);
     SigningMeter.bind(keys.signer(), replica, metrics.registry());
     RollOutMeter.bind(replica, metrics);
@@ -261,6 +269,7 @@ public final class Node implements AutoCloseable {
             calls::targetAnswered,
             queries::repliesByRcode,
             queries::repliesByZone,
+            traffic,
             () -> readinessOfServices.join().answersDns(),
             config.dns().transfers().catalog(),
             keys::secret,
@@ -304,6 +313,20 @@ public final class Node implements AutoCloseable {
     closing.add(new LeadershipTransfer(replica, HAND_OVER_TIMEOUT));
     addresses.remember();
     logAddresses();
+  }
+
+  /// Starts the output of dnstap, and returns the factory of the answering threads' samplers.
+  private Supplier<TrafficSampler> samplers(Optional<TrafficLists> lists, Metrics metrics) {
+    Optional<DnstapWriter> dnstap =
+        config
+            .traffic()
+            .dnstapOutput()
+            .map(output ->
+                closing.add(DnstapWriter.start(output, config.node(), "Holdfast " + Version.TEXT)));
+    DnstapMeter.bind(dnstap, metrics.registry());
+    Optional<TrafficSampler.Tap> tap =
+        dnstap.map(writer -> new TrafficSampler.Tap(config.traffic().dnstapOneIn(), writer::offer));
+    return () -> new TrafficSampler(lists.map(it -> it::add), tap);
   }
 
   private void followPlaces(Metrics metrics) {

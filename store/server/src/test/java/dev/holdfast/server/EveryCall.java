@@ -103,6 +103,7 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
             Where.ZONE,
             "selection { zone: 'example.' } current_first: true"),
         of("RecordSetService/GiveBack", Role.OPERATOR, Where.ZONE, NAMES),
+        of("TrafficService/ReadTraffic", Role.READER, Where.ZONE, "zone: 'example.'"),
         of("ExplainService/Explain", Role.READER, Where.ZONE, "name: 'api.example.'"),
         of("ConditionService/ListConditions", Role.READER, Where.ZONE, NAMES),
         of("OverviewService/GetOverview", Role.READER, Where.ANYWHERE, ""),
@@ -326,6 +327,9 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
           Map.entry(
               "ConditionService/ListConditions",
               "the zone or names asked for; otherwise any scope, whose names are returned"),
+          Map.entry(
+              "TrafficService/ReadTraffic",
+              "the zone asked for; otherwise any scope, whose zones and names are counted"),
           Map.entry("PlannerService/FollowDefinitions", OWN_SCOPES),
           Map.entry("BackendService/ListBackends", "the zone asked for, otherwise the store"),
           Map.entry("DrainService/ListDrains", OWN_SCOPES),

@@ -2,6 +2,7 @@ package dev.holdfast.verification.benchmarks;
 
 import dev.holdfast.chaos.bench.DnsComparison;
 import dev.holdfast.chaos.bench.NameServer;
+import dev.holdfast.chaos.bench.TrafficCost;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.cli.console.CommandException;
@@ -9,6 +10,7 @@ import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.dns.signer.Algorithm;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -92,6 +94,12 @@ public final class CompareDns implements Callable<Integer> {
           "Give every name four rules with four subnets each, and send random client subnets. Only gdnsd is compared.")
   private boolean variants;
 
+  @Option(
+      names = "--traffic-lists",
+      description =
+          "Instead of other servers, compare a node that keeps the lists of 'holdfast traffic' with a node that does not.")
+  private boolean trafficLists;
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -113,12 +121,20 @@ public final class CompareDns implements Callable<Integer> {
       throw CommandException.usage(
           "--signed cannot be combined with --tcp. Signed answers are measured over UDP only.");
     }
+    if (trafficLists
+        && (signed.isPresent()
+            || variants
+            || spec.commandLine().getParseResult().hasMatchedOption("--against"))) {
+      throw CommandException.usage(
+          "--traffic-lists cannot be combined with --signed, --variants or --against.");
+    }
+    DnsComparison.Options options =
+        new DnsComparison.Options(
+            against, endpoints, rounds, warmUp, measured, tcp, signed, variants);
+    PrintWriter progress = spec.commandLine().getErr();
     try {
       String table =
-          DnsComparison.run(
-              new DnsComparison.Options(
-                  against, endpoints, rounds, warmUp, measured, tcp, signed, variants),
-              spec.commandLine().getErr());
+          trafficLists ? TrafficCost.run(options, progress) : DnsComparison.run(options, progress);
       spec.commandLine().getOut().print(table);
       spec.commandLine().getOut().flush();
       return ExitCode.DONE.code();

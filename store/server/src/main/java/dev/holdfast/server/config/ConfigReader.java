@@ -46,7 +46,8 @@ final class ConfigReader {
             listen(Keys.LISTEN_HTTP)),
         new NodeConfig.Journal(
             values.get(Keys.JOURNAL_MAX_AGE), values.get(Keys.JOURNAL_MAX_SIZE).orElse(0L)),
-        values.get(Keys.BACKUP_MAX_AGE));
+        values.get(Keys.BACKUP_MAX_AGE),
+        TrafficConfig.of(values));
   }
 
   /// The IPv6 wildcard takes IPv4 too, so both wildcards with one port are one socket.

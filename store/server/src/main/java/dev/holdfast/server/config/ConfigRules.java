@@ -39,6 +39,7 @@ final class ConfigRules {
     checkElection();
     checkFreeSpace();
     checkTrace();
+    TrafficConfig.check(values);
     checkCookieSecret();
     checkTls();
   }

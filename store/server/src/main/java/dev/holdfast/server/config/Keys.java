@@ -384,6 +384,35 @@ final class Keys {
           "1GiB",
           "The maximum size of the journal's files. Above it, the node deletes the oldest ones. With `off`, the node writes no journal.");
 
+  static final Key<Boolean> TRAFFIC_LISTS =
+      key(
+          "traffic.lists",
+          ValueTypes.FLAG,
+          "true",
+          "Counts the most frequent names, client networks and response codes for [`holdfast traffic`](../tasks/traffic.md).");
+  static final Key<Path> DNSTAP_FILE =
+      optional(
+          "dnstap.file",
+          ValueTypes.PATH,
+          "The file to which the node writes queries and responses as [dnstap](../tasks/traffic.md#record-queries-with-dnstap). Each node needs its own.");
+  static final Key<Path> DNSTAP_SOCKET =
+      optional(
+          "dnstap.socket",
+          ValueTypes.PATH,
+          "The Unix socket of a program that reads dnstap. Set either this key or `dnstap.file`.");
+  static final Key<Integer> DNSTAP_ONE_IN =
+      key(
+          "dnstap.one_in",
+          ValueTypes.count(1, 1_000_000),
+          "1",
+          "The node writes one in this many queries as dnstap, each with its response.");
+  static final Key<Long> DNSTAP_MAX_SIZE =
+      key(
+          "dnstap.max_size",
+          ValueTypes.octets("1MiB", "1024GiB"),
+          "128MiB",
+          "The maximum size of `dnstap.file` and the previous file together.");
+
   static final Key<Path> TRACE_FILE =
       optional(
           "trace.file",

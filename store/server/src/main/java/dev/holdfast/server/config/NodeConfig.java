@@ -37,7 +37,8 @@ public record NodeConfig(
     KeyConfig keys,
     Listen listen,
     Journal journal,
-    Optional<Duration> backupMaxAge) {
+    Optional<Duration> backupMaxAge,
+    TrafficConfig traffic) {
 
   public NodeConfig {
     members = List.copyOf(members);

@@ -36,6 +36,7 @@ record ConsoleFile(String contentType, byte[] octets) {
           "actions.js",
           "rates.js",
           "zones.js",
+          "traffic.js",
           "timeline.js");
 
   /// All files by name; the page itself has none.

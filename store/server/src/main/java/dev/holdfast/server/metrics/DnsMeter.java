@@ -5,6 +5,7 @@ import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.server.DnsServerListener;
 import dev.holdfast.dns.server.ReplyCounts;
+import dev.holdfast.dns.traffic.TrafficSampler;
 import dev.holdfast.record.DomainName;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -16,6 +17,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /// Counts the queries and answers of the DNS server. All meters are created beforehand: the
@@ -29,8 +31,11 @@ public final class DnsMeter implements DnsServerListener {
   private final ReplyCollector replies = new ReplyCollector();
   private final Map<Transport, PerTransport> byTransport = new EnumMap<>(Transport.class);
   private final Counter refusedConnections;
+  private final Supplier<TrafficSampler> samplers;
 
-  public DnsMeter(PrometheusMeterRegistry registry, RateLimit limit) {
+  public DnsMeter(
+      PrometheusMeterRegistry registry, RateLimit limit, Supplier<TrafficSampler> samplers) {
+    this.samplers = samplers;
     registry.getPrometheusRegistry().register(replies);
     limited("dropped", limit, RateLimit::dropped, registry);
     limited("truncated", limit, RateLimit::truncated, registry);
@@ -122,6 +127,11 @@ public final class DnsMeter implements DnsServerListener {
   @Override
   public void counts(ReplyCounts counts) {
     replies.add(counts);
+  }
+
+  @Override
+  public TrafficSampler sampler() {
+    return samplers.get();
   }
 
   @Override

@@ -47,6 +47,7 @@ import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.PreviewPlanRequest;
 import dev.holdfast.v1.ReadJournalRequest;
+import dev.holdfast.v1.ReadTrafficRequest;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.RetirementServiceGrpc;
 import dev.holdfast.v1.RollBackRequest;
@@ -56,6 +57,7 @@ import dev.holdfast.v1.SessionServiceGrpc;
 import dev.holdfast.v1.SigningServiceGrpc;
 import dev.holdfast.v1.SourceServiceGrpc;
 import dev.holdfast.v1.TargetServiceGrpc;
+import dev.holdfast.v1.TrafficServiceGrpc;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import dev.holdfast.v1.ZoneServiceGrpc;
 import io.grpc.MethodDescriptor;
@@ -191,6 +193,12 @@ final class MethodAccess {
   private void zonesAndRules() {
     put(ZoneServiceGrpc.getListZonesMethod(), EVERYTHING);
     put(ZoneServiceGrpc.getListSecondariesMethod(), EVERYTHING);
+    reads(
+        TrafficServiceGrpc.getReadTrafficMethod(),
+        (ReadTrafficRequest request) ->
+            request.getZone().isEmpty()
+                ? Stream.of(new Area.Nowhere())
+                : zone("zone", request.getZone()));
     reads(
         ZoneServiceGrpc.getGetZoneMethod(),
         (GetZoneRequest request) -> zone("name", request.getName()));

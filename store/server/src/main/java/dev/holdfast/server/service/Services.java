@@ -2,6 +2,7 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.traffic.TrafficLists;
 import dev.holdfast.dns.transfer.Secondary;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
@@ -93,6 +94,7 @@ public final class Services {
       BiConsumer<String, Duration> targetDelays,
       Supplier<Map<String, Long>> dnsReplies,
       Supplier<Map<Optional<DomainName>, Map<String, Long>>> zoneReplies,
+      Optional<TrafficLists> traffic,
       BooleanSupplier answersDns,
       Optional<DomainName> catalog,
       Supplier<ClusterSecret> secret,
@@ -135,6 +137,7 @@ public final class Services {
             new FreezeService(changes, reads, headers),
             new DrainService(changes, reads, headers, node),
             new ConditionService(reads, headers, node.refresher()),
+            new TrafficService(node),
             new ExplainService(reads, headers, journal, node),
             new RollOutService(changes, reads, headers),
             new RetirementService(changes, reads, headers),

@@ -10,11 +10,12 @@ import * as pools from './pools.js';
 import * as audit from './audit.js';
 import * as drift from './drift.js';
 import * as zones from './zones.js';
+import * as traffic from './traffic.js';
 const { a, button, div, form, h1, header, img, input, label, main, nav, p, pre, span, strong } = tags;
 
 // By the first part of the address after `#/`.
-const VIEWS = { '': overview, endpoint, plan, pools, audit, drift, zones };
-const LINKS = [['', 'Overview'], ['endpoint', 'Endpoints'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit'], ['drift', 'Drift'], ['zones', 'Zones']];
+const VIEWS = { '': overview, endpoint, plan, pools, audit, drift, zones, traffic };
+const LINKS = [['', 'Overview'], ['endpoint', 'Endpoints'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit'], ['drift', 'Drift'], ['zones', 'Zones'], ['traffic', 'Traffic']];
 
 const STATUS_EVERY = 3000;
 const SECOND = 1000;
