@@ -544,6 +544,30 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'holdfast_dns_private_zone_warnings{instance="n1"}', values: '0x40'}
+      - {series: 'holdfast_dns_private_zone_warnings{instance="n2"}', values: '1x40'}
+      - {series: 'holdfast_dns_private_zones{instance="n1"}', values: '1x35 2x5'}
+      - {series: 'holdfast_dns_private_zones{instance="n2"}', values: '2x40'}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: HoldfastPrivateZonesWrong
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n2}
+            exp_annotations:
+              summary: 'The private zones of n2 do not fit the store'
+              runbook: runbook.md#HoldfastPrivateZonesWrong
+      - eval_time: 33m
+        alertname: HoldfastPrivateZonesDiffer
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: 'A private zone is public at some nodes'
+              runbook: runbook.md#HoldfastPrivateZonesDiffer
+      - eval_time: 39m
+        alertname: HoldfastPrivateZonesDiffer
+
+  - interval: 1m
+    input_series:
       - {series: 'holdfast_dns_places_unusable{instance="n1"}', values: '0x1500'}
       - {series: 'holdfast_dns_places_unusable{instance="n2"}', values: '1x1500'}
       - {series: 'holdfast_dns_places_built_timestamp_seconds{instance="n1"}', values: '0x1500'}

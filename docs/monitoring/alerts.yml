@@ -374,6 +374,22 @@ groups:
           summary: '{{ $labels.instance }} cannot write all its dnstap messages'
           runbook: runbook.md#HoldfastDnstapLoses
 
+      - alert: HoldfastPrivateZonesWrong
+        expr: holdfast_dns_private_zone_warnings > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The private zones of {{ $labels.instance }} do not fit the store'
+          runbook: runbook.md#HoldfastPrivateZonesWrong
+
+      - alert: HoldfastPrivateZonesDiffer
+        expr: max(holdfast_dns_private_zones) != min(holdfast_dns_private_zones)
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A private zone is public at some nodes'
+          runbook: runbook.md#HoldfastPrivateZonesDiffer
+
       - alert: HoldfastPlacesUnusable
         expr: holdfast_dns_places_unusable > 0
         for: 5m

@@ -15,6 +15,8 @@ import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.dns.view.PrivateZones;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.replica.FailedEntry;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
@@ -59,6 +61,7 @@ import dev.holdfast.server.metrics.SigningMeter;
 import dev.holdfast.server.metrics.StoreMeter;
 import dev.holdfast.server.metrics.UpdateMeter;
 import dev.holdfast.server.overview.LostPlanners;
+import dev.holdfast.server.privatezone.PrivateZoneMonitor;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.refresh.Retirer;
 import dev.holdfast.server.service.BackendHistory;
@@ -233,6 +236,8 @@ public final class Node implements AutoCloseable {
             ? Optional.of(new TrafficLists(zones, System::nanoTime))
             : Optional.empty();
     DnsMeter queries = new DnsMeter(metrics.registry(), rateLimit, samplers(traffic, metrics));
+    PrivateZones privateZones = config.dns().clients().privateZones();
+    ZoneViews views = new ZoneViews(zones, privateZones, config.dns().transfers().catalog());
     NodeKeys keys = new NodeKeys(config.keys(), replica);
     SigningMeter.bind(keys.signer(), replica, metrics.registry());
     RollOutMeter.bind(replica, metrics);
@@ -272,6 +277,7 @@ public final class Node implements AutoCloseable {
             traffic,
             () -> readinessOfServices.join().answersDns(),
             config.dns().transfers().catalog(),
+            closing.add(PrivateZoneMonitor.start(privateZones, views, metrics.registry())),
             keys::secret,
             places);
     Services services = Services.on(dependencies);
@@ -289,7 +295,7 @@ public final class Node implements AutoCloseable {
     DnsUpdates updates = updates(dependencies, services, keys::tsigKey, metrics);
     closing.add(
         dns(
-            replica, zones, services, updates, history, dnsTls, readiness, rateLimit, queries,
+            replica, views, services, updates, history, dnsTls, readiness, rateLimit, queries,
             keys));
     AccessInterceptor gate = gate(nodeTls, replica, authentication);
     List<ServerInterceptor> interceptors =
@@ -365,7 +371,7 @@ public final class Node implements AutoCloseable {
 
   private DnsServer dns(
       Replica replica,
-      Supplier<Zones> zones,
+      ZoneViews views,
       Services services,
       DnsUpdates updates,
       ZoneHistory history,
@@ -395,8 +401,9 @@ public final class Node implements AutoCloseable {
                         new CatchUp(services::upToDate, replica::durable)),
                     history,
                     nodeKeys.signer()))
+            .withProxies(config.dns().clients().proxies())
             .withTls(tls),
-        zones,
+        views,
         readiness::answersDns,
         keys,
         nodeKeys.signer(),
@@ -425,6 +432,7 @@ public final class Node implements AutoCloseable {
             config.dns().localUpdates()
                 && client.address().isLoopbackAddress()
                 && !replica.applied().state().access().enabled(),
+        config.dns().clients().privateZones(),
         new UpdateTransaction(
             services::upToDate,
             replica::durable,

@@ -3,9 +3,13 @@ package dev.holdfast.cli.config;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.dns.subnet.PlaceFile;
+import dev.holdfast.dns.view.PrivateZones;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -57,6 +61,17 @@ final class CheckConfig implements Callable<Integer> {
         .printf(
             "No errors: node %s of cluster %s, one of %d.%n",
             config.node(), config.cluster(), config.members().size());
+    PrivateZones privateZones = config.dns().clients().privateZones();
+    for (DomainName apex : privateZones.apexes()) {
+      spec.commandLine()
+          .getOut()
+          .printf(
+              "The zone %s is private to %s.%n",
+              apex,
+              privateZones.networks().get(apex).stream()
+                  .map(Network::toString)
+                  .collect(Collectors.joining(", ")));
+    }
     return ExitCode.DONE.code();
   }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.zone.Zones;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /// Remembers which versions of zones have valid signatures. Safe for use by several threads.
 public final class SignedZones {
@@ -14,6 +15,13 @@ public final class SignedZones {
   private record Checked(Zone zone, Optional<SignedZone> signed) {}
 
   private final Map<DomainName, Checked> checked = new ConcurrentHashMap<>();
+  private final UnaryOperator<Zones> store;
+
+  /// @param store returns all zones, given those of one client. Clients with different private
+  ///   zones would otherwise evict each other's results
+  public SignedZones(UnaryOperator<Zones> store) {
+    this.store = store;
+  }
 
   /// Whether the zone holds signatures, valid or not.
   public static boolean hasSignatures(Zone zone) {
@@ -36,7 +44,8 @@ public final class SignedZones {
     }
     Optional<SignedZone> signed = SignedZone.of(zone);
     checked.put(zone.name(), new Checked(zone, signed));
-    checked.values().removeIf(old -> zones.find(old.zone().name()).orElse(null) != old.zone());
+    Zones all = store.apply(zones);
+    checked.values().removeIf(old -> all.find(old.zone().name()).orElse(null) != old.zone());
     return signed;
   }
 }

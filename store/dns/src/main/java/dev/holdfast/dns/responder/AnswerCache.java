@@ -41,7 +41,7 @@ public final class AnswerCache {
 
   private final Supplier<Zones> zones;
   private final long maxOctets;
-  private final CountedZones counted = new CountedZones();
+  private final CountedZones counted;
   private final Map<DomainName, ZoneVersion> zoneVersions = new HashMap<>();
   private final Map<DomainName, ZoneVersion> signingVersions = new HashMap<>();
   private volatile Version current =
@@ -50,6 +50,12 @@ public final class AnswerCache {
   /// @param zones returns the current zones, never older ones than before
   /// @param maxOctets how many bytes of heap the answers may take
   public AnswerCache(Supplier<Zones> zones, long maxOctets) {
+    this(zones, maxOctets, new CountedZones());
+  }
+
+  /// @param counted shared by all caches of a server
+  public AnswerCache(Supplier<Zones> zones, long maxOctets, CountedZones counted) {
+    this.counted = counted;
     this.zones = zones;
     this.maxOctets = maxOctets;
   }

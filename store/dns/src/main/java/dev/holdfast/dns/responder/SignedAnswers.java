@@ -28,9 +28,15 @@ public final class SignedAnswers {
           new ExtendedError(ExtendedError.OTHER, "too many queries wait for signatures"));
 
   private final Signer signer;
-  private final SignedZones signedElsewhere = new SignedZones();
+  private final SignedZones signedElsewhere;
 
+  /// For a server without private zones.
   public SignedAnswers(Signer signer) {
+    this(signer, new SignedZones(UnaryOperator.identity()));
+  }
+
+  public SignedAnswers(Signer signer, SignedZones signedElsewhere) {
+    this.signedElsewhere = signedElsewhere;
     this.signer = signer;
   }
 

@@ -229,6 +229,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    closeAfter(cause, context);
+  }
+
+  static void closeAfter(Throwable cause, ChannelHandlerContext context) {
     if (cause instanceof IOException || cause.getCause() instanceof SSLException) {
       LOG.debug("a connection broke", cause);
     } else {

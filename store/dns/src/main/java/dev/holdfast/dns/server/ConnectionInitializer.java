@@ -4,15 +4,22 @@ import dev.holdfast.connection.OpenConnections;
 import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Transport;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
@@ -32,6 +39,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
   private final Optional<Encryption> encryption;
   private final ConnectionLimits limits;
   private final OpenConnections open;
+  private final Proxies proxies;
   private final LogInterval refusals = new LogInterval();
 
   /// @param encryption empty for plain TCP
@@ -39,6 +47,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
       RequestHandler handler, DnsServerOptions options, Optional<Encryption> encryption) {
     this.handler = handler;
     this.encryption = encryption;
+    this.proxies = new Proxies(options.proxies(), handler.listener());
     this.limits = options.connections();
     this.open = new OpenConnections(limits.total(), limits.perClient());
   }
@@ -57,24 +66,42 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
   @Override
   protected void initChannel(Channel channel) {
     InetAddress address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
-    Optional<OpenConnections.Connection> connection =
-        open.add(address, () -> refuse(address, "an idle", channel));
+    Optional<OpenConnections.Connection> connection = admit(channel, address);
     if (connection.isEmpty()) {
-      refuse(address, "a new", channel);
       return;
     }
-    channel.closeFuture().addListener(_ -> connection.get().closed());
-    Client client =
-        encryption
-            .map(it -> it.addTo(channel, address))
-            .orElseGet(() -> new Client(Transport.TCP, address));
+    if (proxies.contains(address.getAddress())) {
+      channel.pipeline().addLast(new ProxyHeaderDecoder(address, connection.get(), false));
+    } else {
+      serve(channel, client(channel, address), connection.get());
+    }
+  }
+
+  /// Counts the connection for `address`, or closes it if there are too many.
+  private Optional<OpenConnections.Connection> admit(Channel channel, InetAddress address) {
+    Optional<OpenConnections.Connection> connection =
+        open.add(address, () -> refuse(address, "an idle", channel));
+    connection.ifPresentOrElse(
+        it -> channel.closeFuture().addListener(_ -> it.closed()),
+        () -> refuse(address, "a new", channel));
+    return connection;
+  }
+
+  /// Adds TLS if the port has it, and returns the client.
+  private Client client(Channel channel, InetAddress address) {
+    return encryption
+        .map(it -> it.addTo(channel, address))
+        .orElseGet(() -> new Client(Transport.TCP, address));
+  }
+
+  private void serve(Channel channel, Client client, OpenConnections.Connection connection) {
     channel
         .pipeline()
         .addLast(
             new LengthFieldBasedFrameDecoder(MAX_FRAME_OCTETS, 0, LENGTH_OCTETS, 0, LENGTH_OCTETS))
         .addLast(
             new IdleStateHandler(true, 0, 0, limits.idleTimeout().toNanos(), TimeUnit.NANOSECONDS))
-        .addLast(new ConnectionHandler(handler, client, connection.get()));
+        .addLast(new ConnectionHandler(handler, client, connection));
   }
 
   private void refuse(InetAddress address, String which, Channel channel) {
@@ -87,6 +114,93 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
           limits.total(),
           limits.perClient());
     }
-    channel.close();
+    closeAtOnce(channel);
+  }
+
+  /// Closes the socket itself. The TLS handler would go on reading until its last message is sent,
+  /// and a client could pass off its own data as a second PROXY header.
+  private static void closeAtOnce(Channel channel) {
+    ChannelHandlerContext tls = channel.pipeline().context(SslHandler.class);
+    if (tls == null) {
+      channel.close();
+    } else {
+      tls.close();
+    }
+  }
+
+  /// Waits for the header of a proxy's connection, and then sets the connection up for the client
+  /// in that header. At the TLS port, a proxy that passes TLS through sends the header before the
+  /// handshake, and dnsdist sends it afterwards.
+  private final class ProxyHeaderDecoder extends ByteToMessageDecoder {
+    private final InetAddress proxy;
+    private final OpenConnections.Connection ofProxy;
+    private final boolean isInsideTls;
+    private Future<?> timeout;
+
+    ProxyHeaderDecoder(InetAddress proxy, OpenConnections.Connection ofProxy, boolean isInsideTls) {
+      this.proxy = proxy;
+      this.ofProxy = ofProxy;
+      this.isInsideTls = isInsideTls;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+      Runnable close = context::close;
+      timeout =
+          context.executor().schedule(close, limits.idleTimeout().toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext context) {
+      timeout.cancel(false);
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
+        throws UnknownHostException {
+      int start = in.readerIndex();
+      if (!context.channel().isOpen()) {
+        in.skipBytes(in.readableBytes());
+      } else if (encryption.isPresent()
+          && !isInsideTls
+          && !ProxyHeader.mayBeginWith(in.getByte(start))) {
+        encryption.get().addTo(context.channel(), proxy);
+        context.pipeline().addLast(new ProxyHeaderDecoder(proxy, ofProxy, true)).remove(this);
+      } else if (in.readableBytes() >= ProxyHeader.FIXED_OCTETS) {
+        int length = ProxyHeader.length(ByteBufUtil.getBytes(in, start, ProxyHeader.FIXED_OCTETS));
+        if (length <= in.readableBytes()) {
+          accept(
+              context,
+              ByteBufUtil.getBytes(in.readSlice(length < 0 ? in.readableBytes() : length)));
+        }
+      }
+    }
+
+    private void accept(ChannelHandlerContext context, byte[] octets) throws UnknownHostException {
+      Channel channel = context.channel();
+      ProxyHeader header = new ProxyHeader();
+      if (header.read(octets, octets.length, proxy.getAddress()) < 0) {
+        proxies.rejected(
+            encryption.isPresent() ? Transport.TLS : Transport.TCP, proxy.getAddress());
+        closeAtOnce(channel);
+        return;
+      }
+      InetAddress address = InetAddress.getByAddress(header.client());
+      ofProxy.closed();
+      admit(channel, address)
+          .ifPresent(connection -> {
+            // If the proxy has made the handshake, its certificate must give the client no rights.
+            serve(
+                channel,
+                isInsideTls ? new Client(Transport.TLS, address) : client(channel, address),
+                connection);
+            context.pipeline().remove(this);
+          });
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      ConnectionHandler.closeAfter(cause, context);
+    }
   }
 }

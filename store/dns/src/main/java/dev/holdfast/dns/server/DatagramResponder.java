@@ -5,9 +5,11 @@ import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.traffic.TrafficSampler;
+import dev.holdfast.dns.view.ZoneViews;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -24,15 +26,30 @@ final class DatagramResponder {
   private final byte[] request = new byte[MAX_REQUEST_OCTETS];
   private final byte[] response = new byte[Transport.UDP_PAYLOAD_OCTETS];
   private final RequestHandler handler;
-  private final CachedResponder cached;
+  private final ZoneViews views;
+  private final CachedResponder[] cachedByView;
+  private final Proxies proxies;
+  private final ProxyHeader proxyHeader = new ProxyHeader();
+
+  /// The responder for the view of the current client.
+  private CachedResponder cached;
+
   private ReplyCounts counts;
   private TrafficSampler sampler;
   private Optional<CompletableFuture<Reply.Message>> pendingResponse = Optional.empty();
   private long lastNanos;
 
-  DatagramResponder(RequestHandler handler, CachedResponder cached) {
+  /// @param cachedByView one for each of the `views`
+  DatagramResponder(
+      RequestHandler handler,
+      ZoneViews views,
+      List<CachedResponder> cachedByView,
+      Proxies proxies) {
     this.handler = handler;
-    this.cached = cached;
+    this.views = views;
+    this.cachedByView = cachedByView.toArray(CachedResponder[]::new);
+    this.cached = cachedByView.getFirst();
+    this.proxies = proxies;
   }
 
   /// The buffer into which the socket copies the next request.
@@ -63,14 +80,27 @@ final class DatagramResponder {
   /// @param sender the client's address in 4 or 16 octets
   int respond(int length, byte[] sender) {
     try {
-      return answer(length, sender);
+      return proxies.contains(sender) ? answerProxied(length, sender) : answer(length, sender);
     } catch (RuntimeException | Error bug) {
       handler.failed(Transport.UDP, bug);
       return 0;
     }
   }
 
+  private int answerProxied(int length, byte[] proxy) {
+    int header = proxyHeader.read(request, length, proxy);
+    if (header < 0) {
+      proxies.rejected(Transport.UDP, proxy);
+      return 0;
+    }
+    System.arraycopy(request, header, request, 0, length - header);
+    return answer(length - header, proxyHeader.client());
+  }
+
   private int answer(int length, byte[] sender) {
+    if (cachedByView.length > 1) {
+      cached = cachedByView[views.of(sender).number()];
+    }
     int octets = cached.respond(request, length, sender, response);
     if (octets != 0 && sampler.isDue()) {
       sample(length, sender, octets);

@@ -1,8 +1,10 @@
 package dev.holdfast.dns.server;
 
+import dev.holdfast.dns.lookup.SignedZones;
 import dev.holdfast.dns.responder.AnswerCache;
 import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.responder.CachedResponder;
+import dev.holdfast.dns.responder.CountedZones;
 import dev.holdfast.dns.responder.RandomSource;
 import dev.holdfast.dns.responder.Responder;
 import dev.holdfast.dns.responder.SignedAnswers;
@@ -10,6 +12,7 @@ import dev.holdfast.dns.server.ConnectionInitializer.Encryption;
 import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.zone.Zones;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
@@ -27,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// A running DNS server: answers on its addresses until it is closed.
@@ -50,38 +54,40 @@ public final class DnsServer implements AutoCloseable {
 
   /// Binds all addresses and starts to answer.
   ///
-  /// @param zones called for each query; must be quick and must not block
   /// @param keys the TSIG keys of clients that sign their queries
   /// @throws DnsServerUnavailableException if an address cannot be bound; the others are then
   ///   closed again
   public static DnsServer start(
       DnsServerOptions options,
-      Supplier<Zones> zones,
+      ZoneViews views,
       AnswerPolicy policy,
       TsigKeys keys,
       Signer signer,
       DnsServerListener listener) {
-    return start(options, zones, policy, keys, signer, listener, SocketKind.best());
+    return start(options, views, policy, keys, signer, listener, SocketKind.best());
   }
 
-  /// Starts a server that has no TSIG keys and cannot sign zones.
+  /// Starts a server that has no TSIG keys and no private zones, and cannot sign zones.
+  ///
+  /// @param zones called for each query; must be quick and must not block
   public static DnsServer start(
       DnsServerOptions options,
       Supplier<Zones> zones,
       AnswerPolicy policy,
       DnsServerListener listener) {
-    return start(options, zones, policy, TsigKeys.NONE, Signer.withoutSecret(), listener);
+    return start(
+        options, ZoneViews.single(zones), policy, TsigKeys.NONE, Signer.withoutSecret(), listener);
   }
 
   static DnsServer start(
       DnsServerOptions options,
-      Supplier<Zones> zones,
+      ZoneViews views,
       AnswerPolicy policy,
       TsigKeys keys,
       Signer signer,
       DnsServerListener listener,
       SocketKind sockets) {
-    SignedAnswers signed = new SignedAnswers(signer);
+    SignedAnswers signed = new SignedAnswers(signer, new SignedZones(_ -> views.store()));
     Responder responder =
         new Responder(
             policy,
@@ -90,16 +96,21 @@ public final class DnsServer implements AutoCloseable {
             RandomSource.RANDOM,
             options.responses(),
             options.rateLimit());
-    AnswerCache answers =
-        new AnswerCache(zones, Runtime.getRuntime().maxMemory() / HEAP_PARTS_FOR_ANSWERS);
+    CountedZones counted = new CountedZones();
+    List<AnswerCache> caches = caches(views, counted);
+    Proxies proxies = new Proxies(options.proxies(), listener);
     RequestHandler handler =
         new RequestHandler(
-            zones,
-            responder,
-            options.updates(),
-            options.transfers(),
-            listener,
-            answers.countedZones());
+            views, responder, options.updates(), options.transfers(), listener, counted);
+    Function<AnswerCache, CachedResponder> cached =
+        cache ->
+            new CachedResponder(
+                cache,
+                signed,
+                policy,
+                RandomSource.RANDOM,
+                options.responses(),
+                options.rateLimit());
     EventLoopGroup threads =
         new MultiThreadIoEventLoopGroup(
             options.threads(), new DefaultThreadFactory("dns-server"), sockets.ioHandlers());
@@ -109,14 +120,7 @@ public final class DnsServer implements AutoCloseable {
             handler,
             () ->
                 new DatagramResponder(
-                    handler,
-                    new CachedResponder(
-                        answers,
-                        signed,
-                        policy,
-                        RandomSource.RANDOM,
-                        options.responses(),
-                        options.rateLimit())),
+                    handler, views, caches.stream().map(cached).toList(), proxies),
             sockets,
             threads);
     DnsServer server = new DnsServer(threads, listening);
@@ -128,6 +132,17 @@ public final class DnsServer implements AutoCloseable {
       server.close();
       throw unavailable;
     }
+  }
+
+  /// One cache for each view, so that no client gets an answer that was compiled for another view.
+  /// The public view has half of the memory, however many others there are.
+  private static List<AnswerCache> caches(ZoneViews views, CountedZones counted) {
+    int others = views.all().size() - 1;
+    long bytes = Runtime.getRuntime().maxMemory() / HEAP_PARTS_FOR_ANSWERS / (others == 0 ? 1 : 2);
+    return views.all().stream()
+        .map(view ->
+            new AnswerCache(view.zones(), view.number() == 0 ? bytes : bytes / others, counted))
+        .toList();
   }
 
   /// The bound addresses with their actual ports, in the order of the options.

@@ -4,6 +4,7 @@ import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.ResponseOptions;
 import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.update.UpdateHandler;
+import dev.holdfast.record.Network;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Optional;
 /// @param transfers absent if the server refuses zone transfers
 /// @param tls absent if the server offers no DNS over TLS
 /// @param addressesMayComeLater whether addresses are bound that the machine does not have yet
+/// @param proxies the senders that use the PROXY protocol
 public record DnsServerOptions(
     List<InetSocketAddress> addresses,
     int threads,
@@ -26,7 +28,8 @@ public record DnsServerOptions(
     Optional<UpdateHandler> updates,
     Optional<TransferResponder> transfers,
     Optional<DnsServerTls> tls,
-    boolean addressesMayComeLater) {
+    boolean addressesMayComeLater,
+    List<Network> proxies) {
 
   public DnsServerOptions {
     addresses = List.copyOf(addresses);
@@ -46,7 +49,8 @@ public record DnsServerOptions(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        false);
+        false,
+        List.of());
   }
 
   public DnsServerOptions withThreads(int threads) {
@@ -59,7 +63,8 @@ public record DnsServerOptions(
         updates,
         transfers,
         tls,
-        addressesMayComeLater);
+        addressesMayComeLater,
+        proxies);
   }
 
   public DnsServerOptions withConnections(ConnectionLimits connections) {
@@ -72,7 +77,8 @@ public record DnsServerOptions(
         updates,
         transfers,
         tls,
-        addressesMayComeLater);
+        addressesMayComeLater,
+        proxies);
   }
 
   public DnsServerOptions withResponses(ResponseOptions responses) {
@@ -85,7 +91,8 @@ public record DnsServerOptions(
         updates,
         transfers,
         tls,
-        addressesMayComeLater);
+        addressesMayComeLater,
+        proxies);
   }
 
   public DnsServerOptions withRateLimit(RateLimit rateLimit) {
@@ -98,7 +105,8 @@ public record DnsServerOptions(
         updates,
         transfers,
         tls,
-        addressesMayComeLater);
+        addressesMayComeLater,
+        proxies);
   }
 
   public DnsServerOptions withUpdates(UpdateHandler handler) {
@@ -112,7 +120,8 @@ public record DnsServerOptions(
         updates,
         transfers,
         tls,
-        addressesMayComeLater);
+        addressesMayComeLater,
+        proxies);
   }
 
   public DnsServerOptions withTransfers(TransferResponder responder) {
@@ -126,7 +135,8 @@ public record DnsServerOptions(
         updates,
         transfers,
         tls,
-        addressesMayComeLater);
+        addressesMayComeLater,
+        proxies);
   }
 
   public DnsServerOptions withTls(Optional<DnsServerTls> tls) {
@@ -139,7 +149,22 @@ public record DnsServerOptions(
         updates,
         transfers,
         tls,
-        addressesMayComeLater);
+        addressesMayComeLater,
+        proxies);
+  }
+
+  public DnsServerOptions withProxies(List<Network> proxies) {
+    return new DnsServerOptions(
+        addresses,
+        threads,
+        connections,
+        responses,
+        rateLimit,
+        updates,
+        transfers,
+        tls,
+        addressesMayComeLater,
+        proxies);
   }
 
   public DnsServerOptions withLateAddresses(boolean mayComeLater) {
@@ -152,6 +177,7 @@ public record DnsServerOptions(
         updates,
         transfers,
         tls,
-        mayComeLater);
+        mayComeLater,
+        proxies);
   }
 }

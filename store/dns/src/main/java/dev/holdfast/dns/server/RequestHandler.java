@@ -10,10 +10,10 @@ import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.traffic.TrafficSampler;
 import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.update.UpdateHandler;
-import dev.holdfast.zone.Zones;
+import dev.holdfast.dns.view.ZoneView;
+import dev.holdfast.dns.view.ZoneViews;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +22,7 @@ final class RequestHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
 
-  private final Supplier<Zones> zones;
+  private final ZoneViews views;
   private final Responder responder;
   private final Optional<UpdateHandler> updates;
   private final Optional<TransferResponder> transfers;
@@ -36,14 +36,14 @@ final class RequestHandler {
   private final LogInterval failureLog = new LogInterval();
 
   RequestHandler(
-      Supplier<Zones> zones,
+      ZoneViews views,
       Responder responder,
       Optional<UpdateHandler> updates,
       Optional<TransferResponder> transfers,
       DnsServerListener listener,
       CountedZones counted) {
     this.lateCounts = new ReplyCounts(counted);
-    this.zones = zones;
+    this.views = views;
     this.responder = responder;
     this.updates = updates;
     this.transfers = transfers;
@@ -127,16 +127,17 @@ final class RequestHandler {
     if (updates.isPresent() && UpdateHandler.isUpdate(request)) {
       return new Reply.Later(updates.get().answer(request, client));
     }
+    ZoneView view = views.of(client.address());
     return transfers.isPresent() && TransferResponder.isTransfer(request)
-        ? transfers.get().answer(zones.get(), request, client)
-        : responder.respond(zones.get(), request, client);
+        ? transfers.get().answer(view, request, client)
+        : responder.respond(view.zones().get(), request, client);
   }
 
   private void count(
       ReplyCounts counts, Transport transport, byte[] request, Rcode rcode, long start) {
     int zone =
         RequestReader.questionName(request)
-            .flatMap(name -> zones.get().enclosing(name))
+            .flatMap(name -> views.store().enclosing(name))
             .map(found -> counts.zones().number(found.name()))
             .orElse(CountedZones.OTHER);
     counts.add(

@@ -21,6 +21,7 @@ import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.ResponseSigner;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.tsig.Verification;
+import dev.holdfast.dns.view.ZoneView;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
@@ -92,24 +93,24 @@ public final class TransferResponder {
   }
 
   /// The reply to `request`, for which [#isTransfer] holds.
-  public Reply answer(Zones zones, byte[] request, Client client) {
+  public Reply answer(ZoneView view, byte[] request, Client client) {
     return switch (RequestReader.read(request)) {
       case Request.Noise _, Request.CookieQuery _ -> Reply.SILENCE;
       case Request.Rejected rejected ->
           message(ResponseWriter.write(rejected, Transport.UDP_PAYLOAD_OCTETS), Optional.empty());
       case Request.Query query ->
           answer(
-              zones,
+              view,
               new TransferRequest(request, query, client, client.caller().get(), Optional.empty()));
-      case Request.Signed(Request.Query query) -> signed(zones, request, query, client);
+      case Request.Signed(Request.Query query) -> signed(view, request, query, client);
     };
   }
 
-  private Reply signed(Zones zones, byte[] request, Request.Query query, Client client) {
+  private Reply signed(ZoneView view, byte[] request, Request.Query query, Client client) {
     return switch (signatures.verify(request)) {
       case Verification.Verified(String caller, ResponseSigner signer) ->
           answer(
-              zones,
+              view,
               new TransferRequest(
                   request, query, client, Optional.of(caller), Optional.of(signer)));
       case Verification.Rejected(ResponseSigner signer, String reason) ->
@@ -127,7 +128,8 @@ public final class TransferResponder {
     };
   }
 
-  private Reply answer(Zones zones, TransferRequest transfer) {
+  private Reply answer(ZoneView view, TransferRequest transfer) {
+    Zones zones = view.zones().get();
     Request.Query query = transfer.query();
     if (query.edns() instanceof Edns.Offered offered && offered.version() != 0) {
       return message(transfer, Answer.bare(Rcode.BADVERS));
@@ -145,16 +147,16 @@ public final class TransferResponder {
     return access
         .refusal(zone.get().name(), transfer.client().address(), transfer.caller())
         .map(reason -> refused(transfer, Rcode.REFUSED, ExtendedError.PROHIBITED, reason))
-        .orElseGet(() -> transfer(zones, zone.get(), transfer));
+        .orElseGet(() -> transfer(view, zone.get(), transfer));
   }
 
-  private Reply transfer(Zones zones, Zone zone, TransferRequest transfer) {
+  private Reply transfer(ZoneView view, Zone zone, TransferRequest transfer) {
     if (zone.signing().isPresent()) {
       Optional<ExtendedError> problem = signer.problem(zone).map(ExtendedError::of);
       if (problem.isPresent()) {
         return refused(transfer, Rcode.SERVFAIL, problem.get().code(), problem.get().text());
       }
-      signedTransfers.makeRoom(zones, zone);
+      signedTransfers.makeRoom(view.store(), zone);
     }
     history.begin(zone.name());
     boolean datagram = transfer.client().transport() == Transport.UDP;
@@ -176,6 +178,9 @@ public final class TransferResponder {
     return history
         .find(zone, held.get())
         .filter(earlier -> TransferRecords.canSendChanges(earlier, zone))
+        .filter(earlier ->
+            earlier.names().keySet().stream()
+                .noneMatch(name -> view.hidesHistory(zone.name(), name)))
         .flatMap(earlier -> changes(earlier, zone))
         .map(changes -> stream(zone, transfer, "changes since " + held.get(), changes))
         .orElseGet(() ->

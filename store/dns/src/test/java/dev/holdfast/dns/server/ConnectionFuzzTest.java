@@ -15,6 +15,7 @@ import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.zone.Zones;
 import io.netty.buffer.ByteBuf;
@@ -61,7 +62,7 @@ class ConnectionFuzzTest {
 
   private final RequestHandler handler =
       new RequestHandler(
-          () -> ZONES,
+          ZoneViews.single(() -> ZONES),
           responder,
           Optional.empty(),
           Optional.empty(),

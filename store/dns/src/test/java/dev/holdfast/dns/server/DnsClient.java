@@ -80,7 +80,7 @@ public final class DnsClient {
       return (response[0] & 0xff) << 8 | response[1] & 0xff;
     }
 
-    private byte[] receiveOctets() throws IOException {
+    byte[] receiveOctets() throws IOException {
       byte[] response = new byte[in.readUnsignedShort()];
       in.readFully(response);
       return response;

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.testing.TestTimeouts;
@@ -202,7 +203,7 @@ class DnsServerTest {
     try (DnsServer front =
         DnsServer.start(
             options(),
-            failing,
+            ZoneViews.single(failing),
             () -> true,
             TsigKeys.NONE,
             Signer.withoutSecret(),
@@ -227,7 +228,7 @@ class DnsServerTest {
     try (DnsServer front =
         DnsServer.start(
             options(),
-            zones::get,
+            ZoneViews.single(zones::get),
             () -> false,
             TsigKeys.NONE,
             Signer.withoutSecret(),
@@ -286,7 +287,7 @@ class DnsServerTest {
   private DnsServer start(DnsServerOptions options, SocketKind sockets) {
     return DnsServer.start(
         options,
-        zones::get,
+        ZoneViews.single(zones::get),
         AnswerPolicy.ALWAYS,
         TsigKeys.NONE,
         Signer.withoutSecret(),

@@ -10,6 +10,7 @@ import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.update.UpdateText;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zones;
 import java.io.IOException;
@@ -56,7 +57,7 @@ class LateResponseTest {
     try (DnsServer server =
         DnsServer.start(
             options,
-            () -> Zones.NONE,
+            ZoneViews.single(() -> Zones.NONE),
             AnswerPolicy.ALWAYS,
             TsigKeys.NONE,
             Signer.withoutSecret(),
@@ -99,7 +100,7 @@ class LateResponseTest {
     try (DnsServer server =
         DnsServer.start(
             options,
-            () -> Zones.NONE,
+            ZoneViews.single(() -> Zones.NONE),
             AnswerPolicy.ALWAYS,
             TsigKeys.NONE,
             Signer.withoutSecret(),

@@ -3,9 +3,12 @@ package dev.holdfast.dns.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.responder.Messages;
+import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.server.DnsClient.Connection;
+import dev.holdfast.dns.update.UpdateText;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.process.JavaCommand;
 import dev.holdfast.process.Program;
@@ -20,7 +23,10 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -30,6 +36,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.Message;
 
 /// DNS over TLS (RFC 7858): TLS clients get the same answers as over TCP, and other clients get
@@ -175,6 +183,40 @@ class TlsConnectionTest {
       try (Connection silent = new Connection(new Socket(server.getAddress(), server.getPort()))) {
         assertThat(silent.isClosedByServer()).isTrue();
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, TLS 10.0.0.1 ns2", "true, TLS 10.0.0.1 nobody"})
+  void aCertificateCountsOnlyIfTheProxyPassesTlsThrough(boolean isHeaderInsideTls, String expected)
+      throws IOException {
+    InetSocketAddress anywhere = new InetSocketAddress("127.0.0.1", 0);
+    List<String> clients = new CopyOnWriteArrayList<>();
+    DnsServerOptions options =
+        DnsServerOptions.on(anywhere)
+            .withProxies(Proxied.LOOPBACK)
+            .withConnections(new ConnectionLimits(8, 8, LONG))
+            .withTls(Optional.of(new DnsServerTls(anywhere, context, _ -> Optional.of("ns2"))))
+            .withUpdates((request, client) -> {
+              clients.add(
+                  "%s %s %s"
+                      .formatted(
+                          client.transport(),
+                          client.address().getHostAddress(),
+                          client.caller().get().orElse("nobody")));
+              return CompletableFuture.completedFuture(
+                  new Reply.Message(request, Rcode.NOERROR, false));
+            });
+    try (DnsServer front = DnsServer.start(options, () -> ZONES, AnswerPolicy.ALWAYS, counts);
+        Socket plain = new Socket("127.0.0.1", front.tlsAddress().orElseThrow().getPort());
+        Socket tls =
+            context.getSocketFactory().createSocket(plain, "127.0.0.1", plain.getPort(), true);
+        Connection connection = new Connection(tls)) {
+      (isHeaderInsideTls ? tls : plain).getOutputStream().write(Proxied.header("10.0.0.1"));
+      connection.send(UpdateText.message("example.", "add www.example. 60 A 192.0.2.1").toWire());
+      connection.receive();
+
+      assertThat(clients).containsExactly(expected);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeyRole;
 import dev.holdfast.signing.Signing;
@@ -35,9 +36,10 @@ import org.xbill.DNS.ZoneTransferException;
 import org.xbill.DNS.ZoneTransferIn;
 
 /// A DNS server that signs the zones which a test gives it.
-final class SigningServer implements AutoCloseable {
+public final class SigningServer implements AutoCloseable {
 
-  static final ClusterSecret SECRET = new ClusterSecret(List.of(new byte[ClusterSecret.OCTETS]));
+  public static final ClusterSecret SECRET =
+      new ClusterSecret(List.of(new byte[ClusterSecret.OCTETS]));
 
   private final ZoneHistory history = new ZoneHistory(1 << 16, _ -> true);
   private final Signer signer;
@@ -58,7 +60,7 @@ final class SigningServer implements AutoCloseable {
         DnsServer.start(
             DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .withTransfers(transfers),
-            () -> zones,
+            ZoneViews.single(() -> zones),
             AnswerPolicy.ALWAYS,
             TsigKeys.NONE,
             signer,
@@ -66,7 +68,7 @@ final class SigningServer implements AutoCloseable {
   }
 
   /// New keys, of a zone that has been signed for a while.
-  static Signing signing(Algorithm algorithm, int keys, boolean nsec3) {
+  public static Signing signing(Algorithm algorithm, int keys, boolean nsec3) {
     Instant now = Instant.now();
     SigningKey ksk = SECRET.encrypt(PrivateKey.random(algorithm), Dnskey.KSK);
     SigningKey zsk = keys == 1 ? ksk : SECRET.encrypt(PrivateKey.random(algorithm), Dnskey.ZSK);
@@ -96,7 +98,7 @@ final class SigningServer implements AutoCloseable {
             Optional.empty()));
   }
 
-  static Zone signed(Zone zone, Signing signing) {
+  public static Zone signed(Zone zone, Signing signing) {
     return zone.with(zone.settings().withSigning(Optional.of(signing)));
   }
 

@@ -15,6 +15,7 @@ import dev.holdfast.dns.server.DnsServerListener;
 import dev.holdfast.dns.server.DnsServerOptions;
 import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
@@ -271,7 +272,11 @@ class TransferTest {
             name, DClass.ANY, 0, name, Instant.now(), TSIG.FUDGE, new byte[32], 1, 0, new byte[0]),
         Section.ADDITIONAL);
 
-    Reply reply = transfers.answer(zones.get(), query.toWire(), Messages.client(Transport.UDP));
+    Reply reply =
+        transfers.answer(
+            ZoneViews.single(zones::get).all().getFirst(),
+            query.toWire(),
+            Messages.client(Transport.UDP));
 
     Message response = Messages.read(((Reply.Message) reply).octets());
     assertThat(response.getRcode()).isEqualTo(Rcode.NOTAUTH);

@@ -106,7 +106,8 @@ final class ConfigReader {
         DnsLimits.of(values),
         TransferConfig.of(values),
         values.get(Keys.DNS_LOCAL_UPDATES),
-        values.find(Keys.DNS_PLACES));
+        values.find(Keys.DNS_PLACES),
+        DnsClients.of(values));
   }
 
   private NodeConfig.Limits limits() {

@@ -41,6 +41,7 @@ final class ConfigRules {
     checkTrace();
     TrafficConfig.check(values);
     checkCookieSecret();
+    DnsClients.of(values).check(values);
     checkTls();
   }
 

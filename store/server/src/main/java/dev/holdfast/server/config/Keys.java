@@ -265,6 +265,17 @@ final class Keys {
               + " hexadecimal digits. A second line may contain another secret that is also"
               + " accepted. Without this file, the node uses a random secret.");
 
+  static final Key<List<DnsClients.PrivateZone>> DNS_PRIVATE_ZONES =
+      optional(
+          "dns.private_zones",
+          ValueTypes.list(ValueTypes.PRIVATE_ZONE),
+          "The [private zones](../tasks/private-zones.md), each with the networks of its clients. For all other clients, the zone does not exist. List the same zones on all nodes.");
+  static final Key<List<Network>> DNS_PROXIES =
+      optional(
+          "dns.proxies",
+          ValueTypes.list(ValueTypes.NETWORK),
+          "The networks of [proxies](dns.md#proxies), which must state the address of each client with the PROXY protocol 2. The node ignores their other requests.");
+
   static final Key<List<ForZone<Network>>> DNS_TRANSFER_TO =
       optional(
           "dns.transfer_to",

@@ -99,7 +99,8 @@ public record NodeConfig(
       DnsLimits limits,
       TransferConfig transfers,
       boolean localUpdates,
-      Optional<Path> places) {
+      Optional<Path> places,
+      DnsClients clients) {
 
     /// With the standard limits, and without secondaries.
     public Dns(Optional<Duration> maxAge, Duration startWait, int threads, Optional<HostPort> tls) {
@@ -111,7 +112,8 @@ public record NodeConfig(
           DnsLimits.STANDARD,
           TransferConfig.NONE,
           false,
-          Optional.empty());
+          Optional.empty(),
+          DnsClients.UNRESTRICTED);
     }
   }
 

@@ -33,6 +33,9 @@ final class ValueTypes {
   static final ValueType<Network> NETWORK =
       new ValueType<>("`192.0.2.0/24`, `2001:db8::/32`", (text, _) -> Network.of(text));
 
+  static final ValueType<DnsClients.PrivateZone> PRIVATE_ZONE =
+      new ValueType<>("`corp.example.=10.0.0.0/8 fd00::/8`", (text, _) -> privateZone(text));
+
   static final ValueType<DomainName> NAME =
       new ValueType<>("`catalog.example.`", (text, _) -> zone(text));
 
@@ -122,6 +125,18 @@ final class ValueTypes {
               end < 0 ? Optional.empty() : Optional.of(zone(text.substring(0, end).strip())),
               kind.parse(text.substring(end + 1).strip(), folder));
         });
+  }
+
+  private static DnsClients.PrivateZone privateZone(String text) {
+    int end = text.indexOf('=');
+    if (end <= 0 || end == text.length() - 1) {
+      throw new IllegalArgumentException(
+          "'%s' needs a zone and its networks, with spaces between the networks, as in corp.example.=10.0.0.0/8 fd00::/8"
+              .formatted(text));
+    }
+    return new DnsClients.PrivateZone(
+        zone(text.substring(0, end).strip()),
+        Stream.of(text.substring(end + 1).strip().split("\\s+")).map(Network::of).toList());
   }
 
   private static DomainName zone(String text) {

@@ -82,6 +82,7 @@ public final class Overview {
             .addAllExpiries(ExpiryConcerns.add(viewer, expiries, concerns))
             .setPartial(!viewer.seesAll());
     if (viewer.seesAll()) {
+      PrivateZoneConcerns.add(members, concerns);
       List<AuditEntry> newestFirst =
           List.copyOf(viewer.state().audit().entries().values()).reversed();
       overview.addAllChanges(changes(viewer, newestFirst));

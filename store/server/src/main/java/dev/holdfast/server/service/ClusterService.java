@@ -89,6 +89,10 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
     clock(replica.clock(), status);
     replica.heapWarning().ifPresent(status::setHeapWarning);
     node.journal().warning().ifPresent(status::setJournalWarning);
+    if (CallerInterceptor.identity() instanceof Identity.Node
+        || Permissions.mayRead(state, CallerInterceptor.name(), Area.store())) {
+      node.privateZones().addTo(status);
+    }
     replica
         .failedEntry()
         .ifPresent(entry ->

@@ -19,6 +19,7 @@ import dev.holdfast.server.journal.Journal;
 import dev.holdfast.server.journal.JournalPages;
 import dev.holdfast.server.journal.JournalReader;
 import dev.holdfast.server.overview.LostPlanners;
+import dev.holdfast.server.privatezone.PrivateZoneMonitor;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.signing.MemberReports;
 import dev.holdfast.server.signing.OutsideParents;
@@ -97,6 +98,7 @@ public final class Services {
       Optional<TrafficLists> traffic,
       BooleanSupplier answersDns,
       Optional<DomainName> catalog,
+      PrivateZoneMonitor privateZones,
       Supplier<ClusterSecret> secret,
       Supplier<Places> places) {
 

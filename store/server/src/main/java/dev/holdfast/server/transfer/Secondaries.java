@@ -4,6 +4,7 @@ import dev.holdfast.dns.transfer.SecondaryAddress;
 import dev.holdfast.dns.transfer.SecondaryClient;
 import dev.holdfast.dns.transfer.SecondaryNotifier;
 import dev.holdfast.dns.tsig.TsigKeys;
+import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
@@ -20,9 +21,11 @@ import java.util.function.Supplier;
 public final class Secondaries {
 
   private final List<ForZone<KeyedAddress>> addresses;
+  private final PrivateZones privateZones;
 
-  private Secondaries(List<ForZone<KeyedAddress>> addresses) {
-    this.addresses = addresses;
+  private Secondaries(NodeConfig config) {
+    this.addresses = config.dns().transfers().secondaries();
+    this.privateZones = config.dns().clients().privateZones();
   }
 
   /// Creates the notifier, and starts it if secondaries are configured.
@@ -32,7 +35,7 @@ public final class Secondaries {
       Replica replica,
       Supplier<Zones> zones,
       TsigKeys keys) {
-    Secondaries secondaries = new Secondaries(config.dns().transfers().secondaries());
+    Secondaries secondaries = new Secondaries(config);
     SecondaryNotifier notifier =
         new SecondaryNotifier(
             zones,
@@ -55,14 +58,17 @@ public final class Secondaries {
 
   /// The addresses of each zone's secondaries.
   public static Function<DomainName, List<InetSocketAddress>> addresses(NodeConfig config) {
-    Secondaries secondaries = new Secondaries(config.dns().transfers().secondaries());
+    Secondaries secondaries = new Secondaries(config);
     return zone -> secondaries.of(zone).stream().map(SecondaryAddress::address).toList();
   }
 
+  /// A secondary outside the networks of a private zone must not learn its name from a NOTIFY.
   private List<SecondaryAddress> of(DomainName zone) {
     return addresses.stream()
         .filter(it -> it.appliesTo(zone))
         .map(it -> new SecondaryAddress(it.value().address().toSocketAddress(), it.value().key()))
+        .filter(it ->
+            it.address().isUnresolved() || !privateZones.hides(zone, it.address().getAddress()))
         .distinct()
         .toList();
   }

@@ -15,6 +15,7 @@ import dev.holdfast.dns.tsig.ResponseSigner;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.tsig.Verification;
 import dev.holdfast.dns.update.UpdateHandler;
+import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.LogLimit;
@@ -61,20 +62,33 @@ public final class DnsUpdates implements UpdateHandler {
 
   private final TsigVerifier signatures;
   private final Predicate<Client> trusted;
+  private final PrivateZones privateZones;
   private final UpdateTransaction transaction;
   private final UpdateQueue queue;
   private final UpdateRefusals refusals;
   private final LogLimit lines = new LogLimit(System::nanoTime);
 
-  /// @param trusted which clients need no signature
-  public DnsUpdates(
+  /// For a node without private zones.
+  DnsUpdates(
       TsigVerifier signatures,
       Predicate<Client> trusted,
       UpdateTransaction transaction,
       UpdateQueue queue,
       UpdateRefusals refusals) {
+    this(signatures, trusted, PrivateZones.NONE, transaction, queue, refusals);
+  }
+
+  /// @param trusted which clients need no signature
+  public DnsUpdates(
+      TsigVerifier signatures,
+      Predicate<Client> trusted,
+      PrivateZones privateZones,
+      UpdateTransaction transaction,
+      UpdateQueue queue,
+      UpdateRefusals refusals) {
     this.signatures = signatures;
     this.trusted = trusted;
+    this.privateZones = privateZones;
     this.transaction = transaction;
     this.queue = queue;
     this.refusals = refusals;
@@ -138,7 +152,10 @@ public final class DnsUpdates implements UpdateHandler {
             update.message(),
             update.caller(),
             id,
-            "DNS UPDATE from " + HostAndPort.text(update.client().address()));
+            "DNS UPDATE from " + HostAndPort.text(update.client().address()),
+            firstName(update, Section.ZONE)
+                .filter(zone -> privateZones.hides(zone, update.client().address()))
+                .isPresent());
     UpdateQueue.Job job =
         new UpdateQueue.Job(
             id,

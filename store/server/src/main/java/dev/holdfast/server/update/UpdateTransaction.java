@@ -18,6 +18,7 @@ import dev.holdfast.server.translation.RefusalText;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
+import dev.holdfast.zone.Zones;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +90,14 @@ public final class UpdateTransaction {
   ///
   /// @param id the same for each copy of the message, and for no other message
   /// @param reason for the audit log
-  record Order(Message message, String caller, String id, String reason, long arrivedNanos) {}
+  /// @param isZoneHidden whether the zone is private to other networks than that of the sender
+  record Order(
+      Message message,
+      String caller,
+      String id,
+      String reason,
+      boolean isZoneHidden,
+      long arrivedNanos) {}
 
   /// The result of one attempt.
   private sealed interface Attempt {
@@ -111,8 +119,8 @@ public final class UpdateTransaction {
     record Failed(String problem) implements Attempt {}
   }
 
-  Order order(Message message, String caller, String id, String reason) {
-    return new Order(message, caller, id, reason, nanos.getAsLong());
+  Order order(Message message, String caller, String id, String reason, boolean isZoneHidden) {
+    return new Order(message, caller, id, reason, isZoneHidden, nanos.getAsLong());
   }
 
   /// The names at which `order` keeps its place in the queue. A name that the caller may not write
@@ -197,7 +205,8 @@ public final class UpdateTransaction {
     if (earlier.isPresent()) {
       return repeated(earlier.get(), state, order.caller());
     }
-    return switch (UpdateEvaluation.evaluate(state.zones(), order.message())) {
+    Zones zones = order.isZoneHidden() ? Zones.NONE : state.zones();
+    return switch (UpdateEvaluation.evaluate(zones, order.message())) {
       case UpdateResult.Rejected rejected ->
           new Attempt.Decided(new UpdateOutcome(rejected.rcode(), rejected.reason()));
       case UpdateResult.Accepted accepted ->

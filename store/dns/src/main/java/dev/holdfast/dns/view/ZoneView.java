@@ -1,0 +1,188 @@
+package dev.holdfast.dns.view;
+
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.dns.lookup.SignedZones;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.pcollections.TreePSet;
+
+/// The zones as some clients get them: without the hidden zones, and without the [HiddenRecords] of
+/// the others.
+///
+/// The first thread that sees a new version of the store derives the view from the changed names.
+/// The view shares all other memory with the store. A view that nobody reads keeps an old version
+/// alive, so its owner must read it regularly.
+public final class ZoneView {
+  private final int number;
+  private final Supplier<Zones> store;
+  private final HiddenRecords hidden;
+
+  /// For each zone, the visible rest of the endpoints that have hidden records.
+  private final Map<DomainName, SortedMap<DomainName, Endpoint>> reduced = new HashMap<>();
+
+  /// The apex of each name whose ALIAS has hidden addresses.
+  private final SortedMap<DomainName, DomainName> aliases = new TreeMap<>();
+
+  private final Set<DomainName> aliasesSinceStart = ConcurrentHashMap.newKeySet();
+  private volatile Version version = new Version(Zones.NONE, Zones.NONE);
+
+  private record Version(Zones store, Zones visible) {}
+
+  ZoneView(int number, Supplier<Zones> store, HiddenRecords hidden) {
+    this.number = number;
+    this.store = store;
+    this.hidden = hidden;
+  }
+
+  /// The index in [ZoneViews#all].
+  public int number() {
+    return number;
+  }
+
+  /// The source of the current zones, which is the store itself if nothing is hidden.
+  public Supplier<Zones> zones() {
+    return hidden.apexes().isEmpty() ? store : this::current;
+  }
+
+  /// The current zones including the hidden ones, for the upkeep of caches that all views share.
+  public Zones store() {
+    return store.get();
+  }
+
+  /// Whether an earlier version of the zone `apex` may have hidden records at `name`. The history
+  /// of such a name must not be sent.
+  public boolean hidesHistory(DomainName apex, DomainName name) {
+    return !hidden.apexes().isEmpty()
+        && (hidden.isCatalog(apex)
+            || hidden.covers(name, apex)
+            || aliasesSinceStart.contains(name));
+  }
+
+  /// Brings the view up to date, and returns the names that lack the addresses of their ALIAS.
+  public synchronized List<DomainName> hiddenAliases() {
+    var _ = zones().get();
+    return List.copyOf(aliases.keySet());
+  }
+
+  private Zones current() {
+    Version known = version;
+    return known.store() == store.get() ? known.visible() : advance();
+  }
+
+  private synchronized Zones advance() {
+    Zones next = store.get();
+    Zones before = version.store();
+    if (next == before) {
+      return version.visible();
+    }
+    Set<DomainName> changed = new HashSet<>();
+    before
+        .byName()
+        .differences(
+            next.byName(),
+            (apex, was, zone) -> {
+              if (!hidden.apexes().contains(apex)) {
+                changed.add(apex);
+                followZone(next, apex, was, zone);
+              }
+            });
+    if (next.aliases() != before.aliases() || next.apexes() != before.apexes()) {
+      // An ALIAS does not change if a CNAME behind it moves to a public name with the same
+      // addresses.
+      Map.copyOf(aliases)
+          .forEach((name, apex) -> {
+            if (followName(next, next.find(apex).orElseThrow(), name)) {
+              changed.add(apex);
+            }
+          });
+    }
+    version = new Version(next, visible(next, changed));
+    return version.visible();
+  }
+
+  private void followZone(Zones next, DomainName apex, Optional<Zone> was, Optional<Zone> zone) {
+    if (zone.isEmpty()) {
+      reduced.remove(apex);
+      aliases.values().removeIf(apex::equals);
+    } else if (was.isEmpty()) {
+      hidden.candidates(next, zone.get()).forEach(name -> followName(next, zone.get(), name));
+    } else {
+      was.get()
+          .endpoints()
+          .differences(zone.get().endpoints(), (name, _, _) -> followName(next, zone.get(), name));
+    }
+  }
+
+  /// Finds the hidden records of one name, and returns whether its entry in [#reduced] has changed.
+  private boolean followName(Zones next, Zone zone, DomainName name) {
+    Optional<Live> rest =
+        zone.endpoint(name).flatMap(it -> rest(next, zone.name(), name, it.live()));
+    if (rest.isEmpty()) {
+      aliases.remove(name, zone.name());
+      return reduced.containsKey(zone.name()) && reduced.get(zone.name()).remove(name) != null;
+    }
+    if (!hidden.isCatalog(zone.name()) && !hidden.covers(name, zone.name())) {
+      aliases.put(name, zone.name());
+      aliasesSinceStart.add(name);
+    }
+    Endpoint endpoint = Endpoint.first(rest.get());
+    return !endpoint.equals(
+        reduced.computeIfAbsent(zone.name(), _ -> new TreeMap<>()).put(name, endpoint));
+  }
+
+  /// Returns `live` without its hidden records, or empty if it has none.
+  private Optional<Live> rest(Zones next, DomainName apex, DomainName name, Live live) {
+    RecordSets visible = hidden.visible(next, apex, name, live);
+    return visible.size() == live.contents().size()
+        ? Optional.empty()
+        : Optional.of(new Live(live.generation(), visible, live.change()));
+  }
+
+  /// The set of apexes stays the same object where it can, because a new one empties the cache of
+  /// answers.
+  private Zones visible(Zones next, Set<DomainName> changed) {
+    SortedTable<DomainName, Zone> byName = version.visible().byName();
+    TreePSet<DomainName> apexes = version.visible().apexes();
+    for (DomainName apex : changed) {
+      Optional<Zone> zone = next.find(apex);
+      if (zone.isPresent() != byName.containsKey(apex)) {
+        apexes = zone.isPresent() ? apexes.plus(apex) : apexes.minus(apex);
+      }
+      byName = zone.isPresent() ? byName.plus(apex, visible(zone.get())) : byName.minus(apex);
+    }
+    return new Zones(byName, apexes, next.aliases(), next.hosts(), next.deleted());
+  }
+
+  /// A zone that was signed elsewhere stays whole, because its proofs would otherwise be invalid.
+  private Zone visible(Zone zone) {
+    SortedMap<DomainName, Endpoint> rest = reduced.get(zone.name());
+    if (rest == null || rest.isEmpty() || SignedZones.hasSignatures(zone)) {
+      return zone;
+    }
+    return new Zone(
+        zone.name(),
+        zone.soa(),
+        zone.serial(),
+        zone.floor(),
+        zone.floorsBelow(),
+        zone.settings(),
+        zone.endpoints().plusAll(List.copyOf(rest.keySet()), List.copyOf(rest.values())),
+        zone.answering() - (int) rest.values().stream().filter(Endpoint::isRetired).count(),
+        zone.spent(),
+        zone.sweep());
+  }
+}

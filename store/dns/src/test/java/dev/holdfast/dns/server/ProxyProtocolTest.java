@@ -1,0 +1,171 @@
+package dev.holdfast.dns.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.dns.responder.AnswerPolicy;
+import dev.holdfast.dns.responder.Messages;
+import dev.holdfast.dns.responder.RateLimit;
+import dev.holdfast.dns.server.DnsClient.Connection;
+import dev.holdfast.dns.subnet.Varied;
+import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.zone.Zones;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.CookieOption;
+import org.xbill.DNS.EDNSOption;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Rcode;
+
+/// Goal: the address in a proxy's header is the client, and a proxy gets no response without a
+/// valid header.
+class ProxyProtocolTest {
+  private static final Zones ZONES =
+      Zones.NONE.with(
+          TestZones.enact(
+              TestZones.zone("$ORIGIN example.\n$TTL 60\n@ SOA ns host 1 1 1 1 1\n@ NS ns.test.\n"),
+              "www.example.",
+              Varied.set(
+                  RecordType.A,
+                  "192.0.2.9",
+                  "10.0.0.0/8 -> 192.0.2.1",
+                  "fd00::/8 -> 192.0.2.2",
+                  "127.0.0.0/8 -> 192.0.2.3")));
+  private static final DnsServerOptions OPTIONS =
+      DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0))
+          .withConnections(new ConnectionLimits(8, 8, Duration.ofMinutes(5)))
+          .withProxies(Proxied.LOOPBACK);
+
+  private final Message query = Messages.query("www.example. A");
+  private final CountingListener counts = new CountingListener();
+
+  private DnsServer start(DnsServerOptions options) {
+    return DnsServer.start(options, () -> ZONES, AnswerPolicy.ALWAYS, counts);
+  }
+
+  private static byte[] octets(String hex) {
+    return HexFormat.of().parseHex(hex.replace("S", Proxied.SIGNATURE).replace(" ", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "S 21 11 000c 0a000001 7f000001 3039 0035, 192.0.2.1",
+    "S 21 22 0024 fd000000000000000000000000000001 00000000000000000000000000000001 3039 0035, 192.0.2.2",
+    "S 20 00 0000, 192.0.2.3",
+    "S 20 11 000c 0a000001 7f000001 3039 0035, 192.0.2.3"
+  })
+  void theHeaderSelectsTheVariant(String header, String address) throws IOException {
+    try (DnsServer server = start(OPTIONS);
+        Connection connection = new Connection(server.addresses().getFirst())) {
+      byte[] datagram =
+          DnsClient.overUdp(
+              server.addresses().getFirst(), Proxied.joined(octets(header), query.toWire()));
+      assertThat(Varied.values(Messages.read(datagram))).containsExactly(address);
+
+      for (byte octet : octets(header)) {
+        connection.sendRaw(new byte[] {octet});
+      }
+      for (int i = 0; i < 2; i++) {
+        connection.send(query.toWire());
+        assertThat(Varied.values(connection.receive())).containsExactly(address);
+      }
+    }
+  }
+
+  @Test
+  void readsAMappedAddressAsIpv4AndRejectsEveryPartOfAHeader() {
+    byte[] whole = octets("S 21 22 0024 00000000000000000000ffff0a000001" + "00".repeat(20));
+    ProxyHeader header = new ProxyHeader();
+
+    assertThat(header.read(whole, whole.length, new byte[4])).isEqualTo(whole.length);
+    assertThat(header.client()).containsExactly(10, 0, 0, 1);
+    for (int length = 0; length < whole.length; length++) {
+      assertThat(header.read(whole, length, new byte[4])).isNegative();
+    }
+  }
+
+  /// The headers are missing, of another version, of another command, without an address, too
+  /// short, and followed by a valid one.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "S 11 11 000c 0a000001 7f000001 3039 0035",
+        "S 22 11 000c 0a000001 7f000001 3039 0035",
+        "S 21 00 0000",
+        "S 21 11 0004 0a000001",
+        "S 21 00 0000 S 20 00 0000"
+      })
+  void ignoresRequestsWithoutAValidHeader(String header) throws IOException {
+    try (DnsServer server = start(OPTIONS);
+        Connection connection = new Connection(server.addresses().getFirst());
+        DatagramSocket socket = new DatagramSocket()) {
+      connection.sendRaw(Proxied.joined(octets(header), Connection.framed(query.toWire())));
+      byte[] datagram = Proxied.joined(octets(header), query.toWire());
+      socket.send(new DatagramPacket(datagram, datagram.length, server.addresses().getFirst()));
+
+      assertThat(connection.isClosedByServer()).isTrue();
+      await().atMost(TestTimeouts.WAIT).until(() -> counts.count("UDP ignored") == 1);
+      assertThat(counts.count("TCP ignored")).isEqualTo(1);
+      assertThat(counts.count("TCP A") + counts.count("UDP A")).isZero();
+    }
+  }
+
+  @Test
+  void closesAConnectionThatSendsNoHeader() throws IOException {
+    try (DnsServer server =
+            start(OPTIONS.withConnections(new ConnectionLimits(8, 8, Duration.ofMillis(100))));
+        Connection connection = new Connection(server.addresses().getFirst())) {
+      assertThat(connection.isClosedByServer()).isTrue();
+    }
+  }
+
+  @Test
+  void limitsTheConnectionsOfEachClientAndNotOfTheProxy() throws IOException {
+    try (DnsServer server =
+            start(OPTIONS.withConnections(new ConnectionLimits(8, 1, Duration.ofMinutes(5))));
+        Connection first = new Connection(server.addresses().getFirst())) {
+      first.sendRaw(Proxied.header("10.0.0.1"));
+      first.send(query.toWire());
+      first.receive();
+
+      assertThat(Varied.values(new Proxied(server, "10.0.0.2").overTcp(query))).hasSize(1);
+      assertThatIOException().isThrownBy(() -> new Proxied(server, "10.0.0.1").overTcp(query));
+      assertThat(counts.count("connection refused")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void theRateLimitAndCookiesApplyToTheClient() throws IOException {
+    try (DnsServer server = start(OPTIONS.withRateLimit(RateLimit.of(1, 1)))) {
+      Proxied one = new Proxied(server, "10.0.0.1");
+      Message first =
+          one.overUdp(Messages.edns("www.example. A", 1232, new CookieOption(new byte[8])));
+      Message withCookie =
+          Messages.edns(
+              "www.example. A", 1232, first.getOPT().getOptions(EDNSOption.Code.COOKIE).getFirst());
+
+      for (int network = 1; network < 10; network++) {
+        assertThat(Varied.values(one.overUdp(withCookie))).hasSize(1);
+        assertThat(
+                Varied.values(new Proxied(server, "10.0.%d.1".formatted(network)).overUdp(query)))
+            .hasSize(1);
+      }
+      await()
+          .atMost(TestTimeouts.WAIT)
+          .until(() ->
+              new Proxied(server, "10.0.0.2").overUdp(withCookie).getRcode() == Rcode.BADCOOKIE);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package dev.holdfast.server.overview;
+
+import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.v1.ConcernKind;
+import dev.holdfast.v1.Severity;
+import dev.holdfast.v1.StatusResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// The concerns about the nodes' private zones.
+final class PrivateZoneConcerns {
+  private PrivateZoneConcerns() {}
+
+  static void add(MemberReports members, Concerns concerns) {
+    List<StatusResponse> nodes =
+        members.byId().values().stream().flatMap(Optional::stream).toList();
+    Set<String> privateSomewhere =
+        nodes.stream().flatMap(it -> it.getPrivateZonesList().stream()).collect(Collectors.toSet());
+    for (StatusResponse node : nodes) {
+      for (String warning : node.getPrivateZoneWarningsList()) {
+        concerns
+            .add(
+                ConcernKind.CONCERN_KIND_NODE,
+                Severity.SEVERITY_WARNING,
+                "The private zones of %s do not fit the store".formatted(node.getNodeId()))
+            .setCause(warning)
+            .setNextStep("See 'Warnings' in docs/tasks/private-zones.md.");
+      }
+      SortedSet<String> exposed = new TreeSet<>(privateSomewhere);
+      node.getPrivateZonesList().forEach(exposed::remove);
+      if (!exposed.isEmpty()) {
+        concerns
+            .add(
+                ConcernKind.CONCERN_KIND_NODE,
+                Severity.SEVERITY_WARNING,
+                "Private zones are public at " + node.getNodeId())
+            .setCause("Only other nodes restrict these zones: " + Concerns.few(exposed))
+            .setNextStep(
+                "List the same zones in dns.private_zones on all nodes, and restart the changed nodes.");
+      }
+    }
+  }
+}

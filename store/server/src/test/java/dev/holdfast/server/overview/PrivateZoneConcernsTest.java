@@ -1,0 +1,32 @@
+package dev.holdfast.server.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.v1.StatusResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/// Goal: the overview names a node that lacks a private zone of the others.
+class PrivateZoneConcernsTest {
+  private static StatusResponse node(String id, String... zones) {
+    return StatusResponse.newBuilder().setNodeId(id).addAllPrivateZones(List.of(zones)).build();
+  }
+
+  @Test
+  void reportsTheNodeAtWhichAZoneIsPublic() {
+    Concerns concerns = new Concerns();
+    MemberReports oneSilent = new MemberReports(new TreeMap<>(Map.of("n3", Optional.empty())));
+
+    PrivateZoneConcerns.add(
+        oneSilent.with(node("n1", "corp.", "lab.")).with(node("n2", "lab.")), concerns);
+
+    assertThat(concerns.listed())
+        .extracting(it -> it.getTitle() + ". " + it.getCause())
+        .containsExactly(
+            "Private zones are public at n2. Only other nodes restrict these zones: corp.");
+  }
+}
