@@ -87,6 +87,22 @@ public final class AccessClient {
             .build());
   }
 
+  /// Registers a TSIG key with the cluster.
+  ///
+  /// @param request the other fields, with the key's name and algorithm
+  public AddTokenResponse addKey(byte[] secret, AddTokenRequest request) {
+    // Earlier releases accept such a key, but only in the older field.
+    boolean isPlain =
+        secret.length == BearerToken.SECRET_OCTETS
+            && request.getOnlyTypesCount() == 0
+            && request.getOnlyFirstLabel().isEmpty();
+    ByteString bytes = ByteString.copyFrom(secret);
+    AddTokenRequest.Builder whole = request.toBuilder();
+    return calls.change(
+        AccessServiceGrpc.getAddTokenMethod(),
+        (isPlain ? whole.setSecretSha256(bytes) : whole.setTsigSecret(bytes)).build());
+  }
+
   public RevokeTokenResponse revokeToken(RevokeTokenRequest request) {
     return calls.change(AccessServiceGrpc.getRevokeTokenMethod(), request);
   }

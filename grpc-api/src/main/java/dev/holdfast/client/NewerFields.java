@@ -24,6 +24,9 @@ final class NewerFields {
   static final Map<String, Integer> FORMATS =
       Map.ofEntries(
           field("AddTokenRequest.tsig_algorithm", 3),
+          field("AddTokenRequest.tsig_secret", 8),
+          field("AddTokenRequest.only_types", 8),
+          field("AddTokenRequest.only_first_label", 8),
           field("GrantOverrideRequest.without_end", 4),
           field("Selection.name_part", 4),
           field("CleanUpRequest.deleted_older_than", 6),

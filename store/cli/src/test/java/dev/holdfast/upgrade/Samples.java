@@ -48,7 +48,8 @@ final class Samples {
               "AddToken",
               List.of(
                   "token_id: '$unique' principal: 'ada' secret_sha256: '%s'"
-                      .formatted("s".repeat(32)))),
+                      .formatted("s".repeat(32)),
+                  "token_id: '$unique' principal: 'ada' tsig_algorithm: TSIG_ALGORITHM_HMAC_SHA256 tsig_secret: 'secret'")),
           entry("ApproveStage", List.of("zone: '$zone' step: $step override_ids: $approval")),
           entry(
               "ClaimEnactment", List.of("target: 'bind' generation: $plan valid_for {seconds: 1}")),
@@ -157,6 +158,8 @@ final class Samples {
           entry("max_seconds", List.of("3600")),
           entry("name", NAMES),
           entry("networks", List.of("'192.0.2.0/24'")),
+          entry("only_first_label", List.of("'_acme-challenge'")),
+          entry("only_types", List.of("'TXT'")),
           entry("other_keys", List.of("'256 3 13 %s=='".formatted("A".repeat(86)))),
           entry("override_ids", List.of("$override", "999999")),
           entry("path", List.of("'/'")),

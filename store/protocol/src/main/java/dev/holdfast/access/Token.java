@@ -5,9 +5,11 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.Encrypted;
+import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.Stored;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -18,11 +20,12 @@ import java.util.regex.Pattern;
 /// cannot be guessed from its digest; salt and slow hashes protect only passwords that people
 /// choose. A TSIG key is stored itself, because verifying a signature needs it.
 ///
-/// @param hash of the secret; of a TSIG key that is not encrypted, the 32 octets of the key
+/// @param hash of the secret; of a TSIG key without `key` and `secret`, the 32 octets of the key
 /// @param tsig how the key signs; absent for a bearer token
 /// @param expiresAt absent if it does not expire
 /// @param by who added it, when, and why
 /// @param key the TSIG key, where the cluster has a secret
+/// @param secret a TSIG key that is not encrypted, if it does not fit into `hash`
 public record Token(
     String id,
     Principal principal,
@@ -30,12 +33,17 @@ public record Token(
     @Stored(6) @Since(Feature.TSIG_KEYS) Optional<TsigAlgorithm> tsig,
     @Stored(4) Optional<Instant> expiresAt,
     @Stored(5) Change by,
-    @Since(Feature.ENCRYPTED_TSIG_KEYS) Optional<Encrypted> key) {
+    @Since(Feature.ENCRYPTED_TSIG_KEYS) Optional<Encrypted> key,
+    @Since(Feature.IMPORTED_KEYS) Optional<TsigSecret> secret,
+    @Since(Feature.LIMITED_KEYS) Optional<KeyLimit> limit) {
 
   private static final Pattern ALLOWED = Pattern.compile("[a-z0-9][a-z0-9_-]{0,62}");
 
+  private static final Pattern KEY_NAME =
+      Pattern.compile("(?=.{1,253}$)[a-z0-9_+/-]{1,63}(\\.[a-z0-9_+/-]{1,63})*");
+
   public Token {
-    checkId(id);
+    checkId(id, tsig.isPresent());
   }
 
   /// A token, or a TSIG key that is not encrypted.
@@ -46,12 +54,42 @@ public record Token(
       Optional<TsigAlgorithm> tsig,
       Optional<Instant> expiresAt,
       Change by) {
-    this(id, principal, hash, tsig, expiresAt, by, Optional.empty());
+    this(
+        id,
+        principal,
+        hash,
+        tsig,
+        expiresAt,
+        by,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
+  /// The id of the TSIG key with this name. DNS ignores the case and the final dot of a name.
+  ///
+  /// @throws IllegalArgumentException if no key can have the name
+  public static String idOfKey(String name) {
+    String id = name.toLowerCase(Locale.ROOT).replaceFirst("\\.\\z", "");
+    checkId(id, true);
+    return id;
+  }
+
+  /// Whether a bearer token can have this id.
+  public static boolean isPlainId(String id) {
+    return ALLOWED.matcher(id).matches();
+  }
+
+  /// @param mayBeKey whether the id may be the name of a TSIG key
   /// @throws IllegalArgumentException if `id` is none
-  public static void checkId(String id) {
-    if (!ALLOWED.matcher(id).matches()) {
+  public static void checkId(String id, boolean mayBeKey) {
+    if (mayBeKey && !KEY_NAME.matcher(id).matches()) {
+      throw new IllegalArgumentException(
+          ("'%s' is no token's id; a TSIG key has a DNS name whose labels have 1 to 63 of"
+                  + " a-z, 0-9, '_', '-', '+', '/'")
+              .formatted(Excerpt.of(id)));
+    }
+    if (!mayBeKey && !isPlainId(id)) {
       throw new IllegalArgumentException(
           ("'%s' is no token's id; it has 1 to 63 of a-z, 0-9, '_', '-', the first of them a letter"
                   + " or a digit")
@@ -70,16 +108,45 @@ public record Token(
 
   /// The SHA-256 of a TSIG key, whether it is stored encrypted or not.
   public Digest keyHash() {
-    return key.isPresent() ? hash : Digest.ofContent(hash.toBytes());
+    return key.isPresent() ? hash : Digest.ofContent(keyBytes());
+  }
+
+  /// The secret of a TSIG key that is not encrypted.
+  public byte[] keyBytes() {
+    return TsigSecret.bytesOf(hash, secret);
   }
 
   /// This TSIG key, stored as `encrypted`.
   public Token with(Encrypted encrypted) {
-    return new Token(id, principal, keyHash(), tsig, expiresAt, by, Optional.of(encrypted));
+    return new Token(
+        id,
+        principal,
+        keyHash(),
+        tsig,
+        expiresAt,
+        by,
+        Optional.of(encrypted),
+        Optional.empty(),
+        limit);
   }
 
   /// This TSIG key with its octets in place of the encrypted ones.
   public Token decrypted(byte[] octets) {
-    return new Token(id, principal, Digest.of(octets), tsig, expiresAt, by, Optional.empty());
+    return new Token(
+        id,
+        principal,
+        keyHash(),
+        tsig,
+        expiresAt,
+        by,
+        Optional.empty(),
+        Optional.of(TsigSecret.of(octets)),
+        limit);
+  }
+
+  /// Leaves out `hash`, which may be a key.
+  @Override
+  public String toString() {
+    return "token %s for %s".formatted(id, principal);
   }
 }

@@ -36,6 +36,7 @@ public record Pools(List<Pool> inOrder) {
       if (!type.isAddress() && !type.equals(RecordType.CNAME)) {
         throw new IllegalArgumentException("a pool has the type A, AAAA or CNAME, not " + type);
       }
+      values = type.isAddress() ? values : values.stream().map(Rdata::canonical).toList();
       values = List.copyOf(isAscending(values) ? values : new TreeSet<>(values));
     }
 

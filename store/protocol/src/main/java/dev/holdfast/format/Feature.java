@@ -116,6 +116,16 @@ public enum Feature {
 
   /// The store records the last backup that was saved, and a role permits only backups.
   BACKUPS(8),
+
+  /// A TSIG key can have a dotted name, a secret of any length, and every algorithm of BIND.
+  IMPORTED_KEYS(8),
+
+  /// A TSIG key can be limited to record types and to a first label.
+  LIMITED_KEYS(8),
+
+  /// Names in values keep their capitals, and a direct write can change only those.
+  CAPITALS_IN_VALUES(8),
+
   /// A history keeps only its last fail-over, and ALIAS records follow their target in slices.
   FAIL_OVER_ROOM(8),
   /// An edit waits while its answer would be dead, and failing closed has its own permission.

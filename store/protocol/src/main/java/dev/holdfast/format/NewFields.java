@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 
 /// Finds and removes the parts of a stored value that are marked with [Since]. It looks into
 /// records, lists and optional values, at any depth.
@@ -78,22 +79,32 @@ public final class NewFields {
 
   /// `value` without the fields and records whose marks `isLeftOut` selects. The result is empty if
   /// `value` is such a record itself, or has one in a field that cannot be absent.
-  @SuppressWarnings("unchecked")
   public static <T> Optional<T> without(T value, Predicate<Since> isLeftOut) {
+    return without(value, isLeftOut, UnaryOperator.identity());
+  }
+
+  /// @param older converts each part first, for new values in old fields
+  @SuppressWarnings("unchecked")
+  public static <T> Optional<T> without(
+      T value, Predicate<Since> isLeftOut, UnaryOperator<Object> older) {
     Optional<?> rest =
-        switch (value) {
-          case Record record -> recordWithout(record, isLeftOut);
-          case Optional<?> optional -> Optional.of(optional.flatMap(it -> without(it, isLeftOut)));
+        switch (older.apply(value)) {
+          case Record record -> recordWithout(record, isLeftOut, older);
+          case Optional<?> optional ->
+              Optional.of(optional.flatMap(it -> without(it, isLeftOut, older)));
           case List<?> list ->
-              Optional.of(list.stream().flatMap(it -> without(it, isLeftOut).stream()).toList());
+              Optional.of(
+                  list.stream().flatMap(it -> without(it, isLeftOut, older).stream()).toList());
           case Enum<?> constant when markOf(constant).filter(isLeftOut).isPresent() ->
               Optional.empty();
+
           case Object plain -> Optional.of(plain);
         };
     return (Optional<T>) rest;
   }
 
-  private static Optional<Object> recordWithout(Record record, Predicate<Since> isLeftOut) {
+  private static Optional<Object> recordWithout(
+      Record record, Predicate<Since> isLeftOut, UnaryOperator<Object> older) {
     Shape shape = SHAPES.get(record.getClass());
     if (shape.since().filter(isLeftOut).isPresent()) {
       return Optional.empty();
@@ -103,7 +114,7 @@ public final class NewFields {
       Optional<Object> part =
           component.since().filter(isLeftOut).isPresent()
               ? Optional.of(component.absent())
-              : without(component.in(record), isLeftOut);
+              : without(component.in(record), isLeftOut, older);
       if (part.isEmpty()) {
         return Optional.empty();
       }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// All records of one type at one owner name (RFC 2181, section 5): one TTL, at least one rdata, no
@@ -231,6 +232,61 @@ public record RecordSet(
     return isAnswered
         ? Optional.of(new RecordSet(type, ttlSeconds, values, theirWeights))
         : Optional.empty();
+  }
+
+  /// Whether some value [has capitals][Rdata#hasCapitals].
+  public boolean hasCapitals() {
+    if (type.isAddress()) {
+      return false;
+    }
+    boolean found = hasCapitals(rdata);
+    for (int i = 0; !found && i < variants.size(); i++) {
+      found = hasCapitals(variants.get(i).rdata());
+    }
+    return found;
+  }
+
+  private static boolean hasCapitals(List<Rdata> values) {
+    for (int i = 0; i < values.size(); i++) {
+      if (values.get(i).hasCapitals()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// The values of the catch-all, and then those of each variant.
+  public List<Rdata> allValues() {
+    List<Rdata> all = new ArrayList<>(rdata);
+    variants.forEach(variant -> all.addAll(variant.rdata()));
+    return all;
+  }
+
+  /// Applies `change` to the values in the order of [#allValues].
+  public RecordSet withValues(UnaryOperator<Rdata> change) {
+    return new RecordSet(
+        type,
+        ttlSeconds,
+        rdata.stream().map(change).toList(),
+        weights,
+        variants.stream()
+            .map(it ->
+                new Variant(it.clients(), it.rdata().stream().map(change).toList(), it.weights()))
+            .toList());
+  }
+
+  public RecordSet canonical() {
+    return hasCapitals() ? withValues(Rdata::canonical) : this;
+  }
+
+  /// Distinguishes equal sets that were written differently. It is empty without capitals.
+  public List<String> letters() {
+    return hasCapitals() ? allValues().stream().map(Rdata::letters).toList() : List.of();
+  }
+
+  /// Whether the sets are equal, and have the same capitals too.
+  public boolean isIdenticalTo(RecordSet other) {
+    return equals(other) && letters().equals(other.letters());
   }
 
   public RecordSet withTtl(int seconds) {

@@ -16,6 +16,10 @@ import java.util.Optional;
 /// share. That saves most of their memory, and most of the garbage collector's work on a large
 /// store. Their [RecordSet] objects are built on each access, so a caller that needs them several
 /// times should keep them.
+///
+/// `equals` ignores the capitals of names in values, as DNS does. Code that puts one object in the
+/// place of an equal one must use [#isIdenticalTo] or [#letters], or a name gets another's
+/// capitals.
 public final class RecordSets implements Iterable<RecordSet> {
   /// Larger contents keep their objects, because each access would take too long to build them.
   private static final int MOST_PACKED_BYTES = 512;
@@ -28,7 +32,7 @@ public final class RecordSets implements Iterable<RecordSet> {
   /// See [PackedSets].
   private final byte[] packed;
 
-  /// Empty if the contents are packed.
+  /// Empty if the contents are packed, unless they have capitals, which the block lacks.
   private final List<RecordSet> objects;
 
   private RecordSets(byte[] packed, List<RecordSet> objects) {
@@ -71,11 +75,14 @@ public final class RecordSets implements Iterable<RecordSet> {
   private static RecordSets ofOrdered(RecordSet[] sets) {
     long length = PackedSets.length(sets);
     boolean fits = length <= MOST_PACKED_BYTES;
+    boolean hasCapitals = false;
     for (RecordSet set : sets) {
       fits &= !set.hasVariants();
+      hasCapitals |= set.hasCapitals();
     }
     return fits
-        ? new RecordSets(PackedSets.pack(sets, (int) length), List.of())
+        ? new RecordSets(
+            PackedSets.pack(sets, (int) length), hasCapitals ? List.of(sets) : List.of())
         : new RecordSets(NOT_PACKED, List.of(sets));
   }
 
@@ -118,7 +125,7 @@ public final class RecordSets implements Iterable<RecordSet> {
   }
 
   public Optional<RecordSet> find(RecordType type) {
-    if (isPacked()) {
+    if (objects.isEmpty()) {
       int offset = PackedSets.find(packed, type);
       return offset < 0 ? Optional.empty() : Optional.of(PackedSets.set(packed, offset));
     }
@@ -134,6 +141,30 @@ public final class RecordSets implements Iterable<RecordSet> {
     return isPacked() && other.isPacked()
         ? PackedSets.haveSameTypes(packed, other.packed)
         : size() == other.size() && asList().stream().allMatch(set -> other.has(set.type()));
+  }
+
+  /// Whether some value [has capitals][Rdata#hasCapitals].
+  public boolean hasCapitals() {
+    for (int i = 0; i < objects.size(); i++) {
+      if (objects.get(i).hasCapitals()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public RecordSets canonical() {
+    return hasCapitals() ? of(objects.stream().map(RecordSet::canonical).toList()) : this;
+  }
+
+  /// Distinguishes equal contents that were written differently. It is empty without capitals.
+  public List<List<String>> letters() {
+    return hasCapitals() ? objects.stream().map(RecordSet::letters).toList() : List.of();
+  }
+
+  /// Whether the contents are equal, and have the same capitals too.
+  public boolean isIdenticalTo(RecordSets other) {
+    return equals(other) && letters().equals(other.letters());
   }
 
   public boolean hasVariants() {
@@ -188,7 +219,7 @@ public final class RecordSets implements Iterable<RecordSet> {
   }
 
   public List<RecordSet> asList() {
-    return isPacked() ? PackedSets.unpack(packed) : objects;
+    return objects.isEmpty() ? PackedSets.unpack(packed) : objects;
   }
 
   @Override
@@ -200,7 +231,7 @@ public final class RecordSets implements Iterable<RecordSet> {
   public boolean equals(Object other) {
     return other instanceof RecordSets contents
         && Arrays.equals(packed, contents.packed)
-        && objects.equals(contents.objects);
+        && (isPacked() || objects.equals(contents.objects));
   }
 
   @Override

@@ -23,6 +23,8 @@ public record Pool(String name, List<Member> members) {
   /// @param weight its share of the answers, from 1 on
   public record Member(Rdata value, int weight, Status status) {
     public Member {
+      // Equal definitions are one object, so they cannot differ in their capitals.
+      value = value.canonical();
       if (weight < 1 || weight > RecordSet.MAX_WEIGHT) {
         throw new InvalidRecordException(
             "weight %d in a pool is not in 1..%d".formatted(weight, RecordSet.MAX_WEIGHT));

@@ -41,6 +41,7 @@ public record PooledSet(
 
   /// Every answer must be a valid record set, or selecting it would fail on all nodes at once.
   public PooledSet {
+    lastResort = lastResort.canonical();
     pools = List.copyOf(pools);
     rules = List.copyOf(rules);
     policy = CommonParts.shared(policy);
@@ -49,8 +50,9 @@ public record PooledSet(
       throw new InvalidRecordException(
           "a record with pools has the type A, AAAA or CNAME, and no variants of its own");
     }
-    pools.forEach(pool -> validate(lastResort.type(), pool));
-    rules.forEach(rule -> rule.pools().forEach(pool -> validate(lastResort.type(), pool)));
+    RecordType type = lastResort.type();
+    pools.forEach(pool -> validate(type, pool));
+    rules.forEach(rule -> rule.pools().forEach(pool -> validate(type, pool)));
     if (!rules.isEmpty()) {
       var _ =
           RecordSet.joined(

@@ -62,6 +62,7 @@ final class FormatEightStory {
     submit(new Command.Unfreeze(new Command.Held.WholeStore()));
     new VerdictsStory(story).run();
     new UndoStory(story).run();
+    new KeysAndCapitalsStory(story).run();
     firstCommit();
     retirement();
     latePlanner();

@@ -40,7 +40,7 @@ final class FormatThreeStory {
     story.submit(Story.createZone(FormatStory.name("left")));
     story.submit(new Command.DeleteZone(FormatStory.name("left"), List.of()));
     plans();
-    for (TsigAlgorithm algorithm : TsigAlgorithm.values()) {
+    for (TsigAlgorithm algorithm : TsigAlgorithm.FOR_NEW_KEYS) {
       story.submit(
           new Command.AddToken(
               algorithm.toString(),

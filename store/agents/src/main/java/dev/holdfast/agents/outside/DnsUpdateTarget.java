@@ -403,7 +403,7 @@ public final class DnsUpdateTarget implements Target {
           ? Stream.concat(
               owners,
               set.rdata().stream()
-                  .map(rdata -> RdataText.print(type, rdata).replaceFirst(".* ", "")))
+                  .map(rdata -> RdataText.print(type, rdata.canonical()).replaceFirst(".* ", "")))
           : owners;
     }
   }

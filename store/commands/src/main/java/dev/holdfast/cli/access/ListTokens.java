@@ -33,12 +33,24 @@ final class ListTokens extends ClusterCommand {
     tokens.forEach(token ->
         table.row(
             token.getId(),
-            TsigAlgorithms.kind(token.getTsigAlgorithm()),
+            kind(token),
             token.getPrincipal(),
             token.hasExpiresAt() ? Times.print(token.getExpiresAt()) : "revoked",
             token.getAddedBy(),
             Times.print(token.getAddedAt()),
             token.getReason()));
     return table.toString();
+  }
+
+  private static String kind(KnownToken token) {
+    String limit = limit(token.getOnlyTypesList(), token.getOnlyFirstLabel());
+    return TsigAlgorithms.kind(token.getTsigAlgorithm())
+        + (limit.isEmpty() ? "" : ", only " + limit);
+  }
+
+  /// Such as `TXT at _acme-challenge.*`; empty for a key without a limit.
+  static String limit(List<String> types, String firstLabel) {
+    return (String.join(",", types) + (firstLabel.isEmpty() ? "" : " at " + firstLabel + ".*"))
+        .strip();
   }
 }

@@ -18,7 +18,13 @@ final class TsigAlgorithms implements ITypeConverter<TsigAlgorithm> {
         .findFirst()
         .orElseThrow(() ->
             new TypeConversionException(
-                "'%s' is not one of hmac-sha256, hmac-sha384 and hmac-sha512".formatted(text)));
+                "'%s' is not one of hmac-sha256, hmac-sha384 and hmac-sha512, or with --import hmac-sha224, hmac-sha1 and hmac-md5"
+                    .formatted(text)));
+  }
+
+  static boolean isForNewKeys(TsigAlgorithm algorithm) {
+    return dev.holdfast.access.TsigAlgorithm.FOR_NEW_KEYS.stream()
+        .anyMatch(it -> it.toString().equals(text(algorithm)));
   }
 
   static String text(TsigAlgorithm algorithm) {

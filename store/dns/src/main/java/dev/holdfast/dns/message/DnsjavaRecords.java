@@ -52,7 +52,8 @@ public final class DnsjavaRecords {
     List<Record> records = new ArrayList<>();
     for (Rdata rdata : set.rdata()) {
       records.add(
-          Record.newRecord(name, set.type().code(), DClass.IN, set.ttlSeconds(), rdata.toBytes()));
+          Record.newRecord(
+              name, set.type().code(), DClass.IN, set.ttlSeconds(), rdata.toWrittenBytes()));
     }
     return records;
   }
@@ -81,8 +82,7 @@ public final class DnsjavaRecords {
     return one.getType() == other.getType() && rdata(type, one).equals(rdata(type, other));
   }
 
-  /// The record's data as the store keeps it: names are in lower case if their canonical form is.
-  /// Data that is invalid for its type stays as it is.
+  /// The record's data as the store keeps it. Data that is invalid for its type stays as it is.
   public static Rdata rdata(RecordType type, Record record) {
     try {
       return validRdata(type, record);

@@ -97,14 +97,14 @@ final class MessageBuffer {
       u16At(at + 4, ttlSeconds >>> 16);
       u16At(at + 6, ttlSeconds);
       u16At(at + 8, count);
-      rdata.copyTo(octets, at + FIELDS_OCTETS);
+      rdata.copyWrittenTo(octets, at + FIELDS_OCTETS);
       length = at + FIELDS_OCTETS + count;
     }
   }
 
   void rdata(Rdata rdata) {
     if (reserve(rdata.length())) {
-      rdata.copyTo(octets, length);
+      rdata.copyWrittenTo(octets, length);
       length += rdata.length();
     }
   }

@@ -116,7 +116,7 @@ public final class ResponseWriter {
       lastOwner = question.name();
       lastOwnerAt = message.length();
     }
-    names.compressed(question.wire(), 0);
+    names.question(question.wire());
     message.u16(question.type());
     message.u16(question.dnsClass());
   }
@@ -181,12 +181,12 @@ public final class ResponseWriter {
     message.u16(0);
     // Names are compressed only in NS, CNAME and PTR (2, 5, 12), in SOA (6) and in MX (15).
     switch (type) {
-      case 2, 5, 12 -> names.compressed(rdata.toBytes(), 0);
+      case 2, 5, 12 -> names.compressed(rdata.toWrittenBytes(), 0, rdata.hasCapitals());
       case 6 -> soa(rdata.toBytes());
       case 15 -> {
-        byte[] octets = rdata.toBytes();
+        byte[] octets = rdata.toWrittenBytes();
         message.bytes(octets, 0, 2);
-        names.compressed(octets, 2);
+        names.compressed(octets, 2, rdata.hasCapitals());
       }
       default -> message.rdata(rdata);
     }
@@ -243,8 +243,9 @@ public final class ResponseWriter {
   /// by a pointer (RFC 1035, section 4.1.4).
   ///
   /// The writer remembers the offsets of a limited number of suffixes, and compares names with the
-  /// message itself. The comparison ignores case, because the question is repeated as the client
-  /// wrote it.
+  /// message itself. The comparison is exact, so that no value gets the letters of another. Only
+  /// the question is compared without regard to case, because it is repeated as the client wrote
+  /// it. A name with capitals therefore never points into the question.
   private static final class NameWriter {
 
     private static final int MAX_SUFFIXES = 64;
@@ -252,17 +253,27 @@ public final class ResponseWriter {
     private final MessageBuffer message;
     private final int[] suffixes = new int[MAX_SUFFIXES];
     private int count;
+    private int questionEnd;
 
     NameWriter(MessageBuffer message) {
       this.message = message;
     }
 
-    /// Writes the name that starts at `start` of `wire`.
+    void question(byte[] wire) {
+      compressed(wire, 0);
+      questionEnd = message.length();
+    }
+
+    /// Writes the lower-case name that starts at `start` of `wire`.
     void compressed(byte[] wire, int start) {
+      compressed(wire, start, false);
+    }
+
+    void compressed(byte[] wire, int start, boolean hasCapitals) {
       int complete = count;
       int at = start;
       while (wire[at] != 0 && !message.overflowed()) {
-        int known = find(wire, at, complete);
+        int known = find(wire, at, complete, hasCapitals);
         if (known >= 0) {
           message.u16(Wire.POINTER << 8 | known);
           return;
@@ -284,16 +295,16 @@ public final class ResponseWriter {
     /// Returns the offset at which the message has the rest of the name, or -1. It searches only
     /// the first `complete` suffixes, because the later ones belong to the name that is being
     /// written.
-    private int find(byte[] wire, int start, int complete) {
+    private int find(byte[] wire, int start, int complete, boolean hasCapitals) {
       for (int i = 0; i < complete; i++) {
-        if (isAt(suffixes[i], wire, start)) {
+        if (isAt(suffixes[i], wire, start, hasCapitals)) {
           return suffixes[i];
         }
       }
       return -1;
     }
 
-    private boolean isAt(int offset, byte[] wire, int start) {
+    private boolean isAt(int offset, byte[] wire, int start, boolean hasCapitals) {
       int there = offset;
       int at = start;
       while (true) {
@@ -307,8 +318,13 @@ public final class ResponseWriter {
         if (length == 0) {
           return true;
         }
+        boolean isInQuestion = there < questionEnd;
+        if (isInQuestion && hasCapitals) {
+          return false;
+        }
         for (int i = 1; i <= length; i++) {
-          if (lowerCase(message.octetAt(there + i)) != (wire[at + i] & 0xff)) {
+          int octet = message.octetAt(there + i);
+          if ((isInQuestion ? lowerCase(octet) : octet) != (wire[at + i] & 0xff)) {
             return false;
           }
         }

@@ -107,6 +107,11 @@ public final class TransferMessage {
   }
 
   private void record(int type, int ttlSeconds, Rdata rdata) {
+    if (rdata.hasCapitals()) {
+      // A pointer would give a part of the name the letters of the question.
+      message.record(type, ttlSeconds, rdata);
+      return;
+    }
     // Names are compressed only in NS, CNAME and PTR (2, 5, 12), and in MX (15).
     switch (type) {
       case 2, 5, 12 -> recordWithName(type, ttlSeconds, rdata.toBytes(), 0);

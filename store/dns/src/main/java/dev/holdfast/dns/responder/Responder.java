@@ -141,7 +141,7 @@ public final class Responder {
   /// Answers a query that has a TSIG signature. The rate limit does not apply to such queries.
   private Reply respondWithTsig(Zones zones, byte[] request, Request.Query query, Client client) {
     return switch (tsig.verify(request)) {
-      case Verification.Verified(String _, ResponseSigner signer) -> {
+      case Verification.Verified(String _, ResponseSigner signer, _) -> {
         int limit = client.transport().limit(query.edns()) - signer.octets();
         Optional<ServerCookies.Checked> cookies = options.cookies(query.edns(), client);
         ClientChoice choice = choice(query, client);

@@ -42,6 +42,8 @@ final class GenericRdata {
   }
 
   static String print(Rdata rdata) {
-    return rdata.length() == 0 ? MARK + " 0" : MARK + " " + rdata.length() + " " + rdata;
+    return rdata.length() == 0
+        ? MARK + " 0"
+        : MARK + " " + rdata.length() + " " + HexFormat.of().formatHex(rdata.toWrittenBytes());
   }
 }

@@ -28,10 +28,12 @@ record NameField(String name, boolean folded) implements RdataField {
     }
     byte[] wire =
         DomainName.of(isAbsolute(text) ? text : absolute(text, words.originOf(text))).toWire();
-    if (!folded) {
-      restoreCase(text, wire);
+    boolean hasCapitals = restoreCase(text, wire);
+    if (hasCapitals && folded) {
+      out.nameWithCapitals(wire);
+    } else {
+      out.bytes(wire);
     }
-    out.bytes(wire);
   }
 
   private static String absolute(String text, DomainName origin) {
@@ -48,7 +50,10 @@ record NameField(String name, boolean folded) implements RdataField {
   }
 
   /// Copies the capital letters of `text`, which is a valid name, into its lower-case `wire` form.
-  private static void restoreCase(String text, byte[] wire) {
+  ///
+  /// @return whether there are any
+  private static boolean restoreCase(String text, byte[] wire) {
+    boolean found = false;
     int at = 1;
     for (int i = 0; i < text.length(); i++, at++) {
       char c = text.charAt(i);
@@ -61,8 +66,10 @@ record NameField(String name, boolean folded) implements RdataField {
       }
       if (c >= 'A' && c <= 'Z') {
         wire[at] = (byte) c;
+        found = true;
       }
     }
+    return found;
   }
 
   @Override

@@ -106,7 +106,8 @@ final class PlainRdata {
     return filled;
   }
 
-  /// A name of letters, digits, hyphens and underscores, in lower case.
+  /// A name of letters, digits, hyphens and underscores. A name with capitals is left to the full
+  /// grammar.
   private static Optional<Rdata> readName(String text) {
     int end = text.endsWith(".") ? text.length() - 1 : text.length();
     if (end < 1 || end + 2 > DomainName.MAX_WIRE_OCTETS) {
@@ -123,7 +124,7 @@ final class PlainRdata {
         wire[label] = (byte) length;
         label = i + 1;
       } else if (isPlain(text.charAt(i))) {
-        wire[i + 1] = (byte) Character.toLowerCase(text.charAt(i));
+        wire[i + 1] = (byte) text.charAt(i);
       } else {
         return Optional.empty();
       }
@@ -132,11 +133,7 @@ final class PlainRdata {
   }
 
   private static boolean isPlain(char c) {
-    return c >= 'a' && c <= 'z'
-        || c >= 'A' && c <= 'Z'
-        || c >= '0' && c <= '9'
-        || c == '-'
-        || c == '_';
+    return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c == '-' || c == '_';
   }
 
   /// Strings in quotes with a blank between them.

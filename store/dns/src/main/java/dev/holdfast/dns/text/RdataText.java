@@ -14,8 +14,8 @@ import java.util.Set;
 /// Parses and prints the data of one record, as a zone file has it after the name, TTL, class and
 /// type. Every type also has the generic form `\# 4 c0000201` (RFC 3597, section 5).
 ///
-/// Names are converted to lower case where the type's canonical form requires that, so that values
-/// which differ only in the case of such names are equal.
+/// Names keep their letters. Where the type's canonical form has a name in lower case, values that
+/// differ only in the case of that name are equal.
 public final class RdataText {
 
   /// APL, the one type that may hold nothing.
@@ -66,8 +66,8 @@ public final class RdataText {
         : RdataGrammar.of(type.code()).orElseThrow().relativeNames(ascii);
   }
 
-  /// Checks `octets`, and returns them in canonical form. This gives the same result as [#parse] of
-  /// their generic form, but is much faster.
+  /// Checks `octets`, and returns them as a value. This gives the same result as [#parse] of their
+  /// generic form, but is much faster.
   ///
   /// @throws InvalidRecordException if they are not valid data of this type
   public static Rdata ofWire(RecordType type, byte[] octets) {
@@ -113,12 +113,13 @@ public final class RdataText {
         .parse(ascii, origin);
   }
 
-  /// `rdata` with its names in lower case.
+  /// The value that is written as `rdata`.
   private static Rdata canonical(RdataGrammar grammar, Rdata rdata) {
     WireReader in = new WireReader(rdata);
     try {
       grammar.print(in);
-      return in.canonical();
+      Rdata canonical = in.canonical();
+      return canonical.equals(rdata) ? rdata : canonical.writtenAs(rdata.toBytes());
     } catch (InvalidRecordException problem) {
       throw new InvalidRecordException(
           "these octets are not valid for the type: " + problem.getMessage());

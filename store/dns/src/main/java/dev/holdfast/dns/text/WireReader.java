@@ -12,7 +12,7 @@ final class WireReader {
   private int next;
 
   WireReader(Rdata rdata) {
-    this.octets = rdata.toBytes();
+    this.octets = rdata.toWrittenBytes();
   }
 
   int remaining() {
@@ -63,15 +63,16 @@ final class WireReader {
     }
   }
 
-  /// The wire form of a name.
+  /// The wire form of a name, as it was written.
   ///
   /// @param folded whether its canonical form is in lower case
   byte[] name(boolean folded) {
     byte[] lower = DomainName.fromWire(octets, next).toWire();
+    byte[] written = bytes(lower.length);
     if (folded) {
-      System.arraycopy(lower, 0, octets, next, lower.length);
+      System.arraycopy(lower, 0, octets, next - lower.length, lower.length);
     }
-    return bytes(lower.length);
+    return written;
   }
 
   /// The rdata in canonical form: the names that were read as folded are in lower case.

@@ -1,14 +1,20 @@
 package dev.holdfast.dns.text;
 
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Rdata;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /// Collects the octets of one rdata.
 final class WireWriter {
 
   private byte[] octets = new byte[64];
   private int length;
+
+  /// The names that were written with capitals and are appended in lower case, by their offsets.
+  private Map<Integer, byte[]> writtenNames = Map.of();
 
   int length() {
     return length;
@@ -24,6 +30,13 @@ final class WireWriter {
     for (int shift = 8 * (size - 1); shift >= 0; shift -= 8) {
       octets[length++] = (byte) (number >> shift);
     }
+  }
+
+  /// Appends a name whose canonical form is in lower case.
+  void nameWithCapitals(byte[] wire) {
+    writtenNames = new HashMap<>(writtenNames);
+    writtenNames.put(length, wire);
+    bytes(DomainName.fromWire(wire).toWire());
   }
 
   void bytes(byte[] bytes) {
@@ -56,6 +69,12 @@ final class WireWriter {
   }
 
   Rdata toRdata() {
-    return Rdata.of(Arrays.copyOf(octets, length));
+    byte[] all = Arrays.copyOf(octets, length);
+    Rdata canonical = Rdata.of(all);
+    if (writtenNames.isEmpty()) {
+      return canonical;
+    }
+    writtenNames.forEach((at, name) -> System.arraycopy(name, 0, all, at, name.length));
+    return canonical.writtenAs(all);
   }
 }

@@ -112,6 +112,12 @@ public final class SecondaryClient {
             new IllegalStateException(
                 "key %s is unknown, expired or revoked".formatted(secondary.key().get())));
       }
+      if (key.get().limit().isPresent()) {
+        return CompletableFuture.failedFuture(
+            new IllegalStateException(
+                "key %s is limited to updates; use a key without a limit"
+                    .formatted(key.get().id())));
+      }
       resolver.setTSIGKey(DnsjavaKey.of(key.get()));
     }
     resolver.setTimeout(TIMEOUT);

@@ -17,7 +17,6 @@ import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -126,12 +125,12 @@ final class SignedTransfers {
   private static List<OwnedSet> missing(List<OwnedSet> one, List<OwnedSet> other) {
     List<OwnedSet> missing = new ArrayList<>();
     for (OwnedSet owned : one) {
-      Set<Rdata> kept = new HashSet<>();
+      List<Rdata> kept = new ArrayList<>();
       other.stream()
           .filter(it -> it.set().type().equals(owned.set().type()))
           .filter(it -> it.set().ttlSeconds() == owned.set().ttlSeconds())
           .forEach(it -> kept.addAll(it.rdata()));
-      List<Rdata> values = owned.rdata().stream().filter(it -> !kept.contains(it)).toList();
+      List<Rdata> values = TransferRecords.missing(owned.rdata(), kept);
       if (!values.isEmpty()) {
         missing.add(new OwnedSet(owned.owner(), owned.set(), values));
       }

@@ -10,10 +10,10 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// Produces the records of an incremental transfer of a zone that the nodes do not sign. Weighted
 /// sets are sent as in a zone file: without weights, and without the addresses of weight 0.
@@ -62,11 +62,17 @@ final class TransferRecords {
               .find(set.type())
               .map(RecordSet::flattened)
               .filter(it -> it.ttlSeconds() == sent.ttlSeconds());
-      Set<Rdata> kept = same.map(it -> new HashSet<>(it.rdata())).orElseGet(HashSet::new);
-      List<Rdata> missing = sent.rdata().stream().filter(rdata -> !kept.contains(rdata)).toList();
+      List<Rdata> missing = missing(sent.rdata(), same.map(RecordSet::rdata).orElse(List.of()));
       if (!missing.isEmpty()) {
         records.add(new OwnedSet(name, sent, missing));
       }
     }
+  }
+
+  /// The values that `others` lacks, or has with other capitals.
+  static List<Rdata> missing(List<Rdata> values, List<Rdata> others) {
+    Map<Rdata, String> letters = new HashMap<>();
+    others.forEach(it -> letters.put(it, it.letters()));
+    return values.stream().filter(it -> !it.letters().equals(letters.get(it))).toList();
   }
 }

@@ -108,7 +108,13 @@ public final class TransferResponder {
 
   private Reply signed(ZoneView view, byte[] request, Request.Query query, Client client) {
     return switch (signatures.verify(request)) {
-      case Verification.Verified(String caller, ResponseSigner signer) ->
+      case Verification.Verified(_, ResponseSigner signer, var limit) when limit.isPresent() ->
+          refused(
+              new TransferRequest(request, query, client, Optional.empty(), Optional.of(signer)),
+              Rcode.REFUSED,
+              ExtendedError.PROHIBITED,
+              "the key is limited to updates; use a key without a limit");
+      case Verification.Verified(String caller, ResponseSigner signer, _) ->
           answer(
               view,
               new TransferRequest(

@@ -19,7 +19,7 @@ public final class DnsjavaKey {
 
   /// @param name the key's name as a request spells it
   static TSIG of(Token key, Name name, Clock clock) {
-    return new TSIG(algorithm(key), name, new SecretKeySpec(key.hash().toBytes(), "HMAC"), clock);
+    return new TSIG(algorithm(key), name, new SecretKeySpec(key.keyBytes(), "HMAC"), clock);
   }
 
   static Name algorithm(Token key) {
@@ -27,6 +27,9 @@ public final class DnsjavaKey {
       case HMAC_SHA256 -> TSIG.HMAC_SHA256;
       case HMAC_SHA384 -> TSIG.HMAC_SHA384;
       case HMAC_SHA512 -> TSIG.HMAC_SHA512;
+      case HMAC_SHA224 -> TSIG.HMAC_SHA224;
+      case HMAC_SHA1 -> TSIG.HMAC_SHA1;
+      case HMAC_MD5 -> TSIG.HMAC_MD5;
     };
   }
 }

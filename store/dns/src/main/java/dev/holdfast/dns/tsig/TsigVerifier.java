@@ -56,7 +56,7 @@ public final class TsigVerifier {
     return switch (error) {
       case Rcode.NOERROR ->
           new Verification.Verified(
-              token.principal().name(), ResponseSigner.with(key, signature, error));
+              token.principal().name(), ResponseSigner.with(key, signature, error), token.limit());
       case Rcode.BADTIME ->
           new Verification.Rejected(
               ResponseSigner.with(key, signature, error),

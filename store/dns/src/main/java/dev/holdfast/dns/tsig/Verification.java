@@ -1,5 +1,8 @@
 package dev.holdfast.dns.tsig;
 
+import dev.holdfast.access.KeyLimit;
+import java.util.Optional;
+
 /// The result of verifying a request.
 public sealed interface Verification {
 
@@ -10,7 +13,9 @@ public sealed interface Verification {
   ///
   /// @param caller the key's principal
   /// @param signer signs the response
-  record Verified(String caller, ResponseSigner signer) implements Verification {}
+  /// @param limit if present, the key acts as `caller` only in the updates that it allows
+  record Verified(String caller, ResponseSigner signer, Optional<KeyLimit> limit)
+      implements Verification {}
 
   /// The signature is not valid: the response is NOTAUTH without data.
   ///

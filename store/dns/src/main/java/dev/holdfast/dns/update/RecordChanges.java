@@ -118,7 +118,7 @@ final class RecordChanges {
     }
     RecordSet set = before.get();
     if (set.rdata().contains(value)) {
-      return set.withTtl(ttl);
+      return set.withValues(it -> it.equals(value) ? value : it).withTtl(ttl);
     }
     refuseVariants(set, change);
     if (set.isWeighted()) {

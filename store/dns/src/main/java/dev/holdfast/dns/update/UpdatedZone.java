@@ -78,7 +78,7 @@ final class UpdatedZone {
 
   UpdateResult.Accepted result() {
     SortedMap<DomainName, RecordSets> changed = new TreeMap<>(contents);
-    changed.entrySet().removeIf(one -> one.getValue().equals(zone.contents(one.getKey())));
+    changed.entrySet().removeIf(one -> one.getValue().isIdenticalTo(zone.contents(one.getKey())));
     return new UpdateResult.Accepted(contents.keySet(), changed, ignored);
   }
 }

@@ -88,6 +88,7 @@ final class SampleZone {
                 @ SOA ns HostMaster 42 7200 900 1209600 300
                 @ NS ns
                 @ MX 10 WWW.Example.
+                @ MX 10 ns
                 ns A 127.0.0.1
                 www A 192.0.2.1
                 www A 192.0.2.2
@@ -99,7 +100,7 @@ final class SampleZone {
                 *.wild A 192.0.2.4
                 *.wild TXT "a wildcard"
                 *.alias CNAME www
-                to-wild CNAME x.wild
+                to-wild CNAME X.Wild
                 to-nothing CNAME nothing
                 a.b.between A 192.0.2.5
                 secure NS ns.secure

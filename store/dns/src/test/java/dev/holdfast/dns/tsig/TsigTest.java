@@ -117,7 +117,7 @@ class TsigTest {
   }
 
   private static Name name(TsigAlgorithm algorithm) {
-    return Name.fromConstantString(algorithm + ".");
+    return TSIG.algorithmToName(algorithm.toString());
   }
 
   @Test

@@ -92,7 +92,9 @@ public final class AccessTransitions {
             command.tsig(),
             expiresAt,
             change,
-            command.key());
+            command.key(),
+            command.secret(),
+            command.limit());
     return Transition.of(
         state.with(access.with(token)), new Outcome.TokenAdded(command.token(), expiresAt));
   }

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 public final class Answers {
   public static final int MOST_REMEMBERED = 10_000;
 
-  private record Question(Wanted live, List<Rdata> drained, Facts.Viewpoint viewpoint) {
+  private record Question(
+      Wanted live, List<List<String>> letters, List<Rdata> drained, Facts.Viewpoint viewpoint) {
     /// Equal definitions of live names are one object.
     @Override
     public int hashCode() {
@@ -64,7 +65,10 @@ public final class Answers {
     }
     return remembered.computeIfAbsent(
         new Question(
-            live, name.basis().drained(), facts.viewpoint(name.owner(), live.definition())),
+            live,
+            live.contents().letters(),
+            name.basis().drained(),
+            facts.viewpoint(name.owner(), live.definition())),
         _ -> edited(name, live, _ -> false));
   }
 

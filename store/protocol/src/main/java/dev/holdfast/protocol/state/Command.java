@@ -1,9 +1,11 @@
 package dev.holdfast.protocol.state;
 
 import dev.holdfast.access.Grant;
+import dev.holdfast.access.KeyLimit;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
+import dev.holdfast.access.TsigSecret;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
@@ -598,7 +600,7 @@ public sealed interface Command {
   @Since(Feature.ACCESS_CONTROL)
   record RevokeRole(Grant grant) implements Command, Bookkeeping, Urgent {}
 
-  /// Adds a bearer token or a TSIG key; see [Token] for `hash`, `tsig` and `key`.
+  /// Adds a bearer token or a TSIG key; see [Token] for `hash`, `tsig`, `key` and `secret`.
   ///
   /// @param validFor absent if it does not expire
   @Stored(25)
@@ -609,11 +611,38 @@ public sealed interface Command {
       Digest hash,
       @Stored(5) @Since(Feature.TSIG_KEYS) Optional<TsigAlgorithm> tsig,
       @Stored(4) Optional<Duration> validFor,
-      @Since(Feature.ENCRYPTED_TSIG_KEYS) Optional<Encrypted> key)
+      @Since(Feature.ENCRYPTED_TSIG_KEYS) Optional<Encrypted> key,
+      @Since(Feature.IMPORTED_KEYS) Optional<TsigSecret> secret,
+      @Since(Feature.LIMITED_KEYS) Optional<KeyLimit> limit)
       implements Command, Bookkeeping, Urgent {
     public AddToken {
-      Token.checkId(token);
+      Token.checkId(token, tsig.isPresent());
       validFor.ifPresent(time -> Limits.checkValidity("a token", time));
+      if (tsig.isEmpty() && (secret.isPresent() || limit.isPresent())) {
+        throw new IllegalArgumentException("only a TSIG key has a stored secret or a limit");
+      }
+    }
+
+    /// A bearer token, or a key of 32 octets without a limit.
+    public AddToken(
+        String token,
+        Principal principal,
+        Digest hash,
+        Optional<TsigAlgorithm> tsig,
+        Optional<Duration> validFor,
+        Optional<Encrypted> key) {
+      this(token, principal, hash, tsig, validFor, key, Optional.empty(), Optional.empty());
+    }
+
+    /// The secret of a TSIG key that is not encrypted.
+    public byte[] keyBytes() {
+      return TsigSecret.bytesOf(hash, secret);
+    }
+
+    /// Leaves out `hash`, which may be a key.
+    @Override
+    public String toString() {
+      return "AddToken[token=%s, principal=%s]".formatted(token, principal);
     }
   }
 
@@ -621,7 +650,7 @@ public sealed interface Command {
   @Since(Feature.ACCESS_CONTROL)
   record RevokeToken(String token) implements Command, Bookkeeping, Urgent {
     public RevokeToken {
-      Token.checkId(token);
+      Token.checkId(token, true);
     }
   }
 

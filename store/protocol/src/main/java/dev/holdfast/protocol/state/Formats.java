@@ -1,8 +1,10 @@
 package dev.holdfast.protocol.state;
 
+import dev.holdfast.access.Token;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.NewFields;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -46,8 +48,32 @@ public final class Formats {
   public static Command fitted(Command command, int format) {
     return format == NEWEST || of(command) <= format
         ? command
-        : NewFields.without(command, since -> since.dispensable() && !since.value().isIn(format))
+        : NewFields.without(
+                command,
+                since -> since.dispensable() && !since.value().isIn(format),
+                part -> withLettersOf(format, part))
             .orElseThrow();
+  }
+
+  /// One part of a command or a state, without its capitals if `format` cannot store them.
+  public static Object withLettersOf(int format, Object part) {
+    if (Feature.CAPITALS_IN_VALUES.isIn(format)) {
+      return part;
+    }
+    return switch (part) {
+      case RecordSet set -> set.canonical();
+      case RecordSets contents -> contents.canonical();
+      case Object other -> other;
+    };
+  }
+
+  /// The version that a reader must know to hold all of `token`.
+  public static int ofToken(Token token) {
+    return NewFields.formatOf(token, Formats::ofValue);
+  }
+
+  private static int ofTokenId(String id) {
+    return needs(Feature.IMPORTED_KEYS, !Token.isPlainId(id));
   }
 
   /// The first version in which an override can lift `rule`.
@@ -59,8 +85,26 @@ public final class Formats {
   private static int ofValue(Object value) {
     return switch (value) {
       case DomainName name -> needs(Feature.ZONE_CUTS, name.isOuterSide());
-      case RecordSet set -> needs(Feature.VARIANTS, set.needsChoice());
-      case RecordSets contents -> needs(Feature.VARIANTS, needChoice(contents));
+      case RecordSet set ->
+          Math.max(
+              needs(Feature.VARIANTS, set.needsChoice()),
+              needs(Feature.CAPITALS_IN_VALUES, set.hasCapitals()));
+      case RecordSets contents ->
+          Math.max(
+              needs(Feature.VARIANTS, needChoice(contents)),
+              needs(Feature.CAPITALS_IN_VALUES, contents.hasCapitals()));
+
+      case Token token ->
+          Math.max(
+              ofTokenId(token.id()),
+              needs(
+                  Feature.IMPORTED_KEYS,
+                  token
+                      .key()
+                      .filter(it -> it.keyLength() > 0 && it.keyLength() != Digest.OCTETS)
+                      .isPresent()));
+      case Command.AddToken add -> ofTokenId(add.token());
+      case Command.RevokeToken revoke -> ofTokenId(revoke.token());
       case KeyChange.SignZone sign ->
           needs(Feature.SIGNER_MIGRATION, sign.ksk().dnskey().algorithm() == Dnskey.RSASHA256);
       case Command.GrantOverride grant ->

@@ -83,6 +83,7 @@ final class Proposals {
     boolean isAdoption = isAdoption(name, wanted);
     boolean holds =
         isAdoption || state.has(Feature.ONLY_REAL_CHANGES) && wanted.isSameAs(name.wanted());
+    holds = holds && !changesLetters(name, wanted);
     Endpoint after = holds ? restated(name, wanted.definition()) : changed(name, wanted);
     if (state.has(Feature.PROVENANCE)) {
       after = after.with(next.handEdit().orElseGet(() -> provenances.after(name, wanted, writer)));
@@ -96,6 +97,18 @@ final class Proposals {
     EndpointUpdate update = new EndpointUpdate(name, after);
     return new Proposal(
         update, holds, isAdoption ? ChangeKind.RESTATED : ChangeKind.of(state, writer, update));
+  }
+
+  /// Programs read back what they have put, so a direct write can change nothing but capitals. For
+  /// plans and imports, such values are the same and stay as they are.
+  private boolean changesLetters(NameState name, Wanted wanted) {
+    if (!(writer instanceof Writer.Direct)
+        || !(wanted.contents().hasCapitals() || name.contents().hasCapitals())) {
+      return false;
+    }
+    return wanted.contents().asList().stream()
+        .filter(set -> !wanted.definition().has(set.type()))
+        .anyMatch(set -> name.contents().find(set.type()).filter(set::isIdenticalTo).isEmpty());
   }
 
   /// Whether the name only gets a definition of what it answers already, as after an upgrade.

@@ -61,6 +61,10 @@ public final class BackupWriter {
 
   /// An older command prints the version, which is the only way to warn its user.
   private static BackupManifest older(BackupManifest manifest, int format, State state) {
+    long lostKeys =
+        state.access().tokens().values().stream()
+            .filter(it -> !PreviousFormat.holds(format, it))
+            .count();
     return new BackupManifest(
         format,
         manifest.cluster(),
@@ -68,7 +72,9 @@ public final class BackupWriter {
         state.revision(),
         manifest.takenAt(),
         manifest.node(),
-        manifest.version() + " (restore with that version; older ones leave out newer settings)");
+        manifest.version()
+            + " (restore with that version; older ones leave out newer settings%s)"
+                .formatted(lostKeys == 0 ? "" : " and %d of the TSIG keys".formatted(lostKeys)));
   }
 
   private interface Records {

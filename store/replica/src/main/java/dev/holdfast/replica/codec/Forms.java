@@ -101,9 +101,11 @@ final class Forms {
     KNOWN.put(
         RecordType.class,
         Scalar.number(RecordType.class, RecordType::code, code -> RecordType.of((int) code)));
-    KNOWN.put(RecordSets.class, new RecordSetsForm(shared(RecordSet.class)));
-    KNOWN.put(HealthCheck.Options.class, shared(HealthCheck.Options.class));
-    KNOWN.put(Definition.class, shared(Definition.class));
+    Form set = RecordSetsForm.ofOneSet(message(RecordSet.class));
+    KNOWN.put(RecordSet.class, set);
+    KNOWN.put(RecordSets.class, new RecordSetsForm(shared(set)));
+    KNOWN.put(HealthCheck.Options.class, shared(message(HealthCheck.Options.class)));
+    KNOWN.put(Definition.class, shared(message(Definition.class)));
     KNOWN.put(Change.class, change());
     // This comes last, because the causes are made of the forms above.
     KNOWN.put(
@@ -131,8 +133,7 @@ final class Forms {
   }
 
   /// The usual form of a record whose objects occur many times; see [WireOutput#shared].
-  private static Form shared(Class<?> type) {
-    Form usual = message(type);
+  private static Form shared(Form usual) {
     return new Form() {
       @Override
       public void write(Object value, WireOutput out) {

@@ -28,7 +28,7 @@ final class ItemEncoder {
   private byte[] octets = new byte[FIRST_OCTETS];
   private ByteBuffer fixed = ByteBuffer.wrap(octets);
   private int length;
-  private final WireOutput scratch = new WireOutput(Changes.IN_FULL);
+  private final WireOutput scratch = WireOutput.forChecksum();
 
   private final Map<Record, byte[]> encoded = new IdentityHashMap<>();
 

@@ -1,8 +1,10 @@
 package dev.holdfast.replica.codec;
 
+import dev.holdfast.access.Token;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.NewFields;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.RecordSets;
 import java.io.IOException;
@@ -43,6 +45,11 @@ public final class PreviousFormat {
     StateWriter.write(state, out, new PreviousFormat(format)::convert);
   }
 
+  /// Whether a state that is written in `format` has `token`.
+  public static boolean holds(int format, Token token) {
+    return Formats.ofToken(token) <= format;
+  }
+
   private Optional<StateRecord> convert(StateRecord record) {
     if (format == OLDEST && LEFT_OUT.contains(record.getClass())) {
       return Optional.empty();
@@ -51,7 +58,14 @@ public final class PreviousFormat {
     if (record instanceof StateRecord.Request && NewFields.formatOf(record, _ -> 0) > format) {
       return Optional.empty();
     }
-    return NewFields.without(record, since -> !since.value().isIn(format))
+    // A key without its limit could write everything, so the whole key is left out.
+    if (record instanceof StateRecord.Credential(var token) && !holds(format, token)) {
+      return Optional.empty();
+    }
+    return NewFields.without(
+            record,
+            since -> !since.value().isIn(format),
+            part -> Formats.withLettersOf(format, part))
         .filter(old -> !isEmptySetting(old))
         .map(old -> old instanceof StateRecord.Owner owner ? withUsedContents(owner) : old);
   }

@@ -9,6 +9,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Variant;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /// The stored form of an endpoint's contents, which is that of a list of [RecordSet]. It is written
@@ -19,11 +20,38 @@ final class RecordSetsForm implements Form {
   private static final int TTL = tag(2, WireFormat.WIRETYPE_VARINT);
   private static final int VALUE = tag(3, WireFormat.WIRETYPE_LENGTH_DELIMITED);
 
-  /// The form that follows from the record, for sets with weights or variants.
+  /// Only a set with capitals has this field. It repeats each of [RecordSet#allValues] as written.
+  private static final int WRITTEN = tag(6, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+
+  /// The form for sets with weights, variants or capitals.
   private final Form anySet;
 
   RecordSetsForm(Form anySet) {
     this.anySet = anySet;
+  }
+
+  /// @param components the form that follows from the record, which has the canonical values
+  static Form ofOneSet(MessageForm components) {
+    return new Form() {
+      @Override
+      public void write(Object value, WireOutput out) {
+        RecordSet set = (RecordSet) value;
+        int place = out.begin();
+        components.writeFields(set, out);
+        if (out.keepsCapitals() && set.hasCapitals()) {
+          for (Rdata one : set.allValues()) {
+            out.varint(WRITTEN);
+            out.octets(one.toWrittenBytes());
+          }
+        }
+        out.end(place);
+      }
+
+      @Override
+      public Object read(WireInput in) throws IOException {
+        return set(in.octets());
+      }
+    };
   }
 
   private static int tag(int field, int wireType) {
@@ -35,7 +63,7 @@ final class RecordSetsForm implements Form {
     int place = out.begin();
     for (RecordSet set : (RecordSets) value) {
       out.varint(SET);
-      if (set.isWeighted() || set.hasVariants()) {
+      if (set.isWeighted() || set.hasVariants() || set.hasCapitals()) {
         anySet.write(set, out);
       } else {
         writePlain(set, out);
@@ -85,6 +113,7 @@ final class RecordSetsForm implements Form {
     List<Rdata> rdata = new ArrayList<>(1);
     List<Integer> weights = new ArrayList<>(0);
     List<Variant> variants = new ArrayList<>(0);
+    List<byte[]> written = new ArrayList<>(0);
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (WireFormat.getTagFieldNumber(tag)) {
         case 1 -> type = in.readUInt32();
@@ -92,11 +121,23 @@ final class RecordSetsForm implements Form {
         case 3 -> rdata.add(Rdata.of(in.readByteArray()));
         case 4 -> weights(in, weights);
         case 5 -> variants.add(variant(in));
+        case 6 -> written.add(in.readByteArray());
         default -> OwnerReader.requireEnd(tag);
       }
     }
     in.popLimit(behind);
-    return new RecordSet(RecordType.of(type), ttlSeconds, rdata, weights, variants);
+    RecordSet set = new RecordSet(RecordType.of(type), ttlSeconds, rdata, weights, variants);
+    return written.isEmpty() ? set : writtenAs(set, written);
+  }
+
+  private static RecordSet writtenAs(RecordSet set, List<byte[]> written) {
+    if (written.size() != set.allValues().size()) {
+      throw new CodecException(
+          "a record set has %d values, and %d written forms"
+              .formatted(set.allValues().size(), written.size()));
+    }
+    Iterator<byte[]> next = written.iterator();
+    return set.withValues(value -> value.writtenAs(next.next()));
   }
 
   private static Variant variant(CodedInputStream in) throws IOException {

@@ -151,7 +151,7 @@ public final class StateWriter {
   /// The position of `contents` among those written for an owner; adds them if they are new.
   static int place(RecordSets contents, List<RecordSets> written) {
     for (int i = 0; i < written.size(); i++) {
-      if (written.get(i) == contents || written.get(i).equals(contents)) {
+      if (written.get(i) == contents || written.get(i).isIdenticalTo(contents)) {
         return i;
       }
     }

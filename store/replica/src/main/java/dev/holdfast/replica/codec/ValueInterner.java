@@ -34,6 +34,10 @@ final class ValueInterner {
   ///
   /// @param onNew receives the contents if no equal ones are known
   RecordSets answer(RecordSets read, Consumer<RecordSets> onNew) {
+    if (read.hasCapitals()) {
+      onNew.accept(read);
+      return read;
+    }
     return shared(
         answers,
         read,
@@ -111,11 +115,14 @@ final class ValueInterner {
     if (contents.size() < 2 || contents.stream().allMatch(RecordSets::isPacked)) {
       return contents;
     }
-    Map<RecordSet, RecordSet> seen = new HashMap<>();
+    Map<Map.Entry<RecordSet, List<String>>, RecordSet> seen = new HashMap<>();
     List<RecordSets> shared = new ArrayList<>(contents.size());
     for (RecordSets of : contents) {
       shared.add(
-          RecordSets.of(of.asList().stream().map(it -> seen.computeIfAbsent(it, s -> s)).toList()));
+          RecordSets.of(
+              of.asList().stream()
+                  .map(it -> seen.computeIfAbsent(Map.entry(it, it.letters()), Map.Entry::getKey))
+                  .toList()));
     }
     return shared;
   }

@@ -17,6 +17,7 @@ final class WireOutput {
   private static final byte[][] NO_OCTETS = {};
 
   private final Changes changes;
+  private final boolean keepsCapitals;
   private byte[] octets = new byte[FIRST_OCTETS];
   private int length;
 
@@ -27,7 +28,22 @@ final class WireOutput {
   private int oldest;
 
   WireOutput(Changes changes) {
+    this(changes, true);
+  }
+
+  private WireOutput(Changes changes, boolean keepsCapitals) {
     this.changes = changes;
+    this.keepsCapitals = keepsCapitals;
+  }
+
+  /// The checksum is updated only for parts that are no longer equal, so it must not depend on
+  /// capitals, which equality ignores.
+  static WireOutput forChecksum() {
+    return new WireOutput(Changes.IN_FULL, false);
+  }
+
+  boolean keepsCapitals() {
+    return keepsCapitals;
   }
 
   /// How to write the changes in a record.

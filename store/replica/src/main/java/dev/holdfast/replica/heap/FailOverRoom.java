@@ -156,6 +156,7 @@ final class FailOverRoom {
     private long objects = HeapSizes.LIVE;
     private long values;
     private boolean hasVariants;
+    private boolean hasCapitals;
 
     void add(Bound bound, int valueLength) {
       packedLength +=
@@ -169,12 +170,16 @@ final class FailOverRoom {
     /// Answers share a static record set, unless it is small enough to have been packed in between.
     void addStatic(RecordSet set) {
       RecordSets alone = RecordSets.of(set);
+      hasCapitals |= set.hasCapitals();
       packedLength += alone.isPacked() ? alone.packedLength() : MOST_PACKED;
       objects += alone.isPacked() ? HeapSizes.of(set) : Integer.BYTES;
     }
 
     long answer() {
       long packed = HeapSizes.packed(Math.min(packedLength, MOST_PACKED));
+      if (hasCapitals) {
+        return packed + objects;
+      }
       return hasVariants || packedLength > MOST_PACKED ? Math.max(packed, objects) : packed;
     }
 

@@ -78,8 +78,15 @@ final class HeapSizes {
       return 0;
     }
     return contents.isPacked()
-        ? packed(contents.packedLength())
+        ? packed(contents.packedLength()) + forCapitals(contents)
         : SMALL_OBJECT + list(contents.size());
+  }
+
+  /// Packed contents with capitals keep their objects beside the block.
+  private static long forCapitals(RecordSets packed) {
+    return packed.hasCapitals()
+        ? list(packed.size()) + packed.asList().stream().mapToLong(HeapSizes::of).sum()
+        : 0;
   }
 
   static long packed(long length) {
@@ -114,7 +121,7 @@ final class HeapSizes {
   private static long of(List<Rdata> values, List<Integer> weights) {
     long octets = list(values.size());
     for (Rdata value : values) {
-      octets += SMALL_OBJECT + array(value.length());
+      octets += SMALL_OBJECT + array(value.length()) * (value.hasCapitals() ? 2 : 1);
     }
     return weights.isEmpty()
         ? octets

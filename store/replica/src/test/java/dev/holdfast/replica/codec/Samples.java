@@ -1,5 +1,8 @@
 package dev.holdfast.replica.codec;
 
+import dev.holdfast.access.KeyLimit;
+import dev.holdfast.access.TsigAlgorithm;
+import dev.holdfast.access.TsigSecret;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Retirement;
@@ -116,6 +119,12 @@ final class Samples {
     }
     if (type == Rdata.class) {
       return Rdata.of(octets(36));
+    }
+    if (type == TsigSecret.class) {
+      return TsigSecret.of(octets(64));
+    }
+    if (type == KeyLimit.class) {
+      return new KeyLimit(List.of(RecordType.TXT), "label-" + random.nextInt(100));
     }
     if (type == Dnskey.class) {
       return Dnskey.of(Dnskey.KSK, 15, octets(32));
@@ -239,6 +248,7 @@ final class Samples {
               ? "team-" + random.nextInt(100)
               : of(component.getGenericType());
       case "ancestors" -> List.of(HexFormat.of().formatHex(octets(Commit.KEY_DIGITS / 2)));
+      case "tsig" -> Optional.of(of(TsigAlgorithm.class));
       case "token" -> "ci-" + random.nextInt(100);
       case "weight" -> random.nextInt(Limits.WEIGHT + 1);
       default -> of(component.getGenericType());

@@ -18,7 +18,8 @@ public record KeyedAddress(HostPort address, Optional<String> key) {
     if (!form.matches()) {
       return new KeyedAddress(HostPort.parse(text), Optional.empty());
     }
-    Token.checkId(form.group(2));
-    return new KeyedAddress(HostPort.parse(form.group(1)), Optional.of(form.group(2)));
+
+    return new KeyedAddress(
+        HostPort.parse(form.group(1)), Optional.of(Token.idOfKey(form.group(2))));
   }
 }

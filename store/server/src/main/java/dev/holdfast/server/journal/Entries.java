@@ -51,12 +51,14 @@ final class Entries {
 
   private record Changed(DomainName name, Optional<Endpoint> before, Optional<Endpoint> after) {}
 
-  private record Contents(RecordSets records, Definition definition) {
-    static final Contents NONE = new Contents(RecordSets.NONE, Definition.NONE);
+  private record Contents(RecordSets records, List<List<String>> letters, Definition definition) {
+    static final Contents NONE = new Contents(RecordSets.NONE, List.of(), Definition.NONE);
 
     static Contents of(Optional<Endpoint> endpoint) {
       return endpoint
-          .map(it -> new Contents(it.live().contents(), it.live().definition()))
+          .map(it ->
+              new Contents(
+                  it.live().contents(), it.live().contents().letters(), it.live().definition()))
           .orElse(NONE);
     }
 

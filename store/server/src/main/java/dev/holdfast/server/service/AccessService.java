@@ -5,6 +5,7 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.access.Token;
+import dev.holdfast.access.TsigAlgorithm;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
@@ -30,6 +31,7 @@ import dev.holdfast.v1.RevokeTokenRequest;
 import dev.holdfast.v1.RevokeTokenResponse;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +47,9 @@ final class AccessService extends AccessServiceGrpc.AccessServiceImplBase {
           AccessServiceGrpc.getRevokeRoleMethod(),
           AccessServiceGrpc.getAddTokenMethod(),
           AccessServiceGrpc.getRevokeTokenMethod());
+
+  /// A shorter secret of a TSIG key gets a warning.
+  private static final int STRONG_BYTES = 16;
 
   private final Changes changes;
   private final Reads reads;
@@ -108,9 +113,10 @@ final class AccessService extends AccessServiceGrpc.AccessServiceImplBase {
 
   @Override
   public void addToken(AddTokenRequest request, StreamObserver<AddTokenResponse> observer) {
-    Command.AddToken add =
-        encryption.encrypted(AccessRequests.addToken(request), changes.state().rules().format());
-    var added = changes.make(request, add, Outcome.TokenAdded.class);
+    Command.AddToken plain = AccessRequests.addToken(request);
+    Command.AddToken add = encryption.encrypted(plain, changes.state().rules().format());
+    var added =
+        changes.make(request, add, Outcome.TokenAdded.class).withWarnings(weaknesses(plain));
     if (add.tsig().isPresent() && add.key().isEmpty()) {
       added =
           added.withWarnings(
@@ -121,6 +127,19 @@ final class AccessService extends AccessServiceGrpc.AccessServiceImplBase {
     added.outcome().expiresAt().ifPresent(end -> response.setExpiresAt(Times.message(end)));
     observer.onNext(response.build());
     observer.onCompleted();
+  }
+
+  private static List<String> weaknesses(Command.AddToken add) {
+    List<String> found = new ArrayList<>();
+    add.tsig()
+        .filter(TsigAlgorithm::isWeak)
+        .ifPresent(it -> found.add(it + " is a weak algorithm"));
+    if (add.keyBytes().length < STRONG_BYTES) {
+      found.add("a secret of fewer than %d bytes is weak".formatted(STRONG_BYTES));
+    }
+    return found.stream()
+        .map("Warning: %s. Give the key's clients a new key when you can."::formatted)
+        .toList();
   }
 
   @Override

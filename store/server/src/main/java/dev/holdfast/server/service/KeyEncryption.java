@@ -55,16 +55,21 @@ record KeyEncryption(Supplier<ClusterSecret> own, Supplier<MemberReports> member
     ClusterSecret secret = own.get();
     if (add.tsig().isEmpty()
         || !Feature.ENCRYPTED_TSIG_KEYS.isIn(format)
+
+        // Encryption would hide from the check of formats that older members cannot use the key.
+        || (add.secret().isPresent() && !Feature.IMPORTED_KEYS.isIn(format))
         || lack(secret).isPresent()) {
       return add;
     }
-    byte[] key = add.hash().toBytes();
+    byte[] key = add.keyBytes();
     return new Command.AddToken(
         add.token(),
         add.principal(),
         Digest.ofContent(key),
         add.tsig(),
         add.validFor(),
-        Optional.of(NodeKeys.encrypt(secret, add.token(), key)));
+        Optional.of(NodeKeys.encrypt(secret, add.token(), key)),
+        Optional.empty(),
+        add.limit());
   }
 }

@@ -245,7 +245,7 @@ public final class KeyManager implements AutoCloseable {
             new KeyChange.EncryptToken(
                 token.id(),
                 token.keyHash(),
-                NodeKeys.encrypt(keys.secret(), token.id(), plain.hash().toBytes())));
+                NodeKeys.encrypt(keys.secret(), token.id(), plain.keyBytes())));
   }
 
   /// Submits those changes that have an effect. If one fails, the next round makes it again.

@@ -4,6 +4,7 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.access.Token;
+import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
@@ -52,6 +53,9 @@ public final class AccessMessages {
       case HMAC_SHA256 -> TsigAlgorithm.TSIG_ALGORITHM_HMAC_SHA256;
       case HMAC_SHA384 -> TsigAlgorithm.TSIG_ALGORITHM_HMAC_SHA384;
       case HMAC_SHA512 -> TsigAlgorithm.TSIG_ALGORITHM_HMAC_SHA512;
+      case HMAC_SHA224 -> TsigAlgorithm.TSIG_ALGORITHM_HMAC_SHA224;
+      case HMAC_SHA1 -> TsigAlgorithm.TSIG_ALGORITHM_HMAC_SHA1;
+      case HMAC_MD5 -> TsigAlgorithm.TSIG_ALGORITHM_HMAC_MD5;
     };
   }
 
@@ -65,6 +69,12 @@ public final class AccessMessages {
             .setReason(token.by().reason())
             .setAddedAt(Times.message(token.by().at()));
     token.tsig().ifPresent(algorithm -> message.setTsigAlgorithm(tsig(algorithm)));
+    token
+        .limit()
+        .ifPresent(limit ->
+            message
+                .setOnlyFirstLabel(limit.firstLabel())
+                .addAllOnlyTypes(limit.types().stream().map(TypeText::print).toList()));
     token.expiresAt().ifPresent(end -> message.setExpiresAt(Times.message(end)));
     return message.build();
   }

@@ -1,14 +1,17 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.access.Grant;
+import dev.holdfast.access.KeyLimit;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
+import dev.holdfast.access.TsigSecret;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.AddTokenRequest;
@@ -16,6 +19,8 @@ import dev.holdfast.v1.GrantRoleRequest;
 import dev.holdfast.v1.RevokeRoleRequest;
 import dev.holdfast.v1.RevokeTokenRequest;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// Requests of the access service as commands.
@@ -82,17 +87,21 @@ public final class AccessRequests {
   }
 
   public static Command.AddToken addToken(AddTokenRequest request) {
-    if (request.getSecretSha256().size() != Digest.OCTETS) {
+    Optional<TsigAlgorithm> tsig = tsig(request.getTsigAlgorithm());
+    Optional<TsigSecret> secret = secret(request, tsig.isPresent());
+    if (secret.isEmpty() && request.getSecretSha256().size() != Digest.OCTETS) {
       throw Field.of("secret_sha256")
           .invalid(
               "has %d octets; a SHA-256 has %d"
                   .formatted(request.getSecretSha256().size(), Digest.OCTETS));
     }
     return new Command.AddToken(
-        tokenId(request.getTokenId()),
+        tokenId(request.getTokenId(), tsig.isPresent()),
         principal(request.getPrincipal()),
-        Digest.of(request.getSecretSha256().toByteArray()),
-        tsig(request.getTsigAlgorithm()),
+        secret
+            .map(it -> Digest.ofContent(it.toBytes()))
+            .orElseGet(() -> Digest.of(request.getSecretSha256().toByteArray())),
+        tsig,
         request.hasExpiresIn()
             ? Optional.of(
                 Times.duration(
@@ -101,7 +110,46 @@ public final class AccessRequests {
                     Duration.ofSeconds(1),
                     dev.holdfast.protocol.state.Limits.LONGEST))
             : Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        secret,
+        limit(request));
+  }
+
+  private static Optional<TsigSecret> secret(AddTokenRequest request, boolean isKey) {
+    if (request.getTsigSecret().isEmpty()) {
+      return Optional.empty();
+    }
+    Field field = Field.of("tsig_secret");
+    if (!isKey || !request.getSecretSha256().isEmpty()) {
+      throw field.invalid("needs tsig_algorithm, and cannot stand beside secret_sha256");
+    }
+    field.count(request.getTsigSecret().size(), 1, TsigSecret.MAX_BYTES, "bytes");
+    return Optional.of(TsigSecret.of(request.getTsigSecret().toByteArray()));
+  }
+
+  private static Optional<KeyLimit> limit(AddTokenRequest request) {
+    if (request.getOnlyTypesCount() == 0 && request.getOnlyFirstLabel().isEmpty()) {
+      return Optional.empty();
+    }
+    if (request.getTsigSecret().isEmpty()) {
+      throw Field.of("tsig_secret")
+          .invalid("is missing; only a TSIG key with this field can have a limit");
+    }
+    Field list = Field.of("only_types");
+    list.count(request.getOnlyTypesCount(), 0, KeyLimit.MAX_TYPES, "types");
+    List<RecordType> types = new ArrayList<>();
+    for (int i = 0; i < request.getOnlyTypesCount(); i++) {
+      types.add(RecordSetReader.type(list.at(i), request.getOnlyTypes(i)));
+      if (types.getLast().isMeta()) {
+        throw list.at(i)
+            .invalid("is a type for queries; list types of records, or none to allow all");
+      }
+    }
+    try {
+      return Optional.of(new KeyLimit(types, request.getOnlyFirstLabel()));
+    } catch (IllegalArgumentException noLabel) {
+      throw Field.of("only_first_label").invalid(noLabel.getMessage());
+    }
   }
 
   private static Optional<TsigAlgorithm> tsig(dev.holdfast.v1.TsigAlgorithm algorithm) {
@@ -110,17 +158,23 @@ public final class AccessRequests {
       case TSIG_ALGORITHM_HMAC_SHA256 -> Optional.of(TsigAlgorithm.HMAC_SHA256);
       case TSIG_ALGORITHM_HMAC_SHA384 -> Optional.of(TsigAlgorithm.HMAC_SHA384);
       case TSIG_ALGORITHM_HMAC_SHA512 -> Optional.of(TsigAlgorithm.HMAC_SHA512);
+      case TSIG_ALGORITHM_HMAC_SHA224 -> Optional.of(TsigAlgorithm.HMAC_SHA224);
+      case TSIG_ALGORITHM_HMAC_SHA1 -> Optional.of(TsigAlgorithm.HMAC_SHA1);
+      case TSIG_ALGORITHM_HMAC_MD5 -> Optional.of(TsigAlgorithm.HMAC_MD5);
       case UNRECOGNIZED -> throw Field.of("tsig_algorithm").invalid("is none of those known here");
     };
   }
 
   public static Command.RevokeToken revokeToken(RevokeTokenRequest request) {
-    return new Command.RevokeToken(tokenId(request.getTokenId()));
+    return new Command.RevokeToken(tokenId(request.getTokenId(), true));
   }
 
-  private static String tokenId(String id) {
+  private static String tokenId(String id, boolean mayBeKey) {
     try {
-      Token.checkId(id);
+      if (mayBeKey) {
+        return Token.idOfKey(id);
+      }
+      Token.checkId(id, false);
     } catch (IllegalArgumentException none) {
       throw Field.of("token_id").invalid(none.getMessage());
     }

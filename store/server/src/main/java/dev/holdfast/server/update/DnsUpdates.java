@@ -1,5 +1,6 @@
 package dev.holdfast.server.update;
 
+import dev.holdfast.access.KeyLimit;
 import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.lookup.ExtendedError;
@@ -114,7 +115,7 @@ public final class DnsUpdates implements UpdateHandler {
         Received update =
             new Received(read(request), client, CallMetadata.ANONYMOUS, UnaryOperator.identity());
         yield trusted.test(client)
-            ? carryOut(update, "dns-" + UUID.randomUUID())
+            ? carryOut(update, "dns-" + UUID.randomUUID(), Optional.empty())
             : completed(
                 update, UpdateOutcome.refused("updates need a TSIG key; see 'holdfast access'"));
       }
@@ -122,8 +123,8 @@ public final class DnsUpdates implements UpdateHandler {
           completed(
               new Received(read(request), client, UNKNOWN, signer::sign),
               new UpdateOutcome(Rcode.NOTAUTH, reason));
-      case Verification.Verified(String caller, ResponseSigner signer) ->
-          carryOut(new Received(read(request), client, caller, signer::sign), id(request));
+      case Verification.Verified(String caller, ResponseSigner signer, var limit) ->
+          carryOut(new Received(read(request), client, caller, signer::sign), id(request), limit);
     };
   }
 
@@ -146,11 +147,13 @@ public final class DnsUpdates implements UpdateHandler {
     return "dns-" + HexFormat.of().formatHex(hash, 0, ID_OCTETS);
   }
 
-  private CompletableFuture<Reply.Message> carryOut(Received update, String id) {
+  private CompletableFuture<Reply.Message> carryOut(
+      Received update, String id, Optional<KeyLimit> limit) {
     UpdateTransaction.Order order =
         transaction.order(
             update.message(),
             update.caller(),
+            limit,
             id,
             "DNS UPDATE from " + HostAndPort.text(update.client().address()),
             firstName(update, Section.ZONE)

@@ -59,7 +59,7 @@ final class TransactMessage {
       }
     }
     for (RecordSet set : after) {
-      if (!before.asList().contains(set)) {
+      if (before.find(set.type()).filter(set::isIdenticalTo).isEmpty()) {
         changes.addPut(EndpointMessages.recordSet(owner, set));
       }
     }

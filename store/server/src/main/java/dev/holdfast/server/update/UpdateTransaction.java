@@ -1,9 +1,11 @@
 package dev.holdfast.server.update;
 
 import dev.holdfast.access.Area;
+import dev.holdfast.access.KeyLimit;
 import dev.holdfast.access.Role;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.dns.message.DnsjavaRecords;
+import dev.holdfast.dns.tsig.UpdateLimit;
 import dev.holdfast.dns.update.UpdateEvaluation;
 import dev.holdfast.dns.update.UpdateResult;
 import dev.holdfast.protocol.controls.Permissions;
@@ -94,6 +96,7 @@ public final class UpdateTransaction {
   record Order(
       Message message,
       String caller,
+      Optional<KeyLimit> limit,
       String id,
       String reason,
       boolean isZoneHidden,
@@ -119,8 +122,14 @@ public final class UpdateTransaction {
     record Failed(String problem) implements Attempt {}
   }
 
-  Order order(Message message, String caller, String id, String reason, boolean isZoneHidden) {
-    return new Order(message, caller, id, reason, isZoneHidden, nanos.getAsLong());
+  Order order(
+      Message message,
+      String caller,
+      Optional<KeyLimit> limit,
+      String id,
+      String reason,
+      boolean isZoneHidden) {
+    return new Order(message, caller, limit, id, reason, isZoneHidden, nanos.getAsLong());
   }
 
   /// The names at which `order` keeps its place in the queue. A name that the caller may not write
@@ -132,6 +141,7 @@ public final class UpdateTransaction {
         .map(record -> endpoint(state, order, record))
         .map(name ->
             Permissions.judge(state, order.caller(), Role.OPERATOR, new Area.Name(name)).isEmpty()
+                    && order.limit().stream().allMatch(it -> it.allows(name))
                 ? name
                 : Map.entry(name, order.caller()))
         .collect(Collectors.toSet());
@@ -206,6 +216,11 @@ public final class UpdateTransaction {
       return repeated(earlier.get(), state, order.caller());
     }
     Zones zones = order.isZoneHidden() ? Zones.NONE : state.zones();
+    Optional<String> beyondLimit =
+        order.limit().flatMap(it -> UpdateLimit.refusal(it, zones, order.message()));
+    if (beyondLimit.isPresent()) {
+      return new Attempt.Decided(UpdateOutcome.refused(beyondLimit.get(), UpdateLimit.RULE));
+    }
     return switch (UpdateEvaluation.evaluate(zones, order.message())) {
       case UpdateResult.Rejected rejected ->
           new Attempt.Decided(new UpdateOutcome(rejected.rcode(), rejected.reason()));

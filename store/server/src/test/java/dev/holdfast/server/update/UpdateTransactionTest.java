@@ -70,7 +70,7 @@ class UpdateTransactionTest {
   private UpdateTransaction.Order order() throws IOException {
     Update update = new Update(Name.fromConstantString("example."));
     update.add(Name.fromConstantString("www.example."), Type.A, 60, "192.0.2.1");
-    return transaction.order(update, "dhcp", "id", "a test", false);
+    return transaction.order(update, "dhcp", Optional.empty(), "id", "a test", false);
   }
 
   private UpdateOutcome after(Failure... first) throws Exception {
