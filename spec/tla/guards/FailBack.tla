@@ -52,18 +52,19 @@ Returned(next) ==
 Back(next, isFailOver) == IF isFailOver /\ ReturnsTakeBack THEN Returned(next) ELSE {}
 Free(next, isFailOver) == IF isFailOver /\ SparesGoFreely THEN SparesGivenUp(next) ELSE {}
 
-Removed(next, isFailOver) == Cardinality((addresses \ next) \ Free(next, isFailOver))
+(* The replacement of an only address is no removal.                       *)
+Removed(next, isFailOver) ==
+    IF Cardinality(addresses) = 1 THEN 0
+    ELSE Cardinality((addresses \ next) \ Free(next, isFailOver))
 
 (* The guard judges what is left of a change once the addresses have       *)
-(* returned and the spares are gone.  The only address of a name may       *)
-(* always be replaced.                                                     *)
+(* returned and the spares are gone.                                       *)
 IsAllowed(next, isFailOver) ==
     LET back    == Back(next, isFailOver)
         earlier == Sum(TakenBack(removals, Cardinality(back)))
         has     == Cardinality((addresses \ Free(next, isFailOver)) \cup back)
         removed == Removed(next, isFailOver)
     IN  \/ removed = 0
-        \/ Cardinality(addresses) = 1
         \/ 100 * (earlier + removed) <= Percent * (earlier + has)
 
 -----------------------------------------------------------------------------

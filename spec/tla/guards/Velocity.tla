@@ -45,6 +45,8 @@ Allowed(before, removed, has) ==
 
 ReplacesOnlyAddress(before, added) == before = 1 /\ added > 0
 
+Counted(before, removed, added) == IF ReplacesOnlyAddress(before, added) THEN 0 ELSE removed
+
 (* The entries without the latest `number` removals.                       *)
 TakenBack(entries, number) ==
     [i \in DOMAIN entries |->
@@ -56,12 +58,16 @@ TakenBack(entries, number) ==
 RECURSIVE NetPast(_)
 NetPast(i) ==
     IF i = 0 THEN <<>>
-    ELSE IF past[i].undoes THEN TakenBack(NetPast(i - 1), past[i].added)
-    ELSE Append(NetPast(i - 1), past[i])
+    ELSE LET c == past[i] IN
+         IF c.undoes
+         THEN TakenBack(NetPast(i - 1), Counted(c.before - c.removed + c.added, c.added, c.removed))
+         ELSE Append(NetPast(i - 1), [c EXCEPT !.removed = Counted(c.before, @, c.added)])
 
 StillCount(entry) == entry.at > now - Window
 
 -----------------------------------------------------------------------------
+(* The replacement of an only address is no removal, so its undo has       *)
+(* nothing to take back.                                                   *)
 Write(removed, added, undoes) ==
     /\ Len(past) < MaxChanges
     /\ removed <= count
@@ -71,8 +77,9 @@ Write(removed, added, undoes) ==
        \/ Allowed(IF WindowAddsUp THEN RemovedWithin(removals, now) ELSE 0, removed, count)
     /\ count' = count - removed + added
     /\ removals' = LET known == SelectSeq(removals, StillCount) IN
-          IF undoes THEN TakenBack(known, added)
-          ELSE IF removed = 0 THEN known ELSE Append(known, [at |-> now, removed |-> removed])
+          IF undoes THEN TakenBack(known, Counted(count - removed + added, added, removed))
+          ELSE IF Counted(count, removed, added) = 0 THEN known
+          ELSE Append(known, [at |-> now, removed |-> removed])
     /\ past' = Append(past,
           [at |-> now, before |-> count, removed |-> removed, added |-> added,
            undoes |-> undoes])

@@ -38,6 +38,11 @@ ASSUME Without \subseteq
       "fail-over is free", "pools verified", "widening counts",
       "alias remembers", "spares go freely", "returns take back" }
     \cup
+    { "challenges are free", "challenges are texts", "leases are free",
+      "leases are born", "return is no birth", "replaced by family",
+      "retiring pays once", "returns refund", "returns pass",
+      "other values count", "pools return whole", "overdraft stops" }
+    \cup
     { "writes select", "previews select", "refresh is free",
       "refresh keeps fence", "fresh generation", "definitions count",
       "unchecked waits", "waiting plans checked", "undo by record set",
@@ -776,6 +781,42 @@ LeasesOnly == "leases only" \notin Without
 
 \* The name of a lease is removed only while that override is in force.
 LeasesNeedOverride == "leases need override" \notin Without
+
+\* A change of an ACME challenge takes no budget.
+ChallengesAreFree == "challenges are free" \notin Without
+
+\* A name is a challenge only while it has nothing but TXT records.
+ChallengesAreTexts == "challenges are texts" \notin Without
+
+\* A permitted lease takes no budget, and passes the guards on removals.
+LeasesAreFree == "leases are free" \notin Without
+
+\* A name is a lease only if it was created with its DHCID.
+LeasesAreBorn == "leases are born" \notin Without
+
+\* A name does not become a lease by returning with a DHCID.
+ReturnIsNoBirth == "return is no birth" \notin Without
+
+\* The only address of each family may be replaced.
+ReplacedByFamily == "replaced by family" \notin Without
+
+\* A retirement takes nothing from the zone's budget.
+RetiringPaysOnce == "retiring pays once" \notin Without
+
+\* A deletion is refunded when all its record sets are back.
+ReturnsRefund == "returns refund" \notin Without
+
+\* No budget refuses the return of a deleted record set.
+ReturnsPass == "returns pass" \notin Without
+
+\* A return with other values takes from the zone's budget.
+OtherValuesCount == "other values count" \notin Without
+
+\* Several addresses refund their deletion only if the same ones return.
+PoolsReturnWhole == "pools return whole" \notin Without
+
+\* No caller retires a name while the zone's budget is overdrawn.
+OverdraftStops == "overdraft stops" \notin Without
 
 \* A wait begins when all nodes and secondaries have its step.
 AllServersFirst == "all servers first" \notin Without

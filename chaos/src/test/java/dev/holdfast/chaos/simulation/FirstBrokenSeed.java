@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.simulation;
 
 import dev.holdfast.chaos.simulation.judge.BreachException;
+import dev.holdfast.chaos.simulation.programs.ProgramSimulation;
 import dev.holdfast.chaos.simulation.protections.Protections;
 import dev.holdfast.chaos.simulation.protections.RareFailOversTest;
 import dev.holdfast.chaos.simulation.protections.RareOrdersTest;
@@ -48,6 +49,11 @@ public final class FirstBrokenSeed {
   /// As [#hunt], in the simulation of sources.
   public static String huntInSources(long first, long seeds) {
     return breachOf(SourceSimulation.run(SimulationOptions.of(first, seeds), _ -> {}));
+  }
+
+  /// As [#hunt], in the simulation of programs.
+  public static String huntInPrograms(long first, long seeds) {
+    return breachOf(ProgramSimulation.run(SimulationOptions.of(first, seeds), _ -> {}));
   }
 
   private static String breachOf(ScenarioReport<?> report) {

@@ -59,6 +59,11 @@ final class Mutant implements AutoCloseable {
     return call("huntInSources", first, seeds);
   }
 
+  /// See [FirstBrokenSeed#huntInPrograms].
+  String huntInPrograms(long first, long seeds) {
+    return call("huntInPrograms", first, seeds);
+  }
+
   /// See [FirstBrokenSeed#describe].
   String describe(long seed) {
     return call("describe", seed);

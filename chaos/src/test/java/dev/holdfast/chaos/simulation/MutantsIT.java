@@ -72,6 +72,14 @@ class MutantsIT {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("dev.holdfast.chaos.simulation.ProgramBugs#all")
+  void findsEachMissingRuleForPrograms(Mutation mutation, @TempDir Path folder) throws IOException {
+    try (Mutant mutant = Mutant.of(mutation, folder)) {
+      assertFound(mutation, mutant.huntInPrograms(mutation.firstSeed(), SEEDS));
+    }
+  }
+
   private static void assertFound(Mutation mutation, String found) {
 
     // If this seed is later than the mutation's first one, pass it to Mutation#from.

@@ -20,6 +20,7 @@ class MutationsTest {
     "dev.holdfast.chaos.simulation.FailOverBugs#scripted",
     "dev.holdfast.chaos.simulation.UndoBugs#scripted",
     "dev.holdfast.chaos.simulation.SourceBugs#all",
+    "dev.holdfast.chaos.simulation.ProgramBugs#all",
     "dev.holdfast.chaos.simulation.SourceBugs#scripted",
     "dev.holdfast.chaos.simulation.ScriptedBugs#all"
   })

@@ -73,6 +73,12 @@ class ModuleComparisonIT {
     ModuleComparisonTest.compare(configuration, ModuleComparison.ALL_STATES, acceptedAndRefused);
   }
 
+  @ParameterizedTest
+  @CsvSource({"Routine", "Routine_challenge", "Routine_families"})
+  void specAndMachineAgreeOnWhatBudgetsCount(String configuration) {
+    ModuleComparisonTest.compare(configuration, ModuleComparison.ALL_STATES, "Write");
+  }
+
   /// The store refuses no report, so these models have only actions that are taken. The three with
   /// the rules of release 0.3.0 are compared with the machine in that release's format.
   @ParameterizedTest

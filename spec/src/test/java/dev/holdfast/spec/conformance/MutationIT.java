@@ -114,6 +114,12 @@ class MutationIT {
         .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
   }
 
+  @TestFactory
+  Stream<DynamicTest> findsEveryMutationOfRoutineWrites() {
+    return RoutineMutations.all().stream()
+        .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
+  }
+
   private void findsInModule(Mutation mutation) throws IOException {
     String module = ModuleComparison.module(mutation.model());
     try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(folder, "mutant"))) {

@@ -17,7 +17,8 @@ final class Mutations {
             VerdictMutations.all(),
             PolicyMutations.all(),
             SourceMutations.all(),
-            UndoMutations.all())
+            UndoMutations.all(),
+            RoutineMutations.all())
         .flatMap(List::stream)
         .toList();
   }

@@ -62,30 +62,40 @@ final class VelocityHolds implements Promise {
     Set<Rdata> kept = addresses(next.contents());
     if (command instanceof Command.RollBack) {
       List<Instant> known = losses.getOrDefault(name.owner(), new ArrayList<>());
-      int restored = (int) kept.stream().filter(address -> !held.contains(address)).count();
+      int restored = removed(kept, held);
       known.subList(Math.max(0, known.size() - restored), known.size()).clear();
       return;
     }
-    boolean isFree = held.size() == 1 && !kept.isEmpty();
-
-    int gone = (int) held.stream().filter(address -> !kept.contains(address)).count();
+    int gone = removed(held, kept);
     if (gone > 0) {
-      judge(name.owner(), held.size(), gone, limit, after.clock(), isFree);
+      judge(name.owner(), held.size(), gone, limit, after.clock());
     }
   }
 
-  private void judge(
-      DomainName owner, int held, int gone, VelocityLimit limit, Instant now, boolean isFree) {
+  private void judge(DomainName owner, int held, int gone, VelocityLimit limit, Instant now) {
     List<Instant> known = losses.computeIfAbsent(owner, _ -> new ArrayList<>());
     Instant start = now.minus(limit.window());
     int lately = (int) known.stream().filter(start::isBefore).count();
     known.addAll(Collections.nCopies(gone, now));
-    if (!isFree && 100L * (gone + lately) > (long) limit.percent() * (held + lately)) {
+    if (100L * (gone + lately) > (long) limit.percent() * (held + lately)) {
       throw new BreachException(
           "velocity holds",
           "%s lost %d of %d addresses within %s, where %d %% may go"
               .formatted(owner, gone + lately, held + lately, limit.window(), limit.percent()));
     }
+  }
+
+  /// The lost addresses, except for the only one of a family that the name keeps.
+  private static int removed(Set<Rdata> before, Set<Rdata> after) {
+    return (int)
+        before.stream()
+            .filter(
+                it -> !after.contains(it) && (ofFamily(it, before) > 1 || ofFamily(it, after) == 0))
+            .count();
+  }
+
+  private static long ofFamily(Rdata address, Set<Rdata> addresses) {
+    return addresses.stream().filter(it -> it.length() == address.length()).count();
   }
 
   private static Set<Rdata> addresses(RecordSets contents) {

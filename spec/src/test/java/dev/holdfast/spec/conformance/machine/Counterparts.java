@@ -18,6 +18,7 @@ public final class Counterparts {
       case "FailBack" -> new FailBackMachine(constants);
       case "Drains" -> new DrainsMachine(constants);
       case "Retirement" -> new RetirementMachine(constants);
+      case "Routine" -> new RoutineMachine(constants);
       case "Head" -> new HeadMachine(constants);
       case "Versions" -> new VersionsMachine(constants);
       case "Returns" -> new ReturnsMachine();

@@ -4,6 +4,7 @@ import dev.holdfast.chaos.simulation.ScenarioReport;
 import dev.holdfast.chaos.simulation.Simulation;
 import dev.holdfast.chaos.simulation.SimulationOptions;
 import dev.holdfast.chaos.simulation.SimulationReport;
+import dev.holdfast.chaos.simulation.programs.ProgramSimulation;
 import dev.holdfast.chaos.simulation.protections.Protections;
 import dev.holdfast.chaos.simulation.sources.SourceSimulation;
 import dev.holdfast.cli.console.CommandException;
@@ -15,6 +16,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -83,6 +86,12 @@ public final class Simulate implements Callable<Integer> {
           "Simulate planners whose copies of the plan files lag, pause or are old, with one copy of the state instead of a cluster. A failing run is printed in full.")
   private boolean sources;
 
+  @Option(
+      names = "--programs",
+      description =
+          "Simulate an ACME client, a DHCP server, Terraform, ExternalDNS and a faulty script under the recommended guards, with one copy of the state instead of a cluster. A failing run is printed in full.")
+  private boolean programs;
+
   @Spec private CommandSpec spec;
 
   private long printedMinutes;
@@ -91,12 +100,9 @@ public final class Simulate implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     SimulationOptions options = options();
     Progress progress = new Progress(spec.commandLine().getErr());
-    if (protections || sources) {
+    if (protections || sources || programs) {
       ScenarioReport<?> report =
-          sources
-              ? SourceSimulation.run(
-                  options, soFar -> show(soFar.summary(), soFar.took(), progress))
-              : Protections.run(options, soFar -> show(soFar.summary(), soFar.took(), progress));
+          runScenario(options, soFar -> show(soFar.summary(), soFar.took(), progress));
       progress.clear();
       return print(report.text(), report.json(), report.breach().isEmpty());
     }
@@ -104,6 +110,16 @@ public final class Simulate implements Callable<Integer> {
         Simulation.run(options, soFar -> show(soFar.summary(), soFar.took(), progress));
     progress.clear();
     return print(report.text(), report.json(), report.passed());
+  }
+
+  private ScenarioReport<?> runScenario(
+      SimulationOptions options, Consumer<ScenarioReport<?>> progress) {
+    if (programs) {
+      return ProgramSimulation.run(options, progress::accept);
+    }
+    return sources
+        ? SourceSimulation.run(options, progress::accept)
+        : Protections.run(options, progress::accept);
   }
 
   private int print(String text, String figures, boolean hasPassed) {
@@ -125,9 +141,9 @@ public final class Simulate implements Callable<Integer> {
   }
 
   private SimulationOptions options() {
-    if (protections && sources) {
+    if (Stream.of(protections, sources, programs).filter(it -> it).count() > 1) {
       throw CommandException.usage(
-          "--protections and --sources are two simulations. Give only one of them.");
+          "--protections, --sources and --programs are separate simulations. Give only one of them.");
     }
     if (seeds.filter(count -> count < 1).isPresent()) {
       throw CommandException.usage("--seeds is %d. It must be at least 1.".formatted(seeds.get()));

@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Updates the [Charges] of the names that an accepted command changes, and refunds the deletions
-/// whose record sets are all back. This is `Add` in `Routine.tla`.
+/// whose record sets are all back. This is `Settled` in `Routine.tla`.
 ///
 /// Terraform changes a TTL by a deletion and an addition. The store cannot know at the deletion
 /// whether the addition will follow, so it charges the deletion and refunds it afterwards.

@@ -44,7 +44,9 @@ final class ReturningSets {
           .map(it -> it.terms().window())
           .orElse(Duration.ZERO);
     }
-    return (deletion.tookZoneBudget() ? zone.guards().changeWindow() : velocityWindow())
+    return velocityWindow()
+        .filter(_ -> !deletion.tookZoneBudget())
+        .or(zone.guards()::changeWindow)
         .orElse(Duration.ZERO);
   }
 

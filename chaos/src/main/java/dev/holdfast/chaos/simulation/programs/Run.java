@@ -1,0 +1,137 @@
+package dev.holdfast.chaos.simulation.programs;
+
+import dev.holdfast.chaos.simulation.Scenario;
+import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.engine.Timeline;
+import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// The run of one seed: a few busy hours, with two quiet days after each.
+final class Run implements Scenario.Play<Situation> {
+
+  private static final int HOURS = 5;
+
+  /// The faulty script's addresses begin above all that the programs use.
+  private static final int FIRST_WRONG_ADDRESS = 30_000;
+
+  private final SeededRandom chance;
+  private final Programs programs;
+  private final Timeline timeline = new Timeline();
+  private final EventLog story;
+  private final Map<Situation, Long> counts = new EnumMap<>(Situation.class);
+  private State state = State.EMPTY;
+
+  Run(long seed, boolean isLogged) {
+    this.chance = new SeededRandom(seed);
+    this.programs = new Programs(chance.fork("programs"));
+    this.story = new EventLog(timeline, isLogged);
+  }
+
+  @Override
+  public Map<Situation, Long> counts() {
+    return counts;
+  }
+
+  @Override
+  public List<EventLog.Line> story() {
+    return story.lines();
+  }
+
+  @Override
+  public void play() {
+    Layout.setUp().forEach(this::operate);
+    for (int hour = 0; hour < HOURS; hour++) {
+      createMissingNames();
+      boolean isCalm = chance.happens(0.4);
+      List<List<Update>> jobs = new ArrayList<>(programs.jobsOfAnHour(state.zones()));
+      if (!isCalm) {
+        jobs.addAll(
+            chance
+                .pick(List.of(FaultyScript.values()))
+                .jobs(state.zones(), Layout.a(FIRST_WRONG_ADDRESS + hour)));
+      }
+      work(
+          jobs,
+          new HourJudge(
+              state, programs.lastingNames(), isCalm, it -> counts.merge(it, 1L, Long::sum)));
+      timeline.idle(Duration.ofDays(2));
+    }
+  }
+
+  private void createMissingNames() {
+    List<Command.Put> puts =
+        Stream.concat(Layout.SERVERS.stream(), Layout.OF_TERRAFORM.stream())
+            .filter(owner -> state.zones().contents(owner).isEmpty())
+            .flatMap(
+                owner -> Layout.firstRecords(owner).stream().map(it -> new Command.Put(owner, it)))
+            .toList();
+    if (!puts.isEmpty()) {
+      operate(new Command.PutRecordSets(puts, List.of(), List.of()));
+    }
+  }
+
+  /// Short gaps let one job end before the next begins. With long ones, all deletions come first.
+  private void work(List<List<Update>> jobs, HourJudge judge) {
+    int gapSeconds = chance.pick(List.of(1, 30, 200));
+    for (List<Update> job : jobs) {
+      schedule(job, chance.below(200), gapSeconds, judge);
+    }
+    boolean isBusy = true;
+    while (isBusy) {
+      isBusy = timeline.step();
+    }
+    judge.end(state);
+  }
+
+  private void schedule(List<Update> job, int delaySeconds, int gapSeconds, HourJudge judge) {
+    if (job.isEmpty()) {
+      return;
+    }
+    timeline.after(
+        delaySeconds * 1_000_000L,
+        "update",
+        () -> {
+          Update update = job.getFirst();
+          List<Refusal> refusals = apply(update.command(state));
+          story.log(
+              update.purpose().name(),
+              () ->
+                  "puts %s, deletes %s, refusals %s"
+                      .formatted(update.puts(), update.deletions(), refusals));
+          if (refusals.isEmpty()) {
+            judge.accepted(update, state);
+            schedule(
+                job.subList(1, job.size()),
+                gapSeconds + chance.below(gapSeconds),
+                gapSeconds,
+                judge);
+          } else {
+            judge.refused(update, state, refusals);
+          }
+        });
+  }
+
+  private void operate(Command command) {
+    List<Refusal> refusals = apply(command);
+    if (!refusals.isEmpty()) {
+      throw new IllegalStateException("%s is refused: %s".formatted(command, refusals));
+    }
+  }
+
+  private List<Refusal> apply(Command command) {
+    Step step = Protocol.apply(state, Request.of("caller", command), timeline.now());
+    state = step.state();
+    return step.reply().outcome().refusals();
+  }
+}
