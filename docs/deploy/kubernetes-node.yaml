@@ -54,9 +54,10 @@ spec:
             - {name: http, containerPort: 7301}
             - {name: dns-udp, containerPort: 5300, protocol: UDP}
             - {name: dns-tcp, containerPort: 5300, protocol: TCP}
-          startupProbe: {httpGet: {path: /livez, port: http, scheme: HTTPS}, timeoutSeconds: 5, periodSeconds: 5, failureThreshold: 120}
+          # With a wrong port for DNS in its settings, the pod never becomes ready.
+          startupProbe: {tcpSocket: {port: dns-tcp}, timeoutSeconds: 5, periodSeconds: 5, failureThreshold: 120}
           livenessProbe: {httpGet: {path: /livez, port: http, scheme: HTTPS}, timeoutSeconds: 5, failureThreshold: 6}
-          # Not /readyz: a node without a leader must keep answering DNS.
+          # Not /readyz: a node without a leader must keep answering DNS. The pod holdfast-budget protects the majority.
           readinessProbe: {httpGet: {path: /readyz/dns, port: http, scheme: HTTPS}, timeoutSeconds: 5, periodSeconds: 5}
           # The load balancer needs a moment to stop sending queries here.
           lifecycle: {preStop: {exec: {command: [sleep, "10"]}}}

@@ -45,13 +45,17 @@ spec:
     - {name: dns-udp, port: 53, targetPort: 5300, protocol: UDP}
     - {name: dns-tcp, port: 53, targetPort: 5300, protocol: TCP}
 ---
-# Maintenance must leave a majority of the nodes.
+# Maintenance must leave a majority of the nodes. A node's pod is ready whenever it answers DNS, even if it does not replicate.
+# So the budget counts a fourth pod, holdfast-budget, and allows an eviction only while all four are ready.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: holdfast}
 spec:
-  minAvailable: 2
-  selector: {matchLabels: {app: holdfast, role: node}}
+  minAvailable: 3
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {app: holdfast}
+    matchExpressions: [{key: role, operator: In, values: [node, budget]}]
 ---
 # Without planners, no backend is checked.
 apiVersion: policy/v1
@@ -85,7 +89,8 @@ spec:
         - name: planner
           image: __IMAGE__
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-          args: [planner, /plans, --name, $(POD), --source, plans]
+          # List the networks of your backends. A backend outside of them is not checked, and so does not fail over.
+          args: [planner, /plans, --name, $(POD), --source, plans, --check-networks, "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16"]
           env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           envFrom: [{configMapRef: {name: holdfast-callers}}]
           resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1Gi}}
@@ -129,10 +134,10 @@ spec:
         - {name: certs, secret: {secretName: holdfast-enactor, defaultMode: 0440}}
         - {name: temporary, emptyDir: {}}
 ---
-# A place for commands, with the administrator's certificate.
+# A place for commands, with the administrator's certificate. It gets a new image before the nodes do.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: holdfast-admin}
+metadata: {name: holdfast-admin, labels: {stage: commands}}
 spec:
   replicas: 1
   selector: {matchLabels: {app: holdfast, role: admin}}
@@ -158,3 +163,79 @@ spec:
       volumes:
         - {name: certs, secret: {secretName: holdfast-admin, defaultMode: 0440}}
         - {name: temporary, emptyDir: {}}
+---
+# This pod is ready while any one node may stop. It counts in the disruption budget 'holdfast'.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: holdfast-budget}
+spec:
+  replicas: 1
+  # A second pod would count in the budget too.
+  strategy: {type: Recreate}
+  selector: {matchLabels: {app: holdfast, role: budget}}
+  template:
+    metadata:
+      labels: {app: holdfast, role: budget}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: budget
+          image: __IMAGE__
+          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+          command: [sleep, infinity]
+          envFrom: [{configMapRef: {name: holdfast-callers}}]
+          readinessProbe: {exec: {command: [holdfast, cluster, may-stop]}, timeoutSeconds: 20, periodSeconds: 10, failureThreshold: 1}
+          resources: {requests: {cpu: 250m, memory: 512Mi}, limits: {memory: 512Mi}}
+          volumeMounts:
+            - {name: certs, mountPath: /certs, readOnly: true}
+            - {name: temporary, mountPath: /tmp}
+      volumes:
+        - {name: certs, secret: {secretName: holdfast-budget, defaultMode: 0440}}
+        - {name: temporary, emptyDir: {}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: holdfast-backups}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
+---
+# A daily backup. The caller has the role 'backup', which allows nothing else.
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: holdfast-backup}
+spec:
+  schedule: 15 3 * * *
+  timeZone: Etc/UTC
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      # A job that hangs would otherwise prevent all later ones.
+      activeDeadlineSeconds: 3600
+      template:
+        metadata:
+          labels: {app: holdfast, role: backup}
+        spec:
+          automountServiceAccountToken: false
+          enableServiceLinks: false
+          securityContext:
+            {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
+          restartPolicy: Never
+          containers:
+            - name: backup
+              image: __IMAGE__
+              securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+              args: [backup, save, --folder, /backups, --keep, "14", --timeout, 10m]
+              envFrom: [{configMapRef: {name: holdfast-callers}}]
+              # The command checks the backup by loading it, so it gets the memory of a node.
+              resources: {requests: {cpu: 100m, memory: 4Gi}, limits: {memory: 4Gi}}
+              volumeMounts:
+                - {name: backups, mountPath: /backups}
+                - {name: certs, mountPath: /certs, readOnly: true}
+                - {name: temporary, mountPath: /tmp}
+          volumes:
+            - {name: backups, persistentVolumeClaim: {claimName: holdfast-backups}}
+            - {name: certs, secret: {secretName: holdfast-backup, defaultMode: 0440}}
+            - {name: temporary, emptyDir: {}}

@@ -1,5 +1,7 @@
 package dev.holdfast.client;
 
+import com.google.protobuf.Int32Value;
+import com.google.protobuf.StringValue;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.GetOverviewRequest;
 import dev.holdfast.v1.GetOverviewResponse;
@@ -10,12 +12,26 @@ import dev.holdfast.v1.PreviewActionRequest;
 import dev.holdfast.v1.PreviewActionResponse;
 import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.StatusResponse;
+import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.ProtoUtils;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Calls of the cluster service.
 public final class ClusterClient {
+
+  /// gRPC's health check. Its messages have one field each, and are encoded like these wrappers,
+  /// which spares the client a further library.
+  private static final MethodDescriptor<StringValue, Int32Value> HEALTH_CHECK =
+      MethodDescriptor.newBuilder(
+              ProtoUtils.marshaller(StringValue.getDefaultInstance()),
+              ProtoUtils.marshaller(Int32Value.getDefaultInstance()))
+          .setType(MethodDescriptor.MethodType.UNARY)
+          .setFullMethodName("grpc.health.v1.Health/Check")
+          .build();
+
+  private static final int SERVING = 1;
 
   private final Calls calls;
 
@@ -45,6 +61,18 @@ public final class ClusterClient {
       return new NodeReport.Answered(address, status);
     } catch (StatusRuntimeException thrown) {
       return new NodeReport.Silent(address, node.failure(thrown).message());
+    }
+  }
+
+  /// Whether the node at `address` answers and is ready, in the sense of its page `/readyz`.
+  public boolean isReady(String address) {
+    Node node = calls.nodes().at(address);
+    try {
+      return node.call(HEALTH_CHECK, StringValue.of("linearizable"), calls.options().tryTimeout())
+              .getValue()
+          == SERVING;
+    } catch (StatusRuntimeException silent) {
+      return false;
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.holdfast.agents.planfile;
 
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.InvalidRecordException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,6 +40,9 @@ record PlanFileName(String stem, boolean isZoneFile) {
   ///
   /// @throws InvalidRecordException if it is not the name of a zone
   static DomainName zone(String stem) {
-    return DomainName.of(Idn.toAscii(stem.replaceAll("(?i)%2f", "/").replace("%25", "%")));
+    // The key of a ConfigMap in Kubernetes cannot have a percent sign either. So two dots between
+    // digits, which no valid name has, also stand for a slash.
+    return DomainName.of(
+        Idn.toAscii(stem.replaceAll("(?i)%2f|(?<=\\d)\\.\\.(?=\\d)", "/").replace("%25", "%")));
   }
 }

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
     },
     subcommands = {
       ShowMembers.class,
+      MayStop.class,
       AddMember.class,
       PromoteMember.class,
       RemoveMember.class,
@@ -20,6 +21,7 @@ import picocli.CommandLine.Command;
     },
     footer = {
       "  holdfast cluster status",
+      "  holdfast cluster may-stop n2 --wait 10m",
       "  holdfast cluster replace n3 --config n4.yaml",
       "  holdfast cluster transfer n2"
     })

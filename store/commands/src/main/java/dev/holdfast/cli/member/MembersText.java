@@ -33,7 +33,7 @@ final class MembersText {
         .collect(Collectors.joining());
   }
 
-  private static boolean hasFailed(MemberProgress member) {
+  static boolean hasFailed(MemberProgress member) {
     return member.hasStalledFor()
         || member.getHeardAgo().getSeconds() >= SILENT_SECONDS
         || member.getUnheardFor().getSeconds() >= SILENT_SECONDS;
