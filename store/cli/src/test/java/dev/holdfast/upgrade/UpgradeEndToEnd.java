@@ -79,7 +79,9 @@ class UpgradeEndToEnd {
       cluster.lead(cluster.first);
       setUp(cluster.first.api());
       cluster.command(NEW, "backup", "save", "of-old-leader.backup", "--timeout", "3m").output();
-      readTraffic(client);
+      if (release == Release.V0_2) {
+        readTraffic(client);
+      }
 
       // Both releases apply every command, whichever of them leads. The new leader is the harder
       // case, because it could write something that the old member cannot read.

@@ -92,8 +92,10 @@ class DnstapTest {
 
       assertThat(read(file))
           .satisfiesExactly(
-              line -> assertThat(line).contains(" AQ 127.0.0.1:", " UDP ", "api.example/IN/A"),
-              line -> assertThat(line).contains(" AR 127.0.0.1:", " UDP ", "api.example/IN/A"),
+              line ->
+                  assertThat(line).contains(" AQ 127.0.0.1:" + port, " UDP ", "api.example/IN/A"),
+              line ->
+                  assertThat(line).contains(" AR 127.0.0.1:" + port, " UDP ", "api.example/IN/A"),
               line -> assertThat(line).contains(" AQ ", " TCP ", "missing.example/IN/A"),
               line -> assertThat(line).contains(" AR ", " TCP ", "missing.example/IN/A"));
     }

@@ -23,6 +23,7 @@ record DnstapEncoder(String identity, String version) {
   private static final int SOCKET_FAMILY = 2;
   private static final int SOCKET_PROTOCOL = 3;
   private static final int QUERY_ADDRESS = 4;
+  private static final int QUERY_PORT = 6;
   private static final int QUERY_TIME_SEC = 8;
   private static final int QUERY_TIME_NSEC = 9;
   private static final int QUERY_MESSAGE = 10;
@@ -74,6 +75,7 @@ record DnstapEncoder(String identity, String version) {
           case TLS -> DOT;
         });
     out.writeByteArray(QUERY_ADDRESS, address);
+    out.writeUInt32(QUERY_PORT, exchange.client().port());
     out.writeUInt64(QUERY_TIME_SEC, exchange.receivedAt().getEpochSecond());
     out.writeFixed32(QUERY_TIME_NSEC, exchange.receivedAt().getNano());
   }

@@ -43,7 +43,7 @@ public final class DnstapFile implements DnstapOutput {
         FileChannel.open(
             path,
             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     FrameStreams.write(START, channel);
   }
 

@@ -81,7 +81,7 @@ public final class DnstapWriter implements AutoCloseable {
   private static DnsExchange detached(DnsExchange exchange) {
     Client client = exchange.client();
     return new DnsExchange(
-        new Client(client.transport(), client.address()),
+        new Client(client.transport(), client.address(), client.port()),
         exchange.request(),
         exchange.reply() instanceof Reply.Stream ? Reply.SILENCE : exchange.reply(),
         exchange.receivedAt(),

@@ -6,12 +6,19 @@ import java.util.function.Supplier;
 
 /// The sender of a request.
 ///
+/// @param port the source port, or 0 if it is unknown
 /// @param caller returns the name in the client's TLS certificate, if it has one that is still
 ///   valid
-public record Client(Transport transport, InetAddress address, Supplier<Optional<String>> caller) {
+public record Client(
+    Transport transport, InetAddress address, int port, Supplier<Optional<String>> caller) {
 
   /// A client without a certificate.
+  public Client(Transport transport, InetAddress address, int port) {
+    this(transport, address, port, Optional::empty);
+  }
+
+  /// A client without a certificate, whose port is unknown.
   public Client(Transport transport, InetAddress address) {
-    this(transport, address, Optional::empty);
+    this(transport, address, 0);
   }
 }

@@ -56,16 +56,18 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
   record Encryption(DnsServerTls tls, Executor handshakes) {
 
     /// Adds TLS to a connection, and returns its client.
-    Client addTo(Channel channel, InetAddress address) {
+    Client addTo(Channel channel, InetAddress address, int port) {
       SSLEngine engine = tls.engine();
       channel.pipeline().addLast(new SslHandler(engine, handshakes));
-      return new Client(Transport.TLS, address, () -> tls.callers().apply(engine.getSession()));
+      return new Client(
+          Transport.TLS, address, port, () -> tls.callers().apply(engine.getSession()));
     }
   }
 
   @Override
   protected void initChannel(Channel channel) {
-    InetAddress address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+    InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
+    InetAddress address = remote.getAddress();
     Optional<OpenConnections.Connection> connection = admit(channel, address);
     if (connection.isEmpty()) {
       return;
@@ -73,7 +75,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
     if (proxies.contains(address.getAddress())) {
       channel.pipeline().addLast(new ProxyHeaderDecoder(address, connection.get(), false));
     } else {
-      serve(channel, client(channel, address), connection.get());
+      serve(channel, client(channel, address, remote.getPort()), connection.get());
     }
   }
 
@@ -88,10 +90,10 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
   }
 
   /// Adds TLS if the port has it, and returns the client.
-  private Client client(Channel channel, InetAddress address) {
+  private Client client(Channel channel, InetAddress address, int port) {
     return encryption
-        .map(it -> it.addTo(channel, address))
-        .orElseGet(() -> new Client(Transport.TCP, address));
+        .map(it -> it.addTo(channel, address, port))
+        .orElseGet(() -> new Client(Transport.TCP, address, port));
   }
 
   private void serve(Channel channel, Client client, OpenConnections.Connection connection) {
@@ -164,7 +166,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
       } else if (encryption.isPresent()
           && !isInsideTls
           && !ProxyHeader.mayBeginWith(in.getByte(start))) {
-        encryption.get().addTo(context.channel(), proxy);
+        encryption.get().addTo(context.channel(), proxy, 0);
         context.pipeline().addLast(new ProxyHeaderDecoder(proxy, ofProxy, true)).remove(this);
       } else if (in.readableBytes() >= ProxyHeader.FIXED_OCTETS) {
         int length = ProxyHeader.length(ByteBufUtil.getBytes(in, start, ProxyHeader.FIXED_OCTETS));
@@ -192,7 +194,9 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
             // If the proxy has made the handshake, its certificate must give the client no rights.
             serve(
                 channel,
-                isInsideTls ? new Client(Transport.TLS, address) : client(channel, address),
+                isInsideTls
+                    ? new Client(Transport.TLS, address, header.port())
+                    : client(channel, address, header.port()),
                 connection);
             context.pipeline().remove(this);
           });

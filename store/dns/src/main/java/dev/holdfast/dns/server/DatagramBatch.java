@@ -60,6 +60,7 @@ public final class DatagramBatch {
 
   private static final short AF_INET = 2;
 
+  private static final int PORT = 2;
   private static final int IPV4_ADDRESS = 4;
   private static final int IPV6_ADDRESS = 8;
 
@@ -209,6 +210,12 @@ public final class DatagramBatch {
     return mapped
         ? copied(start + IPV6_ADDRESS + 12, ipv4Sender)
         : copied(start + IPV6_ADDRESS, ipv6Sender);
+  }
+
+  /// The source port of the datagram received at `i`.
+  int senderPort(int i) {
+    return Short.toUnsignedInt(
+        Short.reverseBytes(addresses.get(JAVA_SHORT, (long) i * ADDRESS_SPACE + PORT)));
   }
 
   private byte[] copied(long from, byte[] address) {

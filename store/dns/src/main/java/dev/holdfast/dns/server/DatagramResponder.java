@@ -38,6 +38,7 @@ final class DatagramResponder {
   private TrafficSampler sampler;
   private Optional<CompletableFuture<Reply.Message>> pendingResponse = Optional.empty();
   private long lastNanos;
+  private int clientPort;
 
   /// @param cachedByView one for each of the `views`
   DatagramResponder(
@@ -78,7 +79,8 @@ final class DatagramResponder {
   /// [#sendLater].
   ///
   /// @param sender the client's address in 4 or 16 octets
-  int respond(int length, byte[] sender) {
+  int respond(int length, byte[] sender, int port) {
+    clientPort = port;
     try {
       return proxies.contains(sender) ? answerProxied(length, sender) : answer(length, sender);
     } catch (RuntimeException | Error bug) {
@@ -94,6 +96,7 @@ final class DatagramResponder {
       return 0;
     }
     System.arraycopy(request, header, request, 0, length - header);
+    clientPort = proxyHeader.port();
     return answer(length - header, proxyHeader.client());
   }
 
@@ -144,9 +147,9 @@ final class DatagramResponder {
     };
   }
 
-  private static Client client(byte[] address) {
+  private Client client(byte[] address) {
     try {
-      return new Client(Transport.UDP, InetAddress.getByAddress(address));
+      return new Client(Transport.UDP, InetAddress.getByAddress(address), clientPort);
     } catch (UnknownHostException impossible) {
       throw new IllegalStateException(impossible);
     }

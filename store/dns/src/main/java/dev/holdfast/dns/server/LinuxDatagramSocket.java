@@ -93,7 +93,8 @@ final class LinuxDatagramSocket implements DatagramSocket {
         responder.beginBatch();
         for (int i = 0; i < received; i++) {
           int octets =
-              responder.respond(batch.copyReceived(i, responder.request()), batch.sender(i));
+              responder.respond(
+                  batch.copyReceived(i, responder.request()), batch.sender(i), batch.senderPort(i));
           if (octets > 0) {
             batch.addResponse(i, responder.response(), octets);
           } else {

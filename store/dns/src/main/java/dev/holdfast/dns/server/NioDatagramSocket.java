@@ -56,7 +56,7 @@ final class NioDatagramSocket implements DatagramSocket {
         InetSocketAddress client = (InetSocketAddress) channel.receive(request.clear());
         byte[] sender = client.getAddress().getAddress();
         responder.beginBatch();
-        int octets = responder.respond(request.position(), sender);
+        int octets = responder.respond(request.position(), sender, client.getPort());
         if (octets > 0) {
           channel.send(response.limit(octets).position(0), client);
         } else {

@@ -29,6 +29,7 @@ final class ProxyHeader {
   private final byte[] ipv4 = new byte[4];
   private final byte[] ipv6 = new byte[16];
   private byte[] client = ipv4;
+  private int port;
 
   static boolean mayBeginWith(byte first) {
     return first == SIGNATURE[0];
@@ -54,6 +55,7 @@ final class ProxyHeader {
     }
     if (octets[COMMAND_AT] == LOCAL) {
       client = proxy;
+      port = 0;
       return length;
     }
     int addressOctets =
@@ -76,6 +78,8 @@ final class ProxyHeader {
                 MAPPED_IPV4,
                 0,
                 MAPPED_IPV4.length);
+    int portAt = FIXED_OCTETS + 2 * addressOctets;
+    port = (octets[portAt] & 0xff) << 8 | octets[portAt + 1] & 0xff;
     client = isIpv4 ? ipv4 : ipv6;
     System.arraycopy(
         octets, FIXED_OCTETS + addressOctets - client.length, client, 0, client.length);
@@ -85,5 +89,10 @@ final class ProxyHeader {
   /// The client of the last valid header, in 4 or 16 octets. The next header changes the array.
   byte[] client() {
     return client;
+  }
+
+  /// The client's port in the last valid header, or 0 if that header names no client.
+  int port() {
+    return port;
   }
 }

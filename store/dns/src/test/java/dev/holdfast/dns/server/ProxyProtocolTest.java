@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.dns.responder.AnswerPolicy;
+import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Messages;
 import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.server.DnsClient.Connection;
 import dev.holdfast.dns.subnet.Varied;
+import dev.holdfast.dns.traffic.TrafficSampler;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.testing.TestTimeouts;
@@ -19,6 +21,9 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,6 +125,28 @@ class ProxyProtocolTest {
       assertThat(counts.count("TCP ignored")).isEqualTo(1);
       assertThat(counts.count("TCP A") + counts.count("UDP A")).isZero();
     }
+  }
+
+  @Test
+  void samplesOfTheTrafficHaveTheAddressAndPortOfTheClient() throws IOException {
+    List<Client> clients = new CopyOnWriteArrayList<>();
+    DnsServerListener sampling =
+        new DnsServerListener() {
+          @Override
+          public TrafficSampler sampler() {
+            return new TrafficSampler(
+                Optional.of((exchange, _) -> clients.add(exchange.client())), Optional.empty());
+          }
+        };
+    try (DnsServer server = DnsServer.start(OPTIONS, () -> ZONES, AnswerPolicy.ALWAYS, sampling)) {
+      new Proxied(server, "10.0.0.1").overUdp(query);
+      new Proxied(server, "fd00::1").overTcp(query);
+    }
+
+    assertThat(clients)
+        .extracting(client -> new InetSocketAddress(client.address(), client.port()))
+        .containsOnly(
+            new InetSocketAddress("10.0.0.1", 12345), new InetSocketAddress("fd00::1", 12345));
   }
 
   @Test
