@@ -30,6 +30,11 @@ final class VelocityHolds implements Promise {
   /// The time of each removed address, by name.
   private final Map<DomainName, List<Instant>> losses = new HashMap<>();
 
+  /// The time of each direct deletion of a record set that has not returned.
+  private final Map<DeletedSet, Instant> deletions = new HashMap<>();
+
+  private record DeletedSet(DomainName owner, List<Rdata> values) {}
+
   private final DomainName guarded;
 
   VelocityHolds(DomainName guarded) {
@@ -61,11 +66,10 @@ final class VelocityHolds implements Promise {
     Set<Rdata> held = addresses(name.contents());
     Set<Rdata> kept = addresses(next.contents());
     if (command instanceof Command.RollBack) {
-      List<Instant> known = losses.getOrDefault(name.owner(), new ArrayList<>());
-      int restored = removed(kept, held);
-      known.subList(Math.max(0, known.size() - restored), known.size()).clear();
+      takeBack(name.owner(), removed(kept, held));
       return;
     }
+    followDeletions(command, name, next.contents(), after.clock(), limit);
     int gone = removed(held, kept);
     if (gone > 0) {
       judge(name.owner(), held.size(), gone, limit, after.clock());
@@ -83,6 +87,34 @@ final class VelocityHolds implements Promise {
           "%s lost %d of %d addresses within %s, where %d %% may go"
               .formatted(owner, gone + lately, held + lately, limit.window(), limit.percent()));
     }
+  }
+
+  /// A put that restores a deleted record set within the window takes its removals back.
+  private void followDeletions(
+      Command command, NameState name, RecordSets next, Instant now, VelocityLimit limit) {
+    if (!(command instanceof Command.DeleteRecordSets
+        || command instanceof Command.PutRecordSets
+        || command instanceof Command.Transact)) {
+      return;
+    }
+    for (RecordSet set : name.contents()) {
+      if (set.type().isAddress() && !next.has(set.type())) {
+        deletions.put(new DeletedSet(name.owner(), set.rdata()), now);
+      }
+    }
+    for (RecordSet set : next) {
+      Instant deletedAt = deletions.remove(new DeletedSet(name.owner(), set.rdata()));
+      if (deletedAt != null
+          && !name.contents().has(set.type())
+          && deletedAt.plus(limit.window()).isAfter(now)) {
+        takeBack(name.owner(), set.rdata().size());
+      }
+    }
+  }
+
+  private void takeBack(DomainName owner, int addresses) {
+    List<Instant> known = losses.getOrDefault(owner, new ArrayList<>());
+    known.subList(Math.max(0, known.size() - addresses), known.size()).clear();
   }
 
   /// The lost addresses, except for the only one of a family that the name keeps.

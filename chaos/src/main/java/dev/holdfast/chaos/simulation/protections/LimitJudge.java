@@ -3,6 +3,7 @@ package dev.holdfast.chaos.simulation.protections;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxEndpointsChanged;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.DomainName;
@@ -46,6 +47,9 @@ final class LimitJudge {
 
   /// What each name wanted before its last edit, unless that was an undo.
   private final Map<DomainName, Replaced> replaced = new HashMap<>();
+
+  /// What each name wanted before a person deleted its TXT record, while that record is missing.
+  private final Map<DomainName, Replaced> deletedTexts = new HashMap<>();
 
   private final Map<Long, Set<DomainName>> changedByPlan = new HashMap<>();
 
@@ -94,6 +98,7 @@ final class LimitJudge {
               .map(Act.Submitted::generation);
     }
     for (DomainName owner : edited) {
+      boolean fillsGap = followDeletion(act, owner);
       if (act.isUndo()) {
         refund(owner);
       } else if (act.isReturn(owner)) {
@@ -107,6 +112,7 @@ final class LimitJudge {
       } else {
         replaced.put(owner, new Replaced(world.now(), act.before().at(owner).wanted()));
         if (act.before().serves(owner)
+            && !fillsGap
             && !act.retired().contains(owner)
             && !comesWithWildcard(act, owner)) {
           world.count(Situation.EDIT_COUNTED);
@@ -123,6 +129,32 @@ final class LimitJudge {
         judgeStage(act, counted);
       }
     }
+  }
+
+  /// Returns whether a put fills the gap of a deletion that the budget still counts. Such a put is
+  /// never refused. A TXT record refunds the deletion, and is free if it is the deleted one.
+  private boolean followDeletion(Act act, DomainName owner) {
+    SortedMap<RecordType, Stated> before = act.before().at(owner).wanted();
+    SortedMap<RecordType, Stated> after = act.after().at(owner).wanted();
+    if (act.command() instanceof Command.DeleteRecordSets) {
+      deletedTexts.put(owner, new Replaced(world.now(), before));
+      return false;
+    }
+    boolean isBack = after.containsKey(RecordType.TXT);
+    Replaced deleted = isBack ? deletedTexts.remove(owner) : deletedTexts.get(owner);
+    Duration window = world.guards(zone).changeWindow().orElse(Duration.ZERO);
+    if (deleted == null
+        || !(act.command() instanceof Command.PutRecordSets)
+        || !(isBack || before.isEmpty())
+        || !deleted.at.plus(window).isAfter(world.now())) {
+      return false;
+    }
+    if (isBack && spent.remove(new Spent(deleted.at, owner, false))) {
+      spent.add(new Spent(deleted.at, owner, true));
+    }
+    boolean isSame = !View.differences(after, deleted.wanted).contains(RecordType.TXT);
+    spent.add(new Spent(world.now(), owner, isSame || before.isEmpty()));
+    return true;
   }
 
   /// The gate no longer sees a change that a person has replaced, so its passes prove nothing.
