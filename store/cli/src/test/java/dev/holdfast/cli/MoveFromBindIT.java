@@ -5,12 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.process.Program;
 import dev.holdfast.server.TestCluster;
+import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,10 +27,17 @@ class MoveFromBindIT {
   private static final AtomicInteger ZONES = new AtomicInteger();
   private static final String SECRET = "//8xMjM0NTY3ODkwMTIzNDU2Nzg5MA==";
 
+  @AutoClose private static TestCluster withSecret;
+
   @TempDir Path folder;
 
   private final String zone = "moved%d.test.".formatted(ZONES.incrementAndGet());
-  private TestCluster cluster = SharedNode.cluster();
+  private TestCluster cluster = withSecret;
+
+  @BeforeAll
+  static void startNode() {
+    withSecret = TestCluster.start(TestNodeFile.single().withSecret());
+  }
 
   /// In all texts of this test, `$Z` is the zone and `$F` is the folder.
   private String filled(String text) {
@@ -182,7 +192,6 @@ class MoveFromBindIT {
     assertThat(run("access token create bearer --for x --types TXT").err())
         .contains("Only a TSIG key");
     assertThat(run("access token create weak --for x --tsig=hmac-md5").err()).contains("--import");
-    run("access token revoke challenges").succeeded();
   }
 
   @Test
@@ -217,7 +226,6 @@ class MoveFromBindIT {
                 "delete $Z MX 10 mx1.mail.other."))
         .isEmpty();
     assertThat(dig("$Z MX")).doesNotContainIgnoringCase("mx1");
-    run("access token revoke letters").succeeded();
   }
 
   @Test
@@ -240,6 +248,45 @@ class MoveFromBindIT {
 
     assertThat(run("zone export $Z").out()).contains("SHOP-a7.other.", "10 mx1.other.");
     assertThat(run("plan diff $F/$Zyaml").succeeded().out()).doesNotContainIgnoringCase("mx1");
+    String plan =
+        run("plan submit $F/$Zyaml")
+            .succeeded()
+            .out()
+            .replaceFirst("(?s).*?[Pp]lan (\\d+).*", "$1");
+    assertThat(run("plan diff " + plan + " mail.$Z").succeeded().out())
+        .doesNotContainIgnoringCase("mx1");
+  }
+
+  @Test
+  void namesThatShareTheirPoolsKeepTheirOwnLettersInAFailOverAndABackup() throws Exception {
+    createZone();
+    String name =
+        """
+        %s:
+          - {type: MX, ttl: 60, value: {preference: 10, exchange: %s}}
+          - type: A
+            ttl: 60
+            value: 127.0.85.1
+            dynamic:
+              pools: {main: {values: [{value: 127.0.85.1, status: up}, {value: 127.0.85.2, status: up}]}}
+              rules: [{pool: main}]
+        """;
+    String[] hosts = {"Mail.other.", "mail.other.", "MAIL.other."};
+    write(
+        zone + "yaml",
+        name.formatted("a", hosts[0])
+            + name.formatted("b", hosts[1])
+            + name.formatted("c", hosts[2]));
+    run("plan submit $F/$Zyaml --enact").succeeded();
+
+    run("drain 127.0.85.2 --zone $Z --reason test --no-wait").succeeded();
+    awaitAnswer("a.$Z b.$Z c.$Z", "127.0.85.1", "127.0.85.1", "127.0.85.1");
+    run("backup save $F/backup").succeeded();
+    run("backup export $F/zones --from $F/backup").succeeded();
+
+    assertThat(run("zone export $Z").out()).containsSubsequence(hosts);
+    assertThat(Files.readString(folder.resolve("zones/" + zone + "zone")))
+        .containsSubsequence(hosts);
   }
 
   @Test

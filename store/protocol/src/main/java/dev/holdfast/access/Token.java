@@ -71,7 +71,9 @@ public record Token(
   /// @throws IllegalArgumentException if no key can have the name
   public static String idOfKey(String name) {
     String id = name.toLowerCase(Locale.ROOT).replaceFirst("\\.\\z", "");
-    checkId(id, true);
+    if (!KEY_NAME.matcher(id).matches()) {
+      throw noKeyName(name);
+    }
     return id;
   }
 
@@ -84,10 +86,7 @@ public record Token(
   /// @throws IllegalArgumentException if `id` is none
   public static void checkId(String id, boolean mayBeKey) {
     if (mayBeKey && !KEY_NAME.matcher(id).matches()) {
-      throw new IllegalArgumentException(
-          ("'%s' is no token's id; a TSIG key has a DNS name whose labels have 1 to 63 of"
-                  + " a-z, 0-9, '_', '-', '+', '/'")
-              .formatted(Excerpt.of(id)));
+      throw noKeyName(id);
     }
     if (!mayBeKey && !isPlainId(id)) {
       throw new IllegalArgumentException(
@@ -95,6 +94,13 @@ public record Token(
                   + " or a digit")
               .formatted(id));
     }
+  }
+
+  private static IllegalArgumentException noKeyName(String name) {
+    return new IllegalArgumentException(
+        ("'%s' is no token's id; a TSIG key has a DNS name whose labels have 1 to 63 of"
+                + " a-z, 0-9, '_', '-', '+', '/'")
+            .formatted(Excerpt.of(name)));
   }
 
   public boolean isExpired(Instant now) {

@@ -61,6 +61,10 @@ class TargetWithoutPlansTest {
   }
 
   private void put(String label) {
+    put(label, "A", "192.0.2.7");
+  }
+
+  private void put(String label, String type, String value) {
     client
         .recordSets()
         .put(
@@ -68,9 +72,9 @@ class TargetWithoutPlansTest {
                 .addRecordSets(
                     RecordSet.newBuilder()
                         .setName(live.endpoint(label))
-                        .setType("A")
+                        .setType(type)
                         .setTtlSeconds(60)
-                        .addValues("192.0.2.7"))
+                        .addValues(value))
                 .build());
   }
 
@@ -115,6 +119,20 @@ class TargetWithoutPlansTest {
 
   private boolean holds(String label) {
     return !target.read(zone).at(DomainName.of(live.endpoint(label))).contents().isEmpty();
+  }
+
+  @Test
+  void writesCapitalsAndSeesNoDifferenceInThem() {
+    put("alias", "CNAME", "Shop.Other.");
+    assertThat(pass()).isEqualTo(new TargetPass.Summary(1, List.of()));
+    var held = target.read(zone).at(DomainName.of(live.endpoint("alias"))).contents();
+    assertThat(DnsRecords.text(held)).isEqualTo("60 CNAME Shop.Other.");
+
+    put("alias", "CNAME", "SHOP.other.");
+
+    assertThat(pass().notices()).isEmpty();
+    assertThat(pass()).isEqualTo(new TargetPass.Summary(0, List.of()));
+    assertThat(new Adoption(client, target, zone).compare().getEndpointsList()).isEmpty();
   }
 
   @Test

@@ -178,8 +178,12 @@ final class CreateToken extends ClusterCommand {
             .addAllOnlyTypes(listed);
     firstLabel.ifPresent(request::setOnlyFirstLabel);
     expiresIn.map(Times::message).ifPresent(request::setExpiresIn);
+    return request.setTokenId(isKey() ? idOfKey(id) : id);
+  }
+
+  static String idOfKey(String name) {
     try {
-      return request.setTokenId(isKey() ? Token.idOfKey(id) : id);
+      return Token.idOfKey(name);
     } catch (IllegalArgumentException noName) {
       throw CommandException.usage("ID: " + noName.getMessage());
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     footer = "  holdfast access token revoke ci-1 --reason 'was in a log'")
 final class RevokeToken extends ClusterCommand {
 
-  @Parameters(paramLabel = "ID", description = "The id of the token.")
+  @Parameters(paramLabel = "ID", description = "The id of the token, or the name of the TSIG key.")
   private String id;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -28,7 +28,10 @@ final class RevokeToken extends ClusterCommand {
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     RevokeTokenRequest request =
-        RevokeTokenRequest.newBuilder().setHeader(change.header()).setTokenId(id).build();
+        RevokeTokenRequest.newBuilder()
+            .setHeader(change.header())
+            .setTokenId(CreateToken.idOfKey(id))
+            .build();
     console.show(client.access().revokeToken(request), () -> "Token %s is revoked.".formatted(id));
     return ExitCode.DONE;
   }

@@ -113,6 +113,13 @@ public final class DiffText {
         records(endpoint.getLive().getRecordSetsList(), endpoint.getLive().getDefinition());
     TreeSet<String> planned =
         records(endpoint.getPlanned().getRecordSetsList(), endpoint.getPlanned().getDefinition());
+    if (!endpoint.getChangesContent()
+        && !endpoint.getChangesPools()
+        && isSameButForCapitals(live, planned)) {
+      // A plan leaves such records as they are.
+      live.clear();
+      planned.clear();
+    }
     live.stream()
         .filter(record -> !planned.contains(record))
         .map("  - "::concat)
@@ -168,6 +175,12 @@ public final class DiffText {
               + live;
       case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> "unknown to this version of the command";
     };
+  }
+
+  private static boolean isSameButForCapitals(TreeSet<String> one, TreeSet<String> other) {
+    TreeSet<String> folded = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    folded.addAll(one);
+    return one.size() == other.size() && folded.containsAll(other);
   }
 
   private static TreeSet<String> records(List<RecordSet> sets, Definition definition) {

@@ -106,8 +106,7 @@ final class PlainRdata {
     return filled;
   }
 
-  /// A name of letters, digits, hyphens and underscores. A name with capitals is left to the full
-  /// grammar.
+  /// A name of letters, digits, hyphens and underscores.
   private static Optional<Rdata> readName(String text) {
     int end = text.endsWith(".") ? text.length() - 1 : text.length();
     if (end < 1 || end + 2 > DomainName.MAX_WIRE_OCTETS) {
@@ -115,6 +114,7 @@ final class PlainRdata {
     }
     byte[] wire = new byte[end + 2];
     int label = 0;
+    boolean hasCapitals = false;
     for (int i = 0; i <= end; i++) {
       if (i == end || text.charAt(i) == '.') {
         int length = i - label;
@@ -125,15 +125,23 @@ final class PlainRdata {
         label = i + 1;
       } else if (isPlain(text.charAt(i))) {
         wire[i + 1] = (byte) text.charAt(i);
+        hasCapitals |= wire[i + 1] >= 'A' && wire[i + 1] <= 'Z';
       } else {
         return Optional.empty();
       }
     }
-    return Optional.of(Rdata.of(wire));
+    return Optional.of(
+        hasCapitals
+            ? Rdata.of(DomainName.fromWire(wire).toWire()).writtenAs(wire)
+            : Rdata.of(wire));
   }
 
   private static boolean isPlain(char c) {
-    return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c == '-' || c == '_';
+    return c >= 'a' && c <= 'z'
+        || c >= 'A' && c <= 'Z'
+        || c >= '0' && c <= '9'
+        || c == '-'
+        || c == '_';
   }
 
   /// Strings in quotes with a blank between them.

@@ -96,7 +96,7 @@ public final class AccessRequests {
                   .formatted(request.getSecretSha256().size(), Digest.OCTETS));
     }
     return new Command.AddToken(
-        tokenId(request.getTokenId(), tsig.isPresent()),
+        tsig.isPresent() ? keyId(request.getTokenId()) : tokenId(request.getTokenId(), false),
         principal(request.getPrincipal()),
         secret
             .map(it -> Digest.ofContent(it.toBytes()))
@@ -171,13 +171,18 @@ public final class AccessRequests {
 
   private static String tokenId(String id, boolean mayBeKey) {
     try {
-      if (mayBeKey) {
-        return Token.idOfKey(id);
-      }
-      Token.checkId(id, false);
+      Token.checkId(id, mayBeKey);
     } catch (IllegalArgumentException none) {
       throw Field.of("token_id").invalid(none.getMessage());
     }
     return id;
+  }
+
+  private static String keyId(String name) {
+    try {
+      return Token.idOfKey(name);
+    } catch (IllegalArgumentException none) {
+      throw Field.of("token_id").invalid(none.getMessage());
+    }
   }
 }
