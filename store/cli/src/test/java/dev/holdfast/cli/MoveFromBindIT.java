@@ -241,7 +241,9 @@ class MoveFromBindIT {
     assertThat(run("zone export $Z").out())
         .contains("NS1.Test.", "Shop-A7.Other.", "10 MX1.Other.");
 
-    run("records put shop.$Z 60 CNAME SHOP-a7.other.").succeeded();
+    assertThat(run("records put shop.$Z 60 CNAME SHOP-a7.other.").succeeded().out())
+        .contains("Shop-A7.Other.", "SHOP-a7.other.")
+        .doesNotContain("Nothing changes");
     run("records put mail.$Z 60 MX", "10 mx1.other.").succeeded();
     run("zone import $F/$Zzone").succeeded();
     run("plan submit $F/$Zyaml --enact").succeeded();

@@ -3,6 +3,7 @@ package dev.holdfast.server.effect;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.Effect;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.EndpointUpdate;
 import java.util.List;
 import java.util.function.Predicate;
@@ -27,7 +28,7 @@ public final class Effects {
     List<EndpointUpdate> changed =
         act.writtenUntil(later.state()).stream()
             .filter(it ->
-                !it.before().wanted().equals(it.after().live().wanted())
+                differ(it.before().wanted(), it.after().live().wanted())
                     && isReadable.test(it.before().owner()))
             .toList();
     long count = changed.size() + later.onlyCounted().stream().filter(isReadable).count();
@@ -51,6 +52,11 @@ public final class Effects {
             ValueChanges.of(
                 it.before().owner(), it.before().wanted(), it.after().live().wanted())));
     return new Result(effect.build(), listed);
+  }
+
+  private static boolean differ(Wanted before, Wanted after) {
+    return !before.definition().equals(after.definition())
+        || !before.contents().isIdenticalTo(after.contents());
   }
 
   private static Note nothingChanges(Act act) {

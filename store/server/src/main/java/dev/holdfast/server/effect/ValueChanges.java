@@ -29,7 +29,7 @@ final class ValueChanges {
     List<RecordType> types =
         Stream.concat(
                 before.differing(after).stream(),
-                Wanted.of(before.contents()).differing(Wanted.of(after.contents())).stream())
+                Stream.concat(typesNotIn(before, after), typesNotIn(after, before)))
             .distinct()
             .sorted()
             .toList();
@@ -39,6 +39,13 @@ final class ValueChanges {
             types.stream().limit(SETS_LISTED).map(type -> ofSet(type, before, after)).toList())
         .setOmittedCount(Math.max(0, types.size() - SETS_LISTED))
         .build();
+  }
+
+  /// The types of the records that `other` lacks, or has with other values or capitals.
+  private static Stream<RecordType> typesNotIn(Wanted one, Wanted other) {
+    return one.contents().asList().stream()
+        .filter(set -> other.contents().find(set.type()).filter(set::isIdenticalTo).isEmpty())
+        .map(RecordSet::type);
   }
 
   private static RecordSetEffect ofSet(RecordType type, Wanted before, Wanted after) {
