@@ -180,7 +180,7 @@ class MoveFromBindIT {
             "delete _acme-challenge.mixed.$Z PTR",
             "delete _acme-challenge.mixed.$Z PTR kept.test.",
             "delete _acme-challenge.mixed.$Z")) {
-      // The addition keeps the name from becoming empty, which a guard would refuse too.
+      // The addition is within the limit, and must be refused with the rest.
       assertThat(update("challenges", change, "add _acme-challenge.mixed.$Z 60 TXT x"))
           .as(change)
           .contains("REFUSED");
@@ -269,6 +269,7 @@ class MoveFromBindIT {
           - type: A
             ttl: 60
             value: 127.0.85.1
+            octodns: {healthcheck: {protocol: TCP, port: 1}}
             dynamic:
               pools: {main: {values: [{value: 127.0.85.1, status: up}, {value: 127.0.85.2, status: up}]}}
               rules: [{pool: main}]
