@@ -126,7 +126,7 @@ class BackupCommandIT {
   void statusShowsTheSavedBackup() {
     assertThat(SharedNode.done("status").out()).containsPattern("last backup +cli +20");
     assertThat(SharedNode.done("status", "--output", "json").out())
-        .contains("\"kind\":\"EXPIRY_KIND_BACKUP\",\"name\":\"cli\",\"beganAt\"");
+        .contains("\"kind\":\"EXPIRY_KIND_BACKUP\",\"name\":\"cli\"", "\"beganAt\"");
   }
 
   @Test

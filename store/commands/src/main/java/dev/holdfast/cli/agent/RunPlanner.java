@@ -12,7 +12,6 @@ import dev.holdfast.cli.plan.PlanFileOptions;
 import dev.holdfast.cli.plan.ResolverOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.protocol.state.Limits;
-import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -169,7 +168,7 @@ public final class RunPlanner extends ClusterCommand {
   private List<Network> networks() {
     try {
       return checkNetworks.stream().map(Network::of).toList();
-    } catch (InvalidRecordException invalid) {
+    } catch (IllegalArgumentException invalid) {
       throw CommandException.usage("--check-networks: " + invalid.getMessage());
     }
   }

@@ -4,7 +4,6 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Hosts;
 import dev.holdfast.cli.console.UserName;
-import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
 import dev.holdfast.server.certificate.CertificateAuthority;
 import java.nio.file.Files;
@@ -79,7 +78,7 @@ final class CreateConfig implements Callable<Integer> {
     checked(admin);
     try {
       checkNetworks.forEach(Network::of);
-    } catch (InvalidRecordException invalid) {
+    } catch (IllegalArgumentException invalid) {
       throw CommandException.usage("--check-networks: " + invalid.getMessage());
     }
     Map<String, String> hosts = new LinkedHashMap<>();
