@@ -47,8 +47,8 @@ class SignInIT {
       Page page = chromium.openWithCertificate(node.console(), folder, "admin");
       assertThat(page.locator("header")).containsText("admin at n1");
       assertThat(Pages.region(page, "Nodes")).containsText("leader");
-      assertThat(Pages.region(page, "Expiries")).containsText("certificate of node");
-      assertThat(Pages.region(page, "Expiries")).containsText("admin");
+      assertThat(Pages.region(page, "What runs out")).containsText("certificate of node");
+      assertThat(Pages.region(page, "What runs out")).containsText("admin");
       assertThat(page.getByText("Sign out")).hasCount(0);
       chromium.assertNoProblems();
     }
