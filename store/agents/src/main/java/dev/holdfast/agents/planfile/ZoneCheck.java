@@ -105,7 +105,7 @@ final class ZoneCheck {
     String record = type.equals(DynamicRecord.ALIAS) ? "ALIAS" : TypeText.print(type);
     mistake(target)
         .map("is "::concat)
-        .or(() -> fault(type, target))
+        .or(() -> fault(owner, type, target))
         .ifPresent(fault ->
             warn(
                 owner,
@@ -128,10 +128,12 @@ final class ZoneCheck {
         hasOrigin ? text.substring(0, text.length() - zone.toString().length()) : text);
   }
 
-  private Optional<String> fault(RecordType type, DomainName target) {
+  private Optional<String> fault(DomainName owner, RecordType type, DomainName target) {
     boolean isAlias = type.equals(RecordType.CNAME) || type.equals(DynamicRecord.ALIAS);
     boolean isLeftToDelegationReview = type.equals(RecordType.NS) && isOwn(target);
-    if (isLeftToDelegationReview || !(isAlias || TO_HOSTS.contains(type))) {
+    // The target of a delegated challenge exists only while a certificate is being issued.
+    boolean isChallenge = isAlias && owner.beginsWith("_acme-challenge.");
+    if (isChallenge || isLeftToDelegationReview || !(isAlias || TO_HOSTS.contains(type))) {
       return Optional.empty();
     }
     return switch (all.find(target)) {

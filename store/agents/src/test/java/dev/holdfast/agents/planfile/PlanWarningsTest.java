@@ -86,6 +86,7 @@ class PlanWarningsTest {
   @ValueSource(
       strings = {
         "a CNAME b.eu.test., b CNAME 1.shops.test., c CNAME b.eu.test., d CNAME s1._domainkey.test.",
+        "_acme-challenge.www CNAME www.acme.eu.test.",
         "a CNAME 7.0/26.2.0.192.in-addr.arpa., b CNAME 192.0.2.1.hosts.test.",
         "@ MX 0 ., _sip._tcp SRV 0 0 0 ., www HTTPS 1 ., _ipp._tcp PTR b/w._ipp._tcp.eu.test.",
         "@ MX 1 mail.eu.test., * A 192.0.2.1, s1._domainkey TXT t, lists MX 1 mx.test.",

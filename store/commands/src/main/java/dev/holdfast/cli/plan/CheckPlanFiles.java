@@ -109,18 +109,16 @@ final class CheckPlanFiles implements Callable<Integer> {
 
   private static List<String> lines(List<PlanProblem> group) {
     String first = "warning: " + group.getFirst();
-    if (group.size() == 1) {
+    // A line can have several warnings, for example in a file that two zones include.
+    List<String> others = group.stream().map(PlanProblem::place).distinct().skip(1).toList();
+    if (others.isEmpty()) {
       return List.of(first);
     }
-    int unnamed = group.size() - 1 - PLACES_SHOWN;
+    int unnamed = others.size() - PLACES_SHOWN;
     return List.of(
         first,
         "  likewise at "
-            + group.stream()
-                .skip(1)
-                .limit(PLACES_SHOWN)
-                .map(PlanProblem::place)
-                .collect(Collectors.joining(", "))
+            + others.stream().limit(PLACES_SHOWN).collect(Collectors.joining(", "))
             + (unnamed > 0 ? " and %d more, which --output json lists".formatted(unnamed) : ""));
   }
 
