@@ -90,7 +90,7 @@ spec:
           image: __IMAGE__
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           # List the networks of your backends. A backend outside of them is not checked, and so does not fail over.
-          args: [planner, /plans, --name, $(POD), --source, plans, --check-networks, "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7"]
+          args: [planner, /plans, --name, $(POD), --source, plans, --check-networks, "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16"]
           env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           envFrom: [{configMapRef: {name: holdfast-callers}}]
           resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1Gi}}

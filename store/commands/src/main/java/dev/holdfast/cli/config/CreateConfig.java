@@ -67,7 +67,7 @@ final class CreateConfig implements Callable<Integer> {
       names = "--check-networks",
       split = ",",
       paramLabel = "NETWORK",
-      defaultValue = "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7",
+      defaultValue = "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16",
       description =
           "The networks of your backends. The planners check no others. Default: ${DEFAULT-VALUE}.")
   private List<String> checkNetworks;
