@@ -138,15 +138,16 @@ public record Token(
 
   /// This TSIG key with its octets in place of the encrypted ones.
   public Token decrypted(byte[] octets) {
+    boolean fitsIntoHash = octets.length == Digest.OCTETS;
     return new Token(
         id,
         principal,
-        keyHash(),
+        fitsIntoHash ? Digest.of(octets) : keyHash(),
         tsig,
         expiresAt,
         by,
         Optional.empty(),
-        Optional.of(TsigSecret.of(octets)),
+        fitsIntoHash ? Optional.empty() : Optional.of(TsigSecret.of(octets)),
         limit);
   }
 
