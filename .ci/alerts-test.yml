@@ -30,6 +30,19 @@ tests:
           - exp_labels: {severity: ticket, instance: n1}
             exp_annotations: {summary: 'The clock of n1 has jumped ahead by 2h 0m 0s', runbook: runbook.md#HoldfastClockJumped}
 
+  - name: the queue of updates overflows
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_dns_updates_overflows_total{instance="n1"}', values: '0 0 40x20'}
+      - {series: 'holdfast_dns_updates_overflows_total{instance="n2"}', values: '7x22'}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: HoldfastUpdateQueueFull
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: 'DNS updates have found no space in the queue of n1', runbook: runbook.md#HoldfastUpdateQueueFull}
+      - {eval_time: 20m, alertname: HoldfastUpdateQueueFull, exp_alerts: []}
+
   - name: a node cannot apply a log entry
     interval: 1m
     input_series:
@@ -548,6 +561,7 @@ tests:
       - {series: 'holdfast_dns_private_zone_warnings{instance="n2"}', values: '1x40'}
       - {series: 'holdfast_dns_private_zones{instance="n1"}', values: '1x35 2x5'}
       - {series: 'holdfast_dns_private_zones{instance="n2"}', values: '2x40'}
+      - {series: 'holdfast_dns_private_zones{job="other", instance="n4"}', values: '0x40'}
     alert_rule_test:
       - eval_time: 10m
         alertname: HoldfastPrivateZonesWrong

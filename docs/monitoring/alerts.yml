@@ -324,6 +324,13 @@ groups:
           summary: '{{ $value }} DNS updates of {{ $labels.caller }} were refused in the last hour'
           runbook: runbook.md#HoldfastUpdatesRefused
 
+      - alert: HoldfastUpdateQueueFull
+        expr: increase(holdfast_dns_updates_overflows_total[15m]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: 'DNS updates have found no space in the queue of {{ $labels.instance }}'
+          runbook: runbook.md#HoldfastUpdateQueueFull
+
       - alert: HoldfastDnsSlow
         expr: >-
           histogram_quantile(0.99, sum by (instance, le) (rate(holdfast_dns_replies_seconds_bucket[5m]))) > 0.05
@@ -383,7 +390,7 @@ groups:
           runbook: runbook.md#HoldfastPrivateZonesWrong
 
       - alert: HoldfastPrivateZonesDiffer
-        expr: max(holdfast_dns_private_zones) != min(holdfast_dns_private_zones)
+        expr: max by (job) (holdfast_dns_private_zones) != min by (job) (holdfast_dns_private_zones)
         for: 30m
         labels: {severity: ticket}
         annotations:
