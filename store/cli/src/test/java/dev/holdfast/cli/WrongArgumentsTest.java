@@ -143,7 +143,10 @@ class WrongArgumentsTest {
       return List.of("0", "" + Integer.MAX_VALUE, "" + Long.MAX_VALUE);
     }
     if (type == Duration.class) {
-      // With a long timeout, the command would wait for the closed port.
+      // With a long timeout or wait, the command would wait for the closed port.
+      if (is(argument, "--wait") && argument.command().name().equals("may-stop")) {
+        return List.of("0s");
+      }
       return is(argument, "--timeout") ? List.of() : List.of("0s", "36500d");
     }
     if (type == Path.class) {
