@@ -37,7 +37,7 @@ class GrpcReferenceTest {
       # gRPC reference
 
       This page lists every service, call, message, field and enum value of the package `holdfast.v1`. [The API](api.md) shows how to use
-      them, and [the protocol](../explanations/protocol.md#concepts) defines terms such as endpoint, plan and generation.
+      them, and the [glossary](glossary.md) defines terms such as endpoint, plan and generation.
 
       The errors of a call are given as a gRPC status code, followed by the rules that can refuse the call with that code.
       [`Refusal`](#refusal) explains each rule.
