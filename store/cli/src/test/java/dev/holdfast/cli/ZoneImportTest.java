@@ -2,7 +2,7 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.zone.ZoneImport;
+import dev.holdfast.cli.importing.ZoneImport;
 import dev.holdfast.v1.ImportZoneResponse;
 import dev.holdfast.v1.Zone;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.cli.console.Texts;
-import dev.holdfast.cli.zone.LostWeights;
+import dev.holdfast.cli.export.LostWeights;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.replica.backup.Backup;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.config;
 
-import dev.holdfast.cli.zone.AtomicFile;
+import dev.holdfast.cli.console.AtomicFile;
 import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.server.certificate.CertificateAuthority;

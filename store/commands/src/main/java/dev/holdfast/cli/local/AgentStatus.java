@@ -1,7 +1,7 @@
 package dev.holdfast.cli.local;
 
+import dev.holdfast.cli.console.AtomicFile;
 import dev.holdfast.cli.running.DataFolder;
-import dev.holdfast.cli.zone.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

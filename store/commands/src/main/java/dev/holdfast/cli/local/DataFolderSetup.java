@@ -1,8 +1,8 @@
 package dev.holdfast.cli.local;
 
+import dev.holdfast.cli.console.AtomicFile;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.running.DataFolder;
-import dev.holdfast.cli.zone.AtomicFile;
 import dev.holdfast.dns.signer.ClusterSecret;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.zone.ZoneImport;
+import dev.holdfast.cli.importing.ZoneImport;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HoldfastClient;

@@ -2,8 +2,8 @@ package dev.holdfast.cli.plan;
 
 import dev.holdfast.agents.planfile.Delegation;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.cli.connect.NewZone;
 import dev.holdfast.cli.console.CommandException;
-import dev.holdfast.cli.zone.NewZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.RequestHeader;

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.zone;
 
+import dev.holdfast.cli.connect.NewZone;
 import dev.holdfast.cli.console.Seconds;
 import dev.holdfast.cli.console.TypedValues;
 import dev.holdfast.dns.text.ValueReview;

@@ -1,5 +1,15 @@
 package dev.holdfast.cli.zone;
 
+import dev.holdfast.cli.export.ExportZone;
+import dev.holdfast.cli.follow.FollowZone;
+import dev.holdfast.cli.follow.TakeOverZone;
+import dev.holdfast.cli.importing.ImportZone;
+import dev.holdfast.cli.signing.ConfirmDs;
+import dev.holdfast.cli.signing.ExportKeys;
+import dev.holdfast.cli.signing.RollKey;
+import dev.holdfast.cli.signing.ShowSigning;
+import dev.holdfast.cli.signing.SignZone;
+import dev.holdfast.cli.signing.UnsignZone;
 import picocli.CommandLine.Command;
 
 /// The commands on zones.

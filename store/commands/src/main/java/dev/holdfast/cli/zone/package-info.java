@@ -1,5 +1,8 @@
-/// Commands on zones, and zone files in both directions: a file goes in whole or not at all, and
-/// what comes out reads back as what went in.
+/// The group `holdfast zone`, and its commands that create, list and delete zones and change their
+/// settings.
 ///
-/// The text of zone files belongs to [dev.holdfast.dns.zonefile].
+/// The group's other commands are in [dev.holdfast.cli.importing], [dev.holdfast.cli.export],
+/// [dev.holdfast.cli.follow] and [dev.holdfast.cli.signing], which do not use this package.
+///
+/// Invariant: a command that changes a zone's settings leaves the zone's endpoints as they are.
 package dev.holdfast.cli.zone;

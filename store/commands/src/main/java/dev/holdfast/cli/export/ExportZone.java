@@ -1,0 +1,97 @@
+package dev.holdfast.cli.export;
+
+import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.console.AtomicFile;
+import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Texts;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.ZoneExport;
+import dev.holdfast.dns.zonefile.ZoneFile;
+import dev.holdfast.dns.zonefile.ZoneFileWriter;
+import dev.holdfast.v1.ExportChunk;
+import dev.holdfast.v1.ExportZoneRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Writes a zone as it is at one moment.
+@Command(
+    name = "export",
+    description = {
+      "Prints a zone as a zone file. All records are read at the same moment.",
+      "Zone files have no weights, so weighted addresses are written without them. An"
+          + " address of weight 0 is left out if other addresses have a higher weight. A"
+          + " comment in the file and a note on standard error report this.",
+      "With --output json, it prints one line for each endpoint."
+    },
+    footer = {
+      "  holdfast zone export eu.example.",
+      "  holdfast zone export eu.example. --file eu.example.zone",
+      "  holdfast zone export eu.example. --output json"
+    })
+public final class ExportZone extends ClusterCommand {
+
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
+  private String zone;
+
+  @Option(
+      names = "--file",
+      paramLabel = "FILE",
+      description =
+          "Write the zone to this file instead of printing it. If anything fails, the file"
+              + " is not changed.")
+  private Optional<Path> file = Optional.empty();
+
+  @Mixin private ReadingOptions reading = new ReadingOptions();
+
+  @Override
+  protected ExitCode run(HoldfastClient client, Console console) throws IOException {
+    ExportZoneRequest request =
+        ExportZoneRequest.newBuilder().setName(zone).setRead(reading.message()).build();
+    try (ZoneExport export = client.zones().export(request)) {
+      if (console.isJson() && file.isEmpty()) {
+        export.forEachRemaining(endpoint ->
+            console.showLine(ExportChunk.newBuilder().addEndpoints(endpoint), () -> ""));
+      } else {
+        ZoneFile exported = ExportedZone.read(export);
+        write(exported, export.zone().getSigned(), console);
+        ExportedZone.failedClosed(exported).ifPresent(console::note);
+      }
+      if (export.zone().getSigned()) {
+        console.note(ZoneFileWriter.WITHOUT_SIGNATURES);
+      }
+    }
+    return ExitCode.DONE;
+  }
+
+  private static void write(ZoneFile exported, boolean isSigned, Appendable out)
+      throws IOException {
+    if (isSigned) {
+      ZoneFileWriter.writeWithoutSignatures(out);
+    }
+    ZoneFileWriter.write(exported, out);
+  }
+
+  private void write(ZoneFile exported, boolean isSigned, Console console) throws IOException {
+    if (file.isEmpty()) {
+      write(exported, isSigned, console.out());
+      console.out().flush();
+      LostWeights.in(exported).ifPresent(console::note);
+      return;
+    }
+    AtomicFile.write(file.get(), out -> write(exported, isSigned, out));
+    console.note(
+        "Wrote %s with %s to %s."
+            .formatted(
+                Texts.counted(exported.endpoints().size(), "endpoint"),
+                Texts.counted(exported.recordSets(), "record set"),
+                file.get()));
+    LostWeights.in(exported).ifPresent(console::note);
+  }
+}

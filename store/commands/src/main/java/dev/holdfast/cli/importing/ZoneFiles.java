@@ -1,0 +1,68 @@
+package dev.holdfast.cli.importing;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The files that an import is to read: each one named, and of each folder named those that hold
+/// zones.
+///
+/// @param leftOut what else lies in the folders, each with the reason
+record ZoneFiles(List<Path> files, List<String> leftOut) {
+
+  private static final Pattern COPY =
+      Pattern.compile("\\..*|#.*|.*(~|\\.(bak|old|orig|save|signed|jnl|jbk|swp|tmp|new))");
+
+  private static final Pattern SOA = Pattern.compile("(?i)\\sSOA\\s");
+
+  /// How many octets of a file are searched for an SOA record.
+  private static final int HEAD_OCTETS = 64 << 10;
+
+  static ZoneFiles in(List<Path> places) throws IOException {
+    ZoneFiles found = new ZoneFiles(new ArrayList<>(), new ArrayList<>());
+    for (Path place : places) {
+      if (!Files.exists(place)) {
+        throw new NoSuchFileException(place.toString());
+      }
+      if (Files.isDirectory(place)) {
+        found.addAllOf(place);
+      } else {
+        found.files.add(place);
+      }
+    }
+    return found;
+  }
+
+  private void addAllOf(Path folder) throws IOException {
+    List<Path> entries;
+    try (Stream<Path> listed = Files.list(folder)) {
+      entries = listed.sorted().toList();
+    }
+    for (Path entry : entries) {
+      if (Files.isDirectory(entry)) {
+        leftOut.add(entry + " (a folder)");
+      } else if (COPY.matcher(entry.getFileName().toString()).matches()) {
+        leftOut.add(entry + " (named as a copy, not as a zone file)");
+      } else if (ZoneFileName.isUsual(entry) || hasSoa(entry)) {
+        files.add(entry);
+      } else {
+        leftOut.add(entry + " (no SOA record in it)");
+      }
+    }
+  }
+
+  private static boolean hasSoa(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      // Without its zero octets, UTF-16 reads like ASCII.
+      String head = new String(in.readNBytes(HEAD_OCTETS), StandardCharsets.ISO_8859_1);
+      return SOA.matcher(head.replace("\0", "")).find();
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package dev.holdfast.cli.importing;
+
+import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.RefusedException;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.v1.ImportZoneResponse;
+import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.Refusal;
+import dev.holdfast.v1.ResponseHeader;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Imports a zone that may be there already: compares first, and sends it only where something
+/// differs.
+record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
+
+  private static final String OUTSIDE = "outside-zone";
+
+  /// @param what the change is called in the record, unless a reason is given
+  ZoneResult run(FoundZone found, String what) {
+    if (options.dryRun()) {
+      return new ZoneResult.Shown(found, compare(found, true));
+    }
+    return options.freeze()
+        ? ImportFreeze.ofImport(client(), found.zone().apex().toString())
+            .around(() -> importZone(found, what))
+        : importZone(found, what);
+  }
+
+  private ZoneResult importZone(FoundZone found, String what) {
+    Set<DomainName> elsewhere = new HashSet<>();
+    while (true) {
+      try {
+        return run(found, what, elsewhere);
+      } catch (RefusedException refused) {
+        // Names at which this store has a zone of its own: its apex, and glue below it.
+        if (!elsewhere.addAll(outside(refused))) {
+          throw refused;
+        }
+      }
+    }
+  }
+
+  private HoldfastClient client() {
+    return load.client();
+  }
+
+  private Difference compare(FoundZone found, boolean detailed) {
+    return known.mayHave(found.zone().apex().toString())
+        ? Difference.of(client(), found.zone(), detailed)
+        : Difference.ofNew(found.zone());
+  }
+
+  private ZoneResult run(FoundZone found, String what, Set<DomainName> elsewhere) {
+    Difference whole = compare(found, false);
+    Difference before = whole.without(elsewhere);
+    Set<DomainName> leftOut = new HashSet<>(elsewhere);
+    leftOut.retainAll(whole.changed());
+    if (!before.isAny(options.replace())) {
+      ImportZoneResponse asIs =
+          ImportZoneResponse.newBuilder()
+              .setHeader(ResponseHeader.newBuilder().setRevision(before.revision()))
+              .setZone(before.live().orElseThrow())
+              .build();
+      return new ZoneResult.Live(found, before, asIs, false, leftOut);
+    }
+    if (options.replace() && !before.missing().isEmpty()) {
+      return replace(found, what, elsewhere, leftOut);
+    }
+    ImportZoneResponse response = load.run(found.zone(), what, 0, elsewhere, List.of());
+    return new ZoneResult.Live(found, before, response, false, leftOut);
+  }
+
+  /// Retires the names that are not in the file. The generation is reserved before the zone is
+  /// read, so that a name that another caller changes afterwards has a greater one and is not
+  /// overwritten.
+  private ZoneResult replace(
+      FoundZone found, String what, Set<DomainName> elsewhere, Set<DomainName> leftOut) {
+    long generation = client().plans().open(load.reason(what));
+    boolean sent = false;
+    try {
+      Difference before = Difference.of(client(), found.zone(), false).without(elsewhere);
+      before.missing().forEach(this::requireUnchanged);
+      List<DomainName> retired =
+          before.missing().stream().map(LiveEndpoint::getName).map(DomainName::of).toList();
+      sent = true;
+      ImportZoneResponse response = load.run(found.zone(), what, generation, elsewhere, retired);
+      return new ZoneResult.Live(found, before, response, true, leftOut);
+    } catch (RefusedException refused) {
+      if (refused.names("stale-generation")) {
+        throw CommandException.refused(
+            "%s was changed by another caller during its import. Nothing was imported; run the command again."
+                .formatted(refused.refusals().getFirst().getSubject()));
+      }
+      throw refused;
+    } finally {
+      if (!sent) {
+        load.abandon(generation);
+      }
+    }
+  }
+
+  private void requireUnchanged(LiveEndpoint endpoint) {
+    options
+        .unchangedSince()
+        .ifPresent(revision -> {
+          if (endpoint.getRevision() > revision) {
+            throw CommandException.refused(
+                "%s would be retired, but was changed at revision %d, after revision %d. Nothing was changed; check it with --dry-run."
+                    .formatted(endpoint.getName(), endpoint.getRevision(), revision));
+          }
+        });
+  }
+
+  private static Set<DomainName> outside(RefusedException refused) {
+    return refused.refusals().stream().allMatch(refusal -> refusal.getRule().equals(OUTSIDE))
+        ? refused.refusals().stream()
+            .map(Refusal::getSubject)
+            .map(DomainName::of)
+            .collect(Collectors.toSet())
+        : Set.of();
+  }
+}

@@ -1,2 +1,0 @@
-/// Tests of [dev.holdfast.cli.zone] that need no cluster.
-package dev.holdfast.cli.zone;
