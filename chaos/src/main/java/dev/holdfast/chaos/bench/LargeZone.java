@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.bench;
 
-import dev.holdfast.agents.planfile.EndpointMessages;
+import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.dns.zonefile.ZoneGenerator;

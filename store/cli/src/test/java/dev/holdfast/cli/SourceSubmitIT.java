@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.agents.folder.FilesCheckout;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.planfile.PlanFolder;
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planner.ClusterSources;
 import dev.holdfast.agents.planner.ClusterStore;
 import dev.holdfast.agents.planner.PlannerStore;

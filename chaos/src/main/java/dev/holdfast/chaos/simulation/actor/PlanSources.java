@@ -3,7 +3,7 @@ package dev.holdfast.chaos.simulation.actor;
 import dev.holdfast.access.Scope;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.planfile.PlanFolder;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.engine.Tally;
 import dev.holdfast.chaos.simulation.engine.Timeline;

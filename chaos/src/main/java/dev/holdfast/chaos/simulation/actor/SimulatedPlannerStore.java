@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.actor;
 
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.agents.planner.SourceStore;
 import dev.holdfast.backend.Reporter;

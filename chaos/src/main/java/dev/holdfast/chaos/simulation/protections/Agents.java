@@ -8,7 +8,7 @@ import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.enactor.EnactorPass;
 import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.FolderContents;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.protections;
 
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.chaos.simulation.actor.PlanSources;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;

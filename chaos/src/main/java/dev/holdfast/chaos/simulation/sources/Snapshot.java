@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.agents.folder.FolderContents;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;

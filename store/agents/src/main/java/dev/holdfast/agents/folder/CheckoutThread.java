@@ -2,8 +2,8 @@ package dev.holdfast.agents.folder;
 
 import dev.holdfast.agents.git.GitRepository;
 import dev.holdfast.agents.git.UnreadableRepositoryException;
-import dev.holdfast.agents.planfile.PlanLayout;
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.holdfast.agents.folder;
 
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;

@@ -1,6 +1,6 @@
 package dev.holdfast.agents.folder;
 
-import dev.holdfast.agents.planfile.SplitZone;
+import dev.holdfast.agents.planfile.layout.SplitZone;
 import dev.holdfast.record.DomainName;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.holdfast.agents.folder;
 
-import dev.holdfast.agents.planfile.PlanLayout;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.holdfast.agents.folder;
 
-import dev.holdfast.agents.planfile.PlanLayout;
-import dev.holdfast.agents.planfile.PlanSource;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;

@@ -1,10 +1,10 @@
 package dev.holdfast.agents.folder;
 
 import dev.holdfast.agents.planfile.CombinedZones;
-import dev.holdfast.agents.planfile.PlanLayout;
-import dev.holdfast.agents.planfile.PlanProblem;
-import dev.holdfast.agents.planfile.PlanSource;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.holdfast.agents.folder;
 
 import dev.holdfast.agents.folder.TopFolder.Found;
 import dev.holdfast.agents.folder.TopFolder.Place;
-import dev.holdfast.agents.planfile.InvalidPlanException;
-import dev.holdfast.agents.planfile.PlanLayout;
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package dev.holdfast.agents.folder;
 
-import dev.holdfast.agents.planfile.InvalidPlanException;
-import dev.holdfast.agents.planfile.PlanLayout;
-import dev.holdfast.agents.planfile.PlanProblem;
-import dev.holdfast.agents.planfile.PlannedContents;
-import dev.holdfast.agents.planfile.SplitZone;
 import dev.holdfast.agents.planfile.ZoneReader;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.layout.SplitZone;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
+import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.folder;
 
-import dev.holdfast.agents.planfile.PlanLayout;
-import dev.holdfast.agents.planfile.SplitZone;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.layout.SplitZone;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import java.io.IOException;

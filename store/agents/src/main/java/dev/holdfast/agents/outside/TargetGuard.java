@@ -1,6 +1,6 @@
 package dev.holdfast.agents.outside;
 
-import dev.holdfast.agents.planfile.DefinitionMessages;
+import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.guard.Guard;

@@ -1,5 +1,11 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.planfile.contents.DynamicRecord;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedEntry;
+import dev.holdfast.agents.planfile.contents.PlannedRecord;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
@@ -45,6 +51,31 @@ final class ContentsBuilder {
     } else {
       endpoints.put(owner, together(owner, contents, source, other));
       shared.add(owner);
+    }
+  }
+
+  void add(PlannedEntry entry, PlanLayout.Input source) {
+    DomainName owner = entry.owner();
+    RecordSets sets = entry.sets();
+    if (source.options().replaces()) {
+      sets.forEach(set -> remove(owner, set.type()));
+      for (PlannedRecord record : entry.records()) {
+        if (record instanceof PlannedRecord.Kept(var types)) {
+          types.forEach(kept -> remove(owner, kept));
+        }
+      }
+    }
+    for (PlannedRecord record : entry.records()) {
+      switch (record) {
+        case PlannedRecord.Stated _ -> {
+          // It is in `sets`.
+        }
+        case PlannedRecord.Pooled(var set) -> addPooled(set);
+        case PlannedRecord.Kept(var types) -> types.forEach(kept -> keep(owner, kept));
+      }
+    }
+    if (entry.records().isEmpty() || !sets.isEmpty()) {
+      add(owner, sets, source);
     }
   }
 

@@ -1,5 +1,15 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.planfile.contents.PlanSize;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.layout.NumberFile;
+import dev.holdfast.agents.planfile.layout.PlanFileName;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.agents.planfile.layout.SplitZone;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
+import dev.holdfast.agents.planfile.problem.PlanProblem;
+import dev.holdfast.agents.planfile.problem.PlanProblems;
 import dev.holdfast.dns.zonefile.OutOfHeapException;
 import dev.holdfast.dns.zonefile.Place;
 import dev.holdfast.record.DomainName;
@@ -43,11 +53,11 @@ public final class PlanFolder {
   private final Map<Path, Long> checksums = new HashMap<>();
 
   /// Receives the file and line of each name.
-  interface Places {
+  public interface Places {
     void add(DomainName zone, DomainName owner, Place place);
   }
 
-  PlanFolder(PlanSource source, Places places) throws IOException {
+  public PlanFolder(PlanSource source, Places places) throws IOException {
     if (!Files.exists(source.path())) {
       throw new NoSuchFileException(source.path().toString());
     }
@@ -117,27 +127,27 @@ public final class PlanFolder {
   }
 
   /// The zones without errors and all remarks, also after a reading that has failed.
-  PlannedContents readSoFar() {
+  public PlannedContents readSoFar() {
     combined.combine();
     return combined.contents().withNotes(included, ignored, remarks);
   }
 
   /// The contents of one of the zones of [#readSoFar].
-  PlannedContents contentsOf(DomainName zone) {
+  public PlannedContents contentsOf(DomainName zone) {
     return combined.contentsOf(zone);
   }
 
-  boolean hasYaml(DomainName zone) {
+  public boolean hasYaml(DomainName zone) {
     return !files.get(zone).stream().allMatch(PlanFileName::isZoneFile);
   }
 
   /// All plan files and included files, also those with errors.
-  Set<Path> opened() {
+  public Set<Path> opened() {
     return checksums.keySet();
   }
 
   /// All zones that have files.
-  Set<DomainName> zones() {
+  public Set<DomainName> zones() {
     return files.keySet();
   }
 

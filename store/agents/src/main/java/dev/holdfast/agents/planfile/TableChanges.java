@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.planfile.contents.DynamicRecord;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
 import java.util.ArrayList;

@@ -1,5 +1,11 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.planfile.contents.PlannedEntry;
+import dev.holdfast.agents.planfile.layout.OctodnsConfiguration;
+import dev.holdfast.agents.planfile.record.YamlEntryReader;
+import dev.holdfast.agents.planfile.yaml.YamlProblem;
+import dev.holdfast.agents.planfile.yaml.YamlReader;
+import dev.holdfast.agents.planfile.yaml.YamlTree;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;

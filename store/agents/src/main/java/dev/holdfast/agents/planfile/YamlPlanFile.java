@@ -1,18 +1,26 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.planfile.contents.PlannedEntry;
+import dev.holdfast.agents.planfile.layout.OctodnsConfiguration;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.layout.YamlOptions;
+import dev.holdfast.agents.planfile.problem.PlanProblem;
+import dev.holdfast.agents.planfile.problem.PlanProblems;
+import dev.holdfast.agents.planfile.problem.PlanRemarks;
+import dev.holdfast.agents.planfile.record.YamlEntryReader;
+import dev.holdfast.agents.planfile.yaml.YamlFile;
+import dev.holdfast.agents.planfile.yaml.YamlIncludes;
+import dev.holdfast.agents.planfile.yaml.YamlProblem;
+import dev.holdfast.agents.planfile.yaml.YamlReader;
+import dev.holdfast.agents.planfile.yaml.YamlTree;
 import dev.holdfast.dns.textfile.FileEncoding;
-import dev.holdfast.dns.zonefile.HeapWatch;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 
 /// A plan file in YAML. Its top level maps names, relative to the zone, to one record set or a list
@@ -83,24 +91,18 @@ final class YamlPlanFile {
     }
     try {
       YamlEntries entries =
-          YamlFile.readEntries(path, new YamlEntryReader(path.toString(), zone, options), before);
+          readEntries(path, new YamlEntryReader(path.toString(), zone, options), before);
       return Optional.of(entries).filter(read -> read.problems().isEmpty());
     } catch (YamlEntries.IrregularException _) {
       return Optional.empty();
     }
   }
 
-  /// Parses any YAML file as one document; empty if it has only comments.
-  static Optional<YamlTree> tree(Path path, YamlIncludes includes) throws IOException {
-    requireSize(path, YamlReader.MAX_OCTETS);
-    return YamlFile.read(path, includes, new PlanRemarks.OnFile(path.toString(), _ -> {}));
-  }
-
   private YamlEntries read(YamlEntries before) throws IOException {
     Path path = source.file();
-    requireSize(path, YamlReader.MAX_OCTETS);
+    YamlFile.requireSize(path);
     try {
-      YamlEntries entries = YamlFile.readEntries(path, reader, before);
+      YamlEntries entries = readEntries(path, reader, before);
       entries.problems().forEach(this::addInvalid);
       entries.all().forEach(this::add);
       return entries.problems().isEmpty() ? entries : YamlEntries.NONE;
@@ -112,16 +114,6 @@ final class YamlPlanFile {
               path, YamlIncludes.of(path, source.options().root(), observer::included), remarks)
           .ifPresent(this::readNames);
       return YamlEntries.NONE;
-    }
-  }
-
-  private static void requireSize(Path path, int most) throws IOException {
-    if (Files.size(path) > most) {
-      throw new YamlProblem(
-          0,
-          "",
-          "it has %d octets; the limit of a YAML file is %d; split the plan, or write a zone file"
-              .formatted(Files.size(path), most));
     }
   }
 
@@ -164,7 +156,7 @@ final class YamlPlanFile {
   private void add(PlannedEntry entry) {
     try {
       entry.remarks().forEach(remarks.all());
-      entry.addTo(contents, source);
+      contents.add(entry, source);
       observer.entry(entry.owner(), remarks.file(), entry.line());
     } catch (InvalidRecordException problem) {
       problems.add(
@@ -173,83 +165,13 @@ final class YamlPlanFile {
     }
   }
 
-  /// Reads a YAML file in the encoding in which it was saved.
-  ///
-  /// A file without a byte order mark should be UTF-8, but some editors save it in the system's
-  /// code page. Such a file is accepted only if all its non-ASCII characters are in comments.
-  private static final class YamlFile {
-
-    private static final Charset CODE_PAGE = Charset.forName("windows-1252");
-
-    private YamlFile() {}
-
-    /// @throws YamlProblem if it is not YAML, or its encoding is not known
-    static Optional<YamlTree> read(Path file, YamlIncludes includes, PlanRemarks.OnFile remarks)
-        throws IOException {
-      try (InputStream in = open(file)) {
-        FileEncoding encoding = FileEncoding.detect(in);
-        try {
-          return YamlReader.read(encoding.reader(in), includes);
-        } catch (CharacterCodingException notInIt) {
-          if (!encoding.charset().equals(StandardCharsets.UTF_8)) {
-            throw new YamlProblem(
-                0,
-                "",
-                "it begins as %s but has bytes later that are invalid in that encoding; save it as UTF-8"
-                    .formatted(encoding.charset()));
-          }
-        }
-      }
-      return readByCodePage(file, includes, remarks);
-    }
-
-    /// @param before the file's entries at the previous reading
-    static YamlEntries readEntries(Path file, YamlEntryReader reader, YamlEntries before)
-        throws IOException, YamlEntries.IrregularException {
-      try (InputStream in = open(file)) {
-        return YamlEntries.read(FileEncoding.detect(in).reader(in), reader, before);
-      } catch (CharacterCodingException _) {
-        throw new YamlEntries.IrregularException(Optional.empty());
-      }
-    }
-
-    private static InputStream open(Path file) throws IOException {
-      return new BufferedInputStream(new HeapWatch(Files.newInputStream(file)));
-    }
-
-    private static Optional<YamlTree> readByCodePage(
-        Path file, YamlIncludes includes, PlanRemarks.OnFile remarks) throws IOException {
-      try (InputStream in = open(file)) {
-        Optional<YamlTree> tree =
-            YamlReader.read(new java.io.InputStreamReader(in, CODE_PAGE), includes);
-        tree.ifPresent(YamlFile::requireAscii);
-        remarks.add(0, "", "it is not UTF-8, but only its comments are affected");
-        return tree;
-      }
-    }
-
-    private static void requireAscii(YamlTree tree) {
-      switch (tree) {
-        case YamlTree.Text(int line, String text) -> requireAscii(line, text);
-        case YamlTree.Nothing _ -> {}
-        case YamlTree.Sequence sequence -> sequence.items().forEach(YamlFile::requireAscii);
-        case YamlTree.Mapping mapping -> {
-          for (Map.Entry<String, YamlTree> entry : mapping.entries().entrySet()) {
-            requireAscii(entry.getValue().line(), entry.getKey());
-            requireAscii(entry.getValue());
-          }
-        }
-      }
-    }
-
-    private static void requireAscii(int line, String text) {
-      if (!Idn.isAscii(text)) {
-        throw new YamlProblem(
-            line,
-            "",
-            "'%s' is not UTF-8, but perhaps Windows-1252 or Latin-1; save the file as UTF-8"
-                .formatted(text));
-      }
+  /// @param before the file's entries at the previous reading
+  private static YamlEntries readEntries(Path file, YamlEntryReader reader, YamlEntries before)
+      throws IOException, YamlEntries.IrregularException {
+    try (InputStream in = YamlFile.open(file)) {
+      return YamlEntries.read(FileEncoding.detect(in).reader(in), reader, before);
+    } catch (CharacterCodingException _) {
+      throw new YamlEntries.IrregularException(Optional.empty());
     }
   }
 }

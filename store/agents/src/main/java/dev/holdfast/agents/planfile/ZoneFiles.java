@@ -1,5 +1,12 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.planfile.contents.PlanSize;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.layout.PlanFileName;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.problem.PlanProblem;
+import dev.holdfast.agents.planfile.problem.PlanProblems;
+import dev.holdfast.agents.planfile.problem.PlanRemarks;
 import dev.holdfast.dns.zonefile.InvalidZoneFileException;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileReader;

@@ -1,5 +1,12 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedEntry;
+import dev.holdfast.agents.planfile.layout.PlanFileName;
+import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.layout.YamlOptions;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
+import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.dns.zonefile.OutOfHeapException;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;

@@ -1,22 +1,23 @@
 /// Plan files: the desired contents of endpoints, written by people.
 ///
-/// [dev.holdfast.agents.planfile.PlanFolder] reads the files of each zone: either YAML in the
-/// record layout of octoDNS, or a zone file. A [dev.holdfast.agents.planfile.PlanLayout] finds
-/// them, by their names or from a configuration file of octoDNS. A YAML file passes through these
-/// classes, each of which handles one level:
+/// [dev.holdfast.agents.planfile.PlanFolder] reads the files of all zones once. A planner that
+/// watches the folder uses one [dev.holdfast.agents.planfile.ZoneReader] for each zone, so that it
+/// only reads what has changed. Both take these steps:
 ///
-/// - `YamlPlanFile` opens the file, and `YamlEntries` splits it into entries, one for each name.
-/// - `YamlReader` parses an entry into a `YamlTree`, which has the line number of each node.
-/// - `YamlEntryReader` reads the name, `RecordReader` each record set, and `PoolReader` its pools.
-/// - `ValueReader` turns each value into the text form of a record, which [dev.holdfast.dns.text]
-///   parses.
-/// - `ContentsBuilder` collects the endpoints of all files of a zone, and `CombinedZones` those of
-///   all zones.
+/// 1. [dev.holdfast.agents.planfile.layout] finds the files of a zone: YAML in the record layout of
+///    octoDNS, or a zone file.
+/// 2. `YamlPlanFile` opens a YAML file, and `YamlEntries` splits it into entries, one for each
+///    name.
+/// 3. [dev.holdfast.agents.planfile.yaml] parses an entry, and
+///    [dev.holdfast.agents.planfile.record] reads its record sets.
+/// 4. `ContentsBuilder` collects the entries of one zone into
+///    [dev.holdfast.agents.planfile.contents], and [dev.holdfast.agents.planfile.CombinedZones]
+///    joins all zones.
 ///
-/// A planner that watches the folder uses one [dev.holdfast.agents.planfile.ZoneReader] for each
-/// zone, so that it only reads what has changed.
+/// Each step reports to [dev.holdfast.agents.planfile.problem]. Of the subpackages, only
+/// [dev.holdfast.agents.planfile.check] depends on this one.
 ///
-/// Invariant: [dev.holdfast.agents.planfile.PlannedContents] exist only if the files have no
-/// errors. An error names the file, line and key of the value that is unknown or not supported.
-/// Anything else that is left out gets a remark, except for notes and a zone file's SOA.
+/// Invariant: a zone has contents only if its files have no errors. An error names the file, line
+/// and key of the value that is unknown or not supported. Anything else that is left out gets a
+/// remark, except for notes and a zone file's SOA.
 package dev.holdfast.agents.planfile;

@@ -2,7 +2,7 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.health.PoolHealth.Checked;
-import dev.holdfast.agents.planfile.DynamicRecord;
+import dev.holdfast.agents.planfile.contents.DynamicRecord;
 import dev.holdfast.agents.planner.PlannerStore.Defined;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;

@@ -1,10 +1,10 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.health.TargetResolver;
-import dev.holdfast.agents.planfile.DefinitionMessages;
-import dev.holdfast.agents.planfile.EndpointMessages;
-import dev.holdfast.agents.planfile.PlannedContents;
-import dev.holdfast.agents.planfile.PoolMessages;
+import dev.holdfast.agents.planfile.contents.DefinitionMessages;
+import dev.holdfast.agents.planfile.contents.EndpointMessages;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PoolMessages;
 import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;

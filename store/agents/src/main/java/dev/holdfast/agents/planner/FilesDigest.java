@@ -1,8 +1,8 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.planfile.Delegation;
-import dev.holdfast.agents.planfile.DynamicRecord;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.Delegation;
+import dev.holdfast.agents.planfile.contents.DynamicRecord;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.plan.PlanDigest;
 import dev.holdfast.record.Digest;

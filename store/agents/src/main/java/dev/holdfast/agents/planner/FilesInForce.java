@@ -1,8 +1,8 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.folder.FolderContents;
-import dev.holdfast.agents.planfile.Delegation;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.Delegation;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.record.DomainName;
 import java.util.Optional;

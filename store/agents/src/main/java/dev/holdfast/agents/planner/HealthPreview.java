@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.planfile.DynamicRecord;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.DynamicRecord;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.protocol.selection.Selection;
 import dev.holdfast.record.Rdata;

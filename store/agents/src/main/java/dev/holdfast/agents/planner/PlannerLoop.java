@@ -5,7 +5,7 @@ import dev.holdfast.agents.git.UnreadableRepositoryException;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.health.ReportedHealth;
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.retry.Backoff;
 import dev.holdfast.agents.retry.Interruption;
 import dev.holdfast.client.HoldfastClient;

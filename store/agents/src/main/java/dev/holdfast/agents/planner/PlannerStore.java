@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;

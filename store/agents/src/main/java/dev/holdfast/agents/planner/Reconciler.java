@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.planfile.AliasTargets;
+import dev.holdfast.agents.planfile.contents.AliasTargets;
 import dev.holdfast.agents.planner.Verdict.Action;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift.Cause;

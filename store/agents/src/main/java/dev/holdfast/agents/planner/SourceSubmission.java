@@ -2,8 +2,8 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.FolderContents;
-import dev.holdfast.agents.planfile.Delegation;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.Delegation;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.Verdict.Action;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.FilesVersion;

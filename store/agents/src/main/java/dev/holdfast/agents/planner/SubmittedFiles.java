@@ -1,10 +1,10 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.planfile.AliasTargets;
-import dev.holdfast.agents.planfile.DefinitionMessages;
-import dev.holdfast.agents.planfile.Delegation;
-import dev.holdfast.agents.planfile.EndpointMessages;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.AliasTargets;
+import dev.holdfast.agents.planfile.contents.DefinitionMessages;
+import dev.holdfast.agents.planfile.contents.Delegation;
+import dev.holdfast.agents.planfile.contents.EndpointMessages;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.contract.Limits;

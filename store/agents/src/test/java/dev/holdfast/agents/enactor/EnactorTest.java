@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.live.LiveZone;
-import dev.holdfast.agents.planfile.DefinitionMessages;
+import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.text.RdataText;

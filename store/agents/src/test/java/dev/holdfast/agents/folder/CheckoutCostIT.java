@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agents.git.TestClone;
 import dev.holdfast.agents.planfile.PlanFolder;
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.process.Program;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;

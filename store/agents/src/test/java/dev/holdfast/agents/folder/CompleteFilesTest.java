@@ -2,7 +2,7 @@ package dev.holdfast.agents.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

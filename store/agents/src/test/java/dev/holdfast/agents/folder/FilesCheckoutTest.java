@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.git.TestClone;
-import dev.holdfast.agents.planfile.PlanCheck;
 import dev.holdfast.agents.planfile.PlanFolder;
-import dev.holdfast.agents.planfile.PlanProblem;
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.check.PlanCheck;
+import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Commit;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.holdfast.agents.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agents.planfile.InvalidPlanException;
 import dev.holdfast.agents.planfile.PlanFolder;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

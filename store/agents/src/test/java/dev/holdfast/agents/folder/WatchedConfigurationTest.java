@@ -3,7 +3,7 @@ package dev.holdfast.agents.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;

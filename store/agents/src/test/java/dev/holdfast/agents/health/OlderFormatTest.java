@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planfile.PlanFolder;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.PlannerLoop;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.client.HoldfastClient;

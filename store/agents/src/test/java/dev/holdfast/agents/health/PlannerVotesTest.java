@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.folder.WatchedFolder;
 import dev.holdfast.agents.live.LiveZone;
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planner.ClusterStore;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.agents.planner.TestResolver;

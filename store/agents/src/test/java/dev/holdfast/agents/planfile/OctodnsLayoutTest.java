@@ -3,6 +3,12 @@ package dev.holdfast.agents.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedEntry;
+import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
+import dev.holdfast.agents.planfile.problem.PlanProblem;
+import dev.holdfast.agents.planfile.record.YamlEntryReader;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;

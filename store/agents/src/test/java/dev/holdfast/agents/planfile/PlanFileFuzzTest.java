@@ -3,6 +3,8 @@ package dev.holdfast.agents.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;

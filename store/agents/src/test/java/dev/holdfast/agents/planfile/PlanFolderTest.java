@@ -3,6 +3,9 @@ package dev.holdfast.agents.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.agents.planfile.contents.Delegation;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package dev.holdfast.agents.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.PlannedEndpoint;

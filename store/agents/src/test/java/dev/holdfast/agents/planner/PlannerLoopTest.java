@@ -8,7 +8,7 @@ import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.health.ReportedHealth;
 import dev.holdfast.agents.health.TestBackend;
 import dev.holdfast.agents.live.LiveZone;
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.Backend;

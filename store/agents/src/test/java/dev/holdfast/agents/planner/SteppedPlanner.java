@@ -5,7 +5,7 @@ import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planfile.PlanFolder;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Drift;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.console;
 
 import dev.holdfast.agents.outside.TargetException;
-import dev.holdfast.agents.planfile.InvalidPlanException;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.primary.PrimaryException;
 import dev.holdfast.client.AuditGoneException;
 import dev.holdfast.client.BrokenException;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.export;
 
-import dev.holdfast.agents.planfile.EndpointMessages;
+import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.ZoneExport;
 import dev.holdfast.dns.text.RdataText;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.importing;
 
-import dev.holdfast.agents.planfile.EndpointMessages;
+import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.cli.export.ExportedZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotFoundException;

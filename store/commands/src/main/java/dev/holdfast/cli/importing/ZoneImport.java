@@ -1,7 +1,7 @@
 package dev.holdfast.cli.importing;
 
-import dev.holdfast.agents.planfile.EndpointMessages;
-import dev.holdfast.agents.planfile.PlanSize;
+import dev.holdfast.agents.planfile.contents.EndpointMessages;
+import dev.holdfast.agents.planfile.contents.PlanSize;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;

@@ -1,9 +1,9 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.Delegation;
-import dev.holdfast.agents.planfile.DynamicRecord;
 import dev.holdfast.agents.planfile.PlanFolder;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.Delegation;
+import dev.holdfast.agents.planfile.contents.DynamicRecord;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;

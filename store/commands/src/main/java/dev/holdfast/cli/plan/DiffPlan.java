@@ -1,7 +1,7 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.PlanSource;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.DefinitionMessages;
+import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.WeightedValues;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.DefinitionMessages;
-import dev.holdfast.agents.planfile.EndpointMessages;
+import dev.holdfast.agents.planfile.contents.DefinitionMessages;
+import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;

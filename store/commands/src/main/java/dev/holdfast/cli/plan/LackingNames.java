@@ -1,7 +1,7 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.Delegation;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.Delegation;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.ClusterSources;
 import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.client.HoldfastClient;

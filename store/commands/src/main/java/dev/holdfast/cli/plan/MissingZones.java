@@ -1,7 +1,7 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.Delegation;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.Delegation;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.cli.connect.NewZone;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.client.HoldfastClient;

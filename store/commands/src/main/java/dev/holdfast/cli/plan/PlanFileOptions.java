@@ -1,7 +1,7 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.NumberFile;
-import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.layout.NumberFile;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.cli.console.Seconds;
 import java.nio.file.Path;
 import java.util.OptionalInt;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.DefinitionMessages;
+import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
 import dev.holdfast.cli.console.Console;

@@ -4,7 +4,7 @@ import dev.holdfast.agents.folder.FilesCheckout;
 import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.git.UnreadableRepositoryException;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.ClusterStore;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.agents.planner.SourceSubmission;

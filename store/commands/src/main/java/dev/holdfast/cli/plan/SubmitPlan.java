@@ -1,8 +1,8 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.EndpointMessages;
-import dev.holdfast.agents.planfile.PlanSource;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.contents.EndpointMessages;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planner.SourceSubmission;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;

@@ -2,7 +2,7 @@ package dev.holdfast.cli.records;
 
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
-import dev.holdfast.agents.planfile.DefinitionMessages;
+import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.cli.audit.AuditText;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;

@@ -1,0 +1,36 @@
+package dev.holdfast.agents.planfile.contents;
+
+import dev.holdfast.agents.planfile.problem.PlanProblem;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import java.util.List;
+
+/// One entry of a YAML plan file: a name with its record sets.
+///
+/// @param line the entry's line when it was parsed. An unchanged entry is not parsed again, so the
+///   number may be outdated
+/// @param records empty if the endpoint is retired
+/// @param sets the record sets of `records`, without those that are only kept
+/// @param remarks the remarks on this entry
+public record PlannedEntry(
+    DomainName owner,
+    int line,
+    List<PlannedRecord> records,
+    RecordSets sets,
+    List<PlanProblem> remarks) {
+
+  /// Whether the entry has no remarks and keeps no live record sets. A change of such an entry can
+  /// be applied without combining the zone's files anew.
+  public boolean isPlain() {
+    return remarks.isEmpty()
+        && records.stream().noneMatch(record -> record instanceof PlannedRecord.Kept);
+  }
+
+  /// The record sets that depend on health checks.
+  List<DynamicRecord> pooled() {
+    return records.stream()
+        .filter(PlannedRecord.Pooled.class::isInstance)
+        .map(record -> ((PlannedRecord.Pooled) record).set())
+        .toList();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.holdfast.agents.planfile.layout;
+
+import dev.holdfast.agents.planfile.problem.PlanProblem;
+import dev.holdfast.record.DomainName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+
+/// Decides which files belong to which zones, and how they are read. A *place* is a plan file or
+/// the folder of a split zone. A layout finds places by their names, without access to the disk.
+public abstract sealed class PlanLayout permits FolderLayout, OctodnsLayout {
+
+  /// The layout of a plan file, or of a folder that has no configuration.
+  public static PlanLayout ofFolder(PlanSource source) {
+    return new FolderLayout(source);
+  }
+
+  /// Whether `path` is a configuration file of octoDNS.
+  public static boolean isConfiguration(Path path) throws IOException {
+    return OctodnsConfiguration.isFile(path);
+  }
+
+  /// @throws InvalidPlanException if the configuration is invalid, or if a part of it that concerns
+  ///   more than one zone is not supported
+  public static PlanLayout ofConfiguration(PlanSource source) throws IOException {
+    return new OctodnsLayout(OctodnsConfiguration.read(source));
+  }
+
+  /// Whether the layout is that of a configuration file of octoDNS.
+  public boolean isConfigured() {
+    return this instanceof OctodnsLayout;
+  }
+
+  /// The folders whose entries may be places. Without a configuration, the only path in the list
+  /// may itself be a place.
+  public abstract List<Path> tops();
+
+  /// The zones that are read from this entry. The list is empty unless the entry is a place.
+  ///
+  /// @throws InvalidRecordException if the name has the form of a place, but is not that of a zone
+  public abstract List<DomainName> zonesOf(Path entry);
+
+  public abstract boolean isNamedAsPlanFile(Path entry);
+
+  public abstract boolean isNamedAsSplitZone(Path entry);
+
+  /// Whether the path is a single plan file, a split zone or a configuration, and no folder of
+  /// zones. This accesses the disk.
+  public boolean isSingle(Path path) {
+    return !Files.isDirectory(path) || isNamedAsSplitZone(path);
+  }
+
+  /// The files that the configuration includes.
+  public List<Path> included() {
+    return List.of();
+  }
+
+  /// The remarks on the configuration.
+  public abstract List<PlanProblem> remarks();
+
+  /// The problems of the configured zones that are not among `found`, the zones that have files.
+  public abstract List<PlanProblem> missing(Set<DomainName> found);
+
+  /// @param files all files at the places of the zone
+  public abstract Rules rules(DomainName zone, SortedSet<Path> files);
+
+  /// How the files of one zone are read.
+  public interface Rules {
+
+    /// The reasons why the zone cannot be read at all.
+    List<PlanProblem> problems();
+
+    /// The files to read, in order.
+    List<Input> inputs(DomainName zone, SortedSet<Path> files);
+
+    /// The options for one of the zone's own files; empty if the file is not read.
+    Optional<YamlOptions> options(Path file);
+  }
+
+  /// One file to read.
+  ///
+  /// @param isPart whether the file may add record sets to the names of other such files
+  /// @param isIncluded whether the file lies outside the places of the zone
+  public record Input(Path file, YamlOptions options, boolean isPart, boolean isIncluded) {}
+}

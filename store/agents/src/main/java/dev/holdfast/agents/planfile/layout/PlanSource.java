@@ -1,0 +1,52 @@
+package dev.holdfast.agents.planfile.layout;
+
+import java.nio.file.Path;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/// The plan files that a user has named, with the flags that decide how they are read.
+///
+/// @param path a plan file, a folder of plan files, or a configuration file of octoDNS
+/// @param octodnsRoot the folder in which octoDNS runs; the paths of its configuration start there
+/// @param defaultTtlSeconds for record sets without a TTL, where no configuration has `default_ttl`
+/// @param skipsInvalid whether a YAML entry with an error is left out with a remark
+/// @param keepsNameServers whether the NS records of an apex are left out, so that the live ones
+///   stay
+/// @param number gives the files their order, in place of a [NumberFile] or a commit
+public record PlanSource(
+    Path path,
+    Path octodnsRoot,
+    OptionalInt defaultTtlSeconds,
+    boolean skipsInvalid,
+    boolean keepsNameServers,
+    OptionalLong number) {
+
+  public PlanSource(
+      Path path, Path octodnsRoot, OptionalInt defaultTtlSeconds, boolean skipsInvalid) {
+    this(path, octodnsRoot, defaultTtlSeconds, skipsInvalid, false, OptionalLong.empty());
+  }
+
+  public static PlanSource of(Path path) {
+    return new PlanSource(path, Path.of(""), OptionalInt.empty(), false);
+  }
+
+  public PlanSource absolute() {
+    return new PlanSource(
+        path.toAbsolutePath(),
+        octodnsRoot.toAbsolutePath(),
+        defaultTtlSeconds,
+        skipsInvalid,
+        keepsNameServers,
+        number);
+  }
+
+  public YamlOptions options() {
+    return new YamlOptions(
+        defaultTtlSeconds.orElse(YamlOptions.DEFAULT_TTL_SECONDS),
+        false,
+        skipsInvalid,
+        false,
+        keepsNameServers,
+        path);
+  }
+}

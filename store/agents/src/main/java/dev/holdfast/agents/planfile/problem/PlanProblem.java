@@ -1,0 +1,35 @@
+package dev.holdfast.agents.planfile.problem;
+
+/// A problem or remark on a plan file, with its place.
+///
+/// @param line counted from 1, or 0 for the file as a whole
+/// @param key the path within a YAML file, such as `www.values[1]`; empty for other files
+/// @param reason like the key, it is shortened if it is long, because both may quote arbitrary text
+///   from the file
+/// @param group the same for problems that have one cause, and differ only in their places
+public record PlanProblem(String file, int line, String key, String reason, String group) {
+
+  private static final int MAX_CHARACTERS = 500;
+
+  public PlanProblem {
+    key = cut(key);
+    reason = cut(reason);
+  }
+
+  public PlanProblem(String file, int line, String key, String reason) {
+    this(file, line, key, reason, cut(reason));
+  }
+
+  public String place() {
+    return line > 0 ? file + ":" + line : file;
+  }
+
+  private static String cut(String text) {
+    return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "...";
+  }
+
+  @Override
+  public String toString() {
+    return place() + ": " + (key.isEmpty() ? "" : key + ": ") + reason;
+  }
+}

@@ -1,0 +1,85 @@
+package dev.holdfast.agents.planfile.problem;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+
+/// Collects remarks on plan files: things that were left out or look wrong, but do not make a file
+/// unusable. Files of octoDNS repeat the same options at hundreds of names, so equal remarks on one
+/// file are merged into one, which names the first place.
+public final class PlanRemarks {
+
+  static final int LIMIT = 1000;
+
+  private record Text(String file, String reason) {}
+
+  private static final class Places {
+
+    private final PlanProblem first;
+    private int more;
+
+    Places(PlanProblem first) {
+      this.first = first;
+    }
+
+    PlanProblem summary() {
+      return more == 0
+          ? first
+          : new PlanProblem(
+              first.file(),
+              first.line(),
+              first.key(),
+              "%s (and at %d more %s in this file)"
+                  .formatted(first.reason(), more, more == 1 ? "place" : "places"),
+              first.group());
+    }
+  }
+
+  private final SequencedMap<Text, Places> places = new LinkedHashMap<>();
+  private final List<PlanProblem> skipped = new ArrayList<>();
+  private long beyondLimit;
+
+  public void add(PlanProblem remark) {
+    Text text = new Text(remark.file(), remark.reason());
+    Places known = places.get(text);
+    if (known != null) {
+      known.more++;
+    } else if (places.size() < LIMIT) {
+      places.put(text, new Places(remark));
+    } else {
+      beyondLimit++;
+    }
+  }
+
+  /// Notes an entry that is left out for this problem. Each such entry is reported by itself.
+  public void addSkipped(PlanProblem problem) {
+    skipped.add(
+        new PlanProblem(
+            problem.file(),
+            problem.line(),
+            problem.key(),
+            "the name is skipped: " + problem.reason(),
+            problem.toString()));
+  }
+
+  public List<PlanProblem> all() {
+    List<PlanProblem> all = new ArrayList<>(places.values().stream().map(Places::summary).toList());
+    if (beyondLimit > 0) {
+      all.add(
+          new PlanProblem(
+              all.getLast().file(), 0, "", "%d more remarks are not shown".formatted(beyondLimit)));
+    }
+    all.addAll(skipped);
+    return all;
+  }
+
+  /// Remarks on one file.
+  public record OnFile(String file, Consumer<PlanProblem> all) {
+
+    public void add(int line, String key, String reason) {
+      all.accept(new PlanProblem(file, line, key, reason));
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package dev.holdfast.agents.planfile.record;
+
+import dev.holdfast.agents.planfile.contents.DynamicRecord;
+import dev.holdfast.agents.planfile.problem.PlanRemarks;
+import dev.holdfast.agents.planfile.yaml.Fields;
+import dev.holdfast.agents.planfile.yaml.YamlPath;
+import dev.holdfast.agents.planfile.yaml.YamlTree;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/// Reads octoDNS's `dynamic`: pools of addresses or names, their fallbacks, and the rules that name
+/// the first pool for each client.
+final class PoolReader {
+
+  static final String KEY = "dynamic";
+
+  /// octoDNS's limit.
+  static final int MAX_WEIGHT = 100;
+
+  private static final String POOLS = "pools";
+
+  private static final String VALUES = "values";
+  private static final String FALLBACK = "fallback";
+  private static final String VALUE = "value";
+  private static final String WEIGHT = "weight";
+  private static final String STATUS = "status";
+
+  private final Fields pools;
+  private final RecordSet lastResort;
+
+  private final ValueReader reader;
+
+  private PoolReader(Fields pools, RecordSet lastResort, ValueReader reader) {
+    this.pools = pools;
+    this.lastResort = lastResort;
+
+    this.reader = reader;
+  }
+
+  /// @param lastResort the record's own values
+  static DynamicRecord read(
+      DomainName owner, Fields record, RecordSet lastResort, ValueReader reader) {
+    boolean isOfNames = lastResort.type().equals(RecordType.CNAME);
+    if (!lastResort.type().isAddress() && !isOfNames) {
+      throw record.problem(KEY, "only records of type A, AAAA and CNAME can have pools");
+    }
+    Fields dynamic = record.child(KEY);
+    dynamic.allowOnly(List.of(POOLS, RuleReader.KEY), "'dynamic'");
+    HoldfastOptions own = HoldfastOptions.of(record);
+    HealthCheck.Options options = HealthCheckReader.read(owner, record, own, reader.remarks());
+    PoolReader pools = new PoolReader(dynamic.child(POOLS), lastResort, reader);
+    SequencedMap<String, Pool> all = new LinkedHashMap<>();
+    pools.pools.mapping().entries().keySet().forEach(name -> all.put(name, pools.pool(name)));
+    RuleReader.Rules stated = RuleReader.read(dynamic);
+    List<PooledSet.Rule> rules = new ArrayList<>();
+    for (RuleReader.Rule rule : stated.conditional()) {
+      rules.add(new PooledSet.Rule(rule.clients(), pools.chain(rule.fields(), all)));
+    }
+    List<Pool> chain = pools.chain(stated.catchAll(), all);
+    if (isOfNames) {
+      own.refuseCapacity();
+    }
+    PooledSet set = new PooledSet(lastResort, chain, own.policy(), rules, options);
+    all.values().removeAll(set.allPools());
+    all.keySet().forEach(pools::remarkUnused);
+    return DynamicRecord.of(source(record, reader.remarks()), owner, set);
+  }
+
+  /// The file, line and key of a record, for the planner's log.
+  static String source(Fields record, PlanRemarks.OnFile remarks) {
+    return remarks.file() + ":" + record.mapping().line() + ": " + record.key();
+  }
+
+  /// Returns the pool that the rule names, followed by its chain of fallbacks.
+  private List<Pool> chain(Fields rule, SequencedMap<String, Pool> all) {
+    List<Pool> chain = new ArrayList<>();
+    Fields from = rule;
+    String key = RuleReader.POOL;
+    String name = from.text(List.of(key));
+    do {
+      if (!all.containsKey(name)) {
+        throw from.problem(key, "there is no pool '%s'".formatted(name));
+      }
+      if (chain.contains(all.get(name))) {
+        throw from.problem(key, "the fallbacks lead back to pool '%s'".formatted(name));
+      }
+      chain.add(all.get(name));
+      from = pools.child(name);
+      key = FALLBACK;
+      name = from.text(key, "");
+    } while (!name.isEmpty());
+
+    return chain;
+  }
+
+  private void remarkUnused(String name) {
+    Fields pool = pools.child(name);
+    reader
+        .remarks()
+        .add(pool.mapping().line(), pool.key(), "the pool is not used: no rule leads to it");
+  }
+
+  private Pool pool(String name) {
+    Fields pool = pools.child(name);
+    pool.allowOnly(List.of(VALUES, FALLBACK), "a pool");
+    String key = YamlPath.below(pool.key(), VALUES);
+    List<Pool.Member> members = new ArrayList<>();
+    Set<Rdata> distinct = new HashSet<>();
+    for (YamlTree value : pool.required(VALUES).asList(key)) {
+      members.add(member(Fields.of(value, YamlPath.item(key, members.size()))));
+      distinct.add(members.getLast().value());
+    }
+    if (members.isEmpty()) {
+      throw pool.problem(VALUES, "the list is empty");
+    }
+    if (distinct.size() < members.size()) {
+      throw pool.problem(
+          VALUES,
+          lastResort.type().isAddress() ? "an address is given twice" : "a name is given twice");
+    }
+    return new Pool(name, members);
+  }
+
+  private Pool.Member member(Fields member) {
+    member.allowOnly(List.of(VALUE, WEIGHT, STATUS), "a value of a pool");
+    int weight = member.number(WEIGHT, 1, MAX_WEIGHT).orElse(1);
+    Rdata address = reader.read(member.required(VALUE), YamlPath.below(member.key(), VALUE));
+    return new Pool.Member(address, weight, status(member));
+  }
+
+  private static Pool.Status status(Fields member) {
+    String text = member.text(STATUS, "obey");
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "up" -> Pool.Status.UP;
+      case "down" -> Pool.Status.DOWN;
+      case "obey" -> Pool.Status.OBEY;
+      default ->
+          throw member.problem(
+              STATUS, "'%s' is not supported; write up, down or obey".formatted(text));
+    };
+  }
+}
