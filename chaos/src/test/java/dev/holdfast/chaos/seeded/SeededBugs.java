@@ -112,7 +112,7 @@ final class SeededBugs {
             Means.NONE,
             List.of(
                 edit(
-                    SERVER + "service/WatchStarter.java",
+                    SERVER + "read/WatchStarter.java",
                     "case Beginning.After(long revision) -> revision;",
                     "case Beginning.After(long revision) -> Math.max(revision,"
                         + " state.revision());"))),

@@ -20,6 +20,7 @@ import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.replica.FailedEntry;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.server.backend.BackendHistory;
 import dev.holdfast.server.call.AccessInterceptor;
 import dev.holdfast.server.call.Authentication;
 import dev.holdfast.server.call.CallLimits;
@@ -64,7 +65,6 @@ import dev.holdfast.server.overview.LostPlanners;
 import dev.holdfast.server.privatezone.PrivateZoneMonitor;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.refresh.Retirer;
-import dev.holdfast.server.service.BackendHistory;
 import dev.holdfast.server.service.Services;
 import dev.holdfast.server.signing.KeyManager;
 import dev.holdfast.server.signing.NodeKeys;
@@ -269,6 +269,7 @@ public final class Node implements AutoCloseable {
             config.cluster(),
             currentMembers,
             Version.TEXT,
+            Version.COMMIT,
             BOOKMARK_INTERVAL,
             calls::refused,
             calls::targetAnswered,

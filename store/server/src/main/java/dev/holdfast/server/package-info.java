@@ -2,11 +2,11 @@
 /// together.
 ///
 /// [dev.holdfast.server.Node] connects the packages: [dev.holdfast.server.config] reads the
-/// configuration, [dev.holdfast.server.call] and [dev.holdfast.server.service] answer calls,
-/// [dev.holdfast.server.translation] converts between messages and values,
-/// [dev.holdfast.server.watch] keeps recent changes for watches, and [dev.holdfast.server.metrics]
-/// and [dev.holdfast.server.http] report the node's state. [dev.holdfast.server.memory] returns
-/// memory after a load.
+/// configuration, [dev.holdfast.server.call] admits calls, [dev.holdfast.server.service] lists the
+/// services that answer them, [dev.holdfast.server.translation] converts between messages and
+/// values, [dev.holdfast.server.watch] keeps recent changes for watches, and
+/// [dev.holdfast.server.metrics] and [dev.holdfast.server.http] report the node's state.
+/// [dev.holdfast.server.memory] returns memory after a load.
 ///
 /// Invariant: a started node answers DNS until it is closed, even without the rest of its cluster;
 /// and a node that fails to start leaves no thread, port or file open.

@@ -14,7 +14,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.service.DefinitionFeed;
+import dev.holdfast.server.planner.DefinitionFeed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -18,7 +18,7 @@ import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.service.DefinitionFeed;
+import dev.holdfast.server.planner.DefinitionFeed;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;

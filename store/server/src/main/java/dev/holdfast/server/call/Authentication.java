@@ -8,7 +8,6 @@ import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.clock.StoreClock;
-import dev.holdfast.server.expiry.RecentCallers;
 import dev.holdfast.tls.PeerNames;
 import dev.holdfast.tls.ReloadingTls;
 import io.grpc.Metadata;
@@ -30,13 +29,18 @@ import javax.net.ssl.SSLSession;
 /// access control is enabled, only from the same machine.
 public final class Authentication {
 
+  /// Receives each certificate with which a caller has identified itself.
+  public interface CertificateLog {
+    void add(String caller, X509Certificate certificate, Instant now);
+  }
+
   private static final String CHECKED = "holdfast.checked";
 
   private final Optional<ReloadingTls> tls;
   private final String cluster;
   private final Supplier<Access> access;
   private final StoreClock clock;
-  private final RecentCallers callers;
+  private final CertificateLog callers;
 
   /// @param clock tokens expire by the store's time, and certificates by the machine's time of day
   public Authentication(
@@ -44,7 +48,7 @@ public final class Authentication {
       String cluster,
       Supplier<Access> access,
       StoreClock clock,
-      RecentCallers callers) {
+      CertificateLog callers) {
     this.callers = callers;
     this.tls = tls;
     this.cluster = cluster;

@@ -14,6 +14,9 @@
 /// Limits and connections are separate for each [dev.holdfast.server.call.Lane], so that bulk work
 /// cannot block repairs.
 ///
+/// Services use [WaitLimit] and [ResponseStream] to keep to the deadline and the speed of their
+/// caller, and [Peers] to call other members.
+///
 /// Invariant: each failed call ends with one of the failures of [dev.holdfast.contract.Failure],
 /// without a stack trace.
 package dev.holdfast.server.call;

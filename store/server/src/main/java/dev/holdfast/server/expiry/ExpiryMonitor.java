@@ -1,9 +1,9 @@
 package dev.holdfast.server.expiry;
 
 import dev.holdfast.replica.Replica;
+import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.config.NodeConfig;
-import dev.holdfast.server.signing.MemberReports;
 import dev.holdfast.tls.ReloadingTls;
 import dev.holdfast.v1.ExpiryKind;
 import dev.holdfast.v1.KnownCertificate;

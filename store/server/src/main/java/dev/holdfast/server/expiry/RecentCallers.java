@@ -1,5 +1,6 @@
 package dev.holdfast.server.expiry;
 
+import dev.holdfast.server.call.Authentication;
 import dev.holdfast.v1.ExpiryKind;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -10,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The certificates with which callers have identified themselves at this node, in limited memory.
-public final class RecentCallers {
+public final class RecentCallers implements Authentication.CertificateLog {
   static final int CERTIFICATES = 1_000;
 
   /// A caller that gets a new certificate for every job must not push out the others.
@@ -27,6 +28,7 @@ public final class RecentCallers {
   private final Map<Key, CertificateUse> uses = new ConcurrentHashMap<>();
 
   /// Notes a call. Of the calls with one certificate, only one in each second takes a lock.
+  @Override
   public void add(String caller, X509Certificate certificate, Instant now) {
     add(caller, Validity.of(certificate), now);
   }

@@ -1,5 +1,7 @@
 /// Explanations of DNS answers, in the sentences that both the command and the console show.
 ///
+/// [ExplainService] serves the explanations.
+///
 /// [dev.holdfast.server.explain.Route] follows a query with the lookup of the DNS server, and
 /// [dev.holdfast.server.explain.Explanation] collects the facts about each name on that route.
 ///

@@ -1,6 +1,6 @@
 package dev.holdfast.server.overview;
 
-import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.v1.ConcernKind;
 import dev.holdfast.v1.Severity;
 import dev.holdfast.v1.StatusResponse;

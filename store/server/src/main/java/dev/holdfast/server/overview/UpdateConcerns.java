@@ -3,7 +3,7 @@ package dev.holdfast.server.overview;
 import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_UPDATES;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
-import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.update.UpdateReports;
 import dev.holdfast.v1.LostAddress;
 import dev.holdfast.v1.RefusedUpdates;

@@ -8,25 +8,58 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.membership.Configuration;
+import dev.holdfast.server.backend.BackendHistory;
+import dev.holdfast.server.backend.BackendService;
 import dev.holdfast.server.call.Lanes;
+import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RequiredAccess;
+import dev.holdfast.server.change.Changes;
+import dev.holdfast.server.change.OutcomeService;
+import dev.holdfast.server.change.SecondaryLimits;
+import dev.holdfast.server.cluster.BackupService;
+import dev.holdfast.server.cluster.ClusterService;
+import dev.holdfast.server.cluster.MembershipService;
+import dev.holdfast.server.cluster.TrafficService;
 import dev.holdfast.server.config.HostPort;
+import dev.holdfast.server.control.AccessService;
+import dev.holdfast.server.control.ActionPreviews;
+import dev.holdfast.server.control.DrainService;
+import dev.holdfast.server.control.FreezeService;
+import dev.holdfast.server.control.GuardService;
+import dev.holdfast.server.control.OverrideService;
+import dev.holdfast.server.control.RollOutService;
 import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.expiry.ExpiryMonitor;
+import dev.holdfast.server.explain.ExplainService;
+import dev.holdfast.server.journal.AuditService;
 import dev.holdfast.server.journal.Journal;
 import dev.holdfast.server.journal.JournalPages;
 import dev.holdfast.server.journal.JournalReader;
 import dev.holdfast.server.overview.LostPlanners;
+import dev.holdfast.server.overview.OverviewService;
+import dev.holdfast.server.plan.CleanUpService;
+import dev.holdfast.server.plan.PlanService;
+import dev.holdfast.server.plan.TargetService;
+import dev.holdfast.server.planner.PlannerService;
+import dev.holdfast.server.planner.RetirementService;
+import dev.holdfast.server.planner.SourceService;
 import dev.holdfast.server.privatezone.PrivateZoneMonitor;
+import dev.holdfast.server.read.Reads;
+import dev.holdfast.server.read.ResponseHeaders;
+import dev.holdfast.server.read.WatchStarter;
+import dev.holdfast.server.refresh.ConditionService;
 import dev.holdfast.server.refresh.Refresher;
-import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.server.signing.KeyEncryption;
 import dev.holdfast.server.signing.OutsideParents;
+import dev.holdfast.server.signing.SigningService;
 import dev.holdfast.server.update.UpdateReports;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.server.watch.RecentChanges;
 import dev.holdfast.server.watch.WatchRegistry;
+import dev.holdfast.server.zone.RecordSetService;
+import dev.holdfast.server.zone.ZoneService;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
@@ -67,6 +100,7 @@ public final class Services {
   /// @param cluster the cluster's name
   /// @param members returns the current members
   /// @param version the version of this software
+  /// @param commit the commit of its sources
   /// @param bookmarkInterval how long a watch may be silent
   /// @param refusedRules receives the rule of every refusal
   /// @param targetDelays receives how long an outside target took to answer with a change
@@ -90,6 +124,7 @@ public final class Services {
       String cluster,
       Supplier<Configuration> members,
       String version,
+      String commit,
       Duration bookmarkInterval,
       Consumer<String> refusedRules,
       BiConsumer<String, Duration> targetDelays,
@@ -122,9 +157,14 @@ public final class Services {
     WatchStarter watches =
         new WatchStarter(replica, reads, node.changes(), node.watches(), node.bookmarkInterval());
     Collection<String> enactors = new ConcurrentLinkedQueue<>();
-    ClusterService cluster = new ClusterService(reads, node, enactors);
+    ClusterService cluster = new ClusterService(reads, statusParts(node), enactors);
     KeyEncryption encryption = new KeyEncryption(node.secret(), node::askMembers);
-    JournalPages journal = new JournalReader(node.journal(), () -> AuditService.otherMembers(node));
+    JournalPages journal =
+        new JournalReader(
+            node.journal(),
+            () ->
+                AuditService.otherMembers(
+                    replica.standing().node(), node.members().get(), node.peers()));
     return new Services(
         List.of(
             new ZoneService(changes, reads, headers, node.secondaries()),
@@ -133,14 +173,26 @@ public final class Services {
             new RecordSetService(changes, reads, headers, watches, node.places()),
             new PlanService(changes, reads, headers, watches, enactors, node.waiting()),
             new OverviewService(
-                reads, headers, node, cluster, new ActionPreviews(changes, reads, headers)),
+                reads,
+                headers,
+                overviewParts(node),
+                cluster,
+                new ActionPreviews(changes, reads, headers)),
             new CleanUpService(changes),
             new OverrideService(changes, reads, headers),
             new FreezeService(changes, reads, headers),
-            new DrainService(changes, reads, headers, node),
+            new DrainService(
+                changes,
+                reads,
+                headers,
+                node.replica(),
+                node.audit(),
+                node.waiting(),
+                node.bookmarkInterval()),
             new ConditionService(reads, headers, node.refresher()),
-            new TrafficService(node),
-            new ExplainService(reads, headers, journal, node),
+            new TrafficService(node.traffic(), node.replica(), node.members(), node.peers()),
+            new ExplainService(
+                reads, headers, journal, node.places(), node.catalog(), node.answersDns()),
             new RollOutService(changes, reads, headers),
             new RetirementService(changes, reads, headers),
             new SourceService(changes, reads, headers, node.waiting()),
@@ -157,6 +209,27 @@ public final class Services {
             new OutcomeService(reads, headers),
             cluster),
         reads);
+  }
+
+  private static ClusterService.NodeParts statusParts(Dependencies node) {
+    return new ClusterService.NodeParts(
+        node.replica(),
+        node.members(),
+        node.secret(),
+        node.version(),
+        node.commit(),
+        node.journal(),
+        node.privateZones(),
+        node.updates(),
+        node.dnsReplies(),
+        node.expiries(),
+        node.drift(),
+        node.zoneReplies());
+  }
+
+  private static OverviewService.NodeParts overviewParts(Dependencies node) {
+    return new OverviewService.NodeParts(
+        node.expiries(), node::askMembers, node.refresher(), node.waiting(), node.lostPlanners());
   }
 
   public List<BindableService> all() {

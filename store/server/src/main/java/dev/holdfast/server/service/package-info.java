@@ -1,9 +1,9 @@
-/// The gRPC services of the API, one class each, and the code that they share.
+/// The list of a node's gRPC services. [Services] builds them and assigns each method to a lane,
+/// and `MethodAccess` has the role that each method requires.
 ///
-/// [dev.holdfast.server.service.Changes] submits a change to the log and returns its outcome.
-/// [dev.holdfast.server.service.Reads] finds the state that a read is answered from. A method fails
-/// its call by throwing, and [dev.holdfast.server.call.FailureInterceptor] sends the status.
+/// Each service is one class in the package of its subject, such as `zone`, `plan` or `control`. It
+/// reads through the package `read`, and writes through the package `change`. A method fails its
+/// call by throwing, and [dev.holdfast.server.call.FailureInterceptor] sends the status.
 ///
-/// Invariants: a response is made from one immutable state; a request that cannot be read whole
-/// changes nothing; no method waits longer than its caller does.
+/// Invariants: only the node uses this package; no method waits longer than its caller does.
 package dev.holdfast.server.service;

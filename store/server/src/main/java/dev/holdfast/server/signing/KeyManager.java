@@ -19,8 +19,10 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.transfer.Secondaries;
+import dev.holdfast.server.translation.UnsignedServers;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeySteps;
 import dev.holdfast.signing.ParentView;
@@ -128,7 +130,7 @@ public final class KeyManager implements AutoCloseable {
 
   private KeyChange advance(State state, Zone zone, Signing signing) {
     Optional<String> laggard =
-        Propagation.withoutSignatures(state, zone)
+        UnsignedServers.withoutSignatures(state, zone)
             .or(() ->
                 propagation
                     .laggard(zone, signing.version(), this::members)

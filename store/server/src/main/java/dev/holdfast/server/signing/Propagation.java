@@ -4,16 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.transfer.Secondary;
-import dev.holdfast.outside.OutsideTarget;
-import dev.holdfast.outside.Targets;
-import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.ParentDs;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.signing.Signing;
-import dev.holdfast.signing.Stage;
+import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
-import dev.holdfast.zone.Zones;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +20,7 @@ import java.util.function.Supplier;
 
 /// Finds out whether all servers of a zone answer with a change. A node without a quorum and a
 /// secondary that cannot transfer both go on answering, so no fixed delay would be safe.
-public final class Propagation {
+final class Propagation {
 
   private record Step(DomainName zone, long revision) {}
 
@@ -51,37 +45,6 @@ public final class Propagation {
       Supplier<List<Secondary>> secondaries) {
     this.configured = configured;
     this.secondaries = secondaries;
-  }
-
-  /// Why a zone must not ask for its first DS yet: a server that never gets its signatures answers
-  /// for it. The store has no addresses of such servers, so it cannot ask them.
-  public static Optional<String> withoutSignatures(State state, Zone zone) {
-    Signing signing = zone.signing().orElseThrow();
-    if (signing.stage().kind() != Stage.Kind.STARTING) {
-      return Optional.empty();
-    }
-    if (ParentDs.isFollowed(state, zone.name())) {
-      return Optional.of(
-          "waiting for 'holdfast zone take-over', because the followed primary does not get the signatures of the nodes");
-    }
-    return targetWithoutSignatures(state.targets(), state.zones(), zone);
-  }
-
-  static Optional<String> targetWithoutSignatures(Targets targets, Zones zones, Zone zone) {
-    boolean isIgnored = zone.signing().orElseThrow().policy().ignoresTargets();
-    return targets.all().stream()
-        .filter(target -> !isIgnored && holdsNamesOf(target, zones, zone))
-        .findFirst()
-        .map(target ->
-            "outside target %s holds names of the zone, and gets no signatures. Forget the target, or run 'holdfast zone sign --ignore-targets' if no validating resolver asks it"
-                .formatted(target.name()));
-  }
-
-  private static boolean holdsNamesOf(OutsideTarget target, Zones zones, Zone zone) {
-    return target.holds().tailMap(zone.name(), true).keySet().stream()
-        .takeWhile(owner -> owner.isWithin(zone.name()))
-        .anyMatch(owner ->
-            zones.enclosing(owner).filter(it -> it.name().equals(zone.name())).isPresent());
   }
 
   /// A server that may still answer for `zone` from a state before `revision`, or empty if there is

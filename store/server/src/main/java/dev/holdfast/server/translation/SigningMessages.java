@@ -5,7 +5,6 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.signing.Propagation;
 import dev.holdfast.signing.AlgorithmRollover;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeyRole;
@@ -95,7 +94,7 @@ public final class SigningMessages {
   private String problem() {
     return steps.isRejected()
         ? REJECTED
-        : Propagation.withoutSignatures(state, zone).orElse(signing.problem());
+        : UnsignedServers.withoutSignatures(state, zone).orElse(signing.problem());
   }
 
   private List<String> warnings() {

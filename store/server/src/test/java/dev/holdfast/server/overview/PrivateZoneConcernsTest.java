@@ -2,7 +2,7 @@ package dev.holdfast.server.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.v1.StatusResponse;
 import java.util.List;
 import java.util.Map;

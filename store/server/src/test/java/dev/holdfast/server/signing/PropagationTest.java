@@ -9,6 +9,8 @@ import dev.holdfast.outside.Report;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
+import dev.holdfast.server.call.MemberReports;
+import dev.holdfast.server.translation.UnsignedServers;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeyRole;
 import dev.holdfast.signing.Signing;
@@ -72,7 +74,7 @@ class PropagationTest {
     Targets targets =
         Targets.NONE.with(OutsideTarget.unknown("bind").with(DomainName.of(name), report));
 
-    assertThat(Propagation.targetWithoutSignatures(targets, zones, zone).isPresent())
+    assertThat(UnsignedServers.targetWithoutSignatures(targets, zones, zone).isPresent())
         .isEqualTo(waits);
   }
 

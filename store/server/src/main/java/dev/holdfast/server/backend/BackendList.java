@@ -1,0 +1,83 @@
+package dev.holdfast.server.backend;
+
+import dev.holdfast.contract.Failure;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.read.ReadState;
+import dev.holdfast.server.translation.BackendVerdicts;
+import dev.holdfast.v1.Backend;
+import dev.holdfast.zone.Zone;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/// The backends of the whole store or of one zone, each with its verdict and its pools.
+final class BackendList {
+  private final State state;
+  private final Instant now;
+  private final BackendVerdicts verdicts;
+
+  BackendList(ReadState moment) {
+    this.state = moment.state();
+    this.now = moment.now();
+    this.verdicts = new BackendVerdicts(state, now);
+  }
+
+  Iterator<String> checksAfter(String check) {
+    return verdicts.checksAfter(check).iterator();
+  }
+
+  /// Finds the backend of each check. Definitions are read only where reports may omit a verdict.
+  Function<String, Optional<Backend.Builder>> ofStore(DefinedPools.Cache cache) {
+    return check -> {
+      boolean reportsSuffice =
+          state.backends().has(check, now) && state.verdicts().ballots(check).size() < 2;
+      SortedSet<String> pools =
+          new TreeSet<>(reportsSuffice ? Set.of() : cache.of(state.zones()).of(check));
+      Backend.Builder backend =
+          verdicts
+              .ballot(check, pools)
+              .map(ballot -> verdicts.message(check, ballot))
+              .orElseGet(() -> Backend.newBuilder().setCheck(check).setUnchecked(true));
+      pools.addAll(backend.getPoolsList());
+      return Optional.of(backend.clearPools().addAllPools(pools));
+    };
+  }
+
+  /// Finds the backends with a verdict in one zone, without the pools and planners of other zones.
+  Function<String, Optional<Backend.Builder>> ofZone(DomainName apex) {
+    Zone zone =
+        state
+            .zones()
+            .find(apex)
+            .orElseThrow(() ->
+                new Failure.NotFound(
+                        Rule.NO_SUCH_ZONE,
+                        "There is no zone %s; list the zones to see which exist".formatted(apex))
+                    .toException());
+    DefinedPools defined = new DefinedPools(List.of(zone));
+    return check -> {
+      SortedSet<String> all = new TreeSet<>(defined.of(check));
+      state.backends().results(check, now).values().forEach(it -> all.addAll(it.pools()));
+      List<String> pools =
+          all.stream().filter(it -> isIn(apex, it)).limit(Limits.POOLS_OF_BACKEND).toList();
+      return verdicts
+          .ballotOfPools(check, pools)
+          .map(ballot -> verdicts.message(check, ballot).clearPools().addAllPools(pools));
+    };
+  }
+
+  private boolean isIn(DomainName apex, String pool) {
+    return BackendVerdicts.owner(pool)
+        .flatMap(state.zones()::enclosing)
+        .filter(zone -> zone.name().equals(apex))
+        .isPresent();
+  }
+}

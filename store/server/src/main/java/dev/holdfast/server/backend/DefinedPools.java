@@ -1,0 +1,111 @@
+package dev.holdfast.server.backend;
+
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
+import java.lang.ref.SoftReference;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// The first pools that have each check, by the live definitions of some zones. Reports name only a
+/// few pools of a shared backend, and a verdict names none.
+final class DefinedPools {
+  private final Map<String, SortedSet<String>> byCheck = new HashMap<>();
+
+  /// Keeps the pools of the whole store while no definition changes, so that a list does not read
+  /// all names again for each of its pages.
+  static final class Cache {
+    private record Entry(Zones zones, DefinedPools pools) {}
+
+    /// The reference is soft, because it holds an old state.
+    private SoftReference<Entry> last = new SoftReference<>(null);
+
+    synchronized DefinedPools of(Zones zones) {
+      DefinedPools pools =
+          Optional.ofNullable(last.get())
+              .filter(it -> haveSameDefinitions(it.zones(), zones))
+              .map(Entry::pools)
+              .orElseGet(() -> new DefinedPools(zones.all()));
+      last = new SoftReference<>(new Entry(zones, pools));
+      return pools;
+    }
+
+    private static boolean haveSameDefinitions(Zones before, Zones after) {
+      AtomicBoolean same = new AtomicBoolean(true);
+      before
+          .byName()
+          .differences(
+              after.byName(),
+              (_, one, other) ->
+                  endpoints(one)
+                      .differences(
+                          endpoints(other),
+                          (_, was, is) -> {
+                            if (!definition(was).equals(definition(is))) {
+                              same.set(false);
+                            }
+                          }));
+      return same.get();
+    }
+
+    private static SortedTable<DomainName, Endpoint> endpoints(Optional<Zone> zone) {
+      return zone.map(Zone::endpoints).orElse(SortedTable.empty());
+    }
+
+    private static Definition definition(Optional<Endpoint> endpoint) {
+      return endpoint.map(it -> it.live().definition()).orElse(Definition.NONE);
+    }
+  }
+
+  DefinedPools(Iterable<Zone> zones) {
+    for (Zone zone : zones) {
+      Map<Definition, Integer> uses = new IdentityHashMap<>();
+      zone.endpoints()
+          .forEach((owner, endpoint) -> {
+            Definition definition = endpoint.live().definition();
+            if (uses.merge(definition, 1, Integer::sum) <= Limits.POOLS_OF_BACKEND) {
+              add(owner, definition);
+            }
+          });
+    }
+  }
+
+  private void add(DomainName owner, Definition definition) {
+    definition.aliases().forEach(alias -> add(alias.lookup(), owner + " ALIAS target"));
+    for (PooledSet set : definition.pooled()) {
+      Map<Rdata, HealthCheck> checks = set.checks();
+      for (Pool pool : set.allPools()) {
+        pool.values().stream()
+            .filter(checks::containsKey)
+            .forEach(value -> add(checks.get(value), owner + " " + set.type() + " " + pool.name()));
+      }
+    }
+  }
+
+  private void add(HealthCheck check, String pool) {
+    SortedSet<String> pools = byCheck.computeIfAbsent(check.key(), _ -> new TreeSet<>());
+    pools.add(pool);
+    if (pools.size() > Limits.POOLS_OF_BACKEND) {
+      pools.removeLast();
+    }
+  }
+
+  Set<String> of(String check) {
+    return byCheck.getOrDefault(check, Collections.emptySortedSet());
+  }
+}

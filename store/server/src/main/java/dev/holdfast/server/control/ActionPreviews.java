@@ -1,0 +1,161 @@
+package dev.holdfast.server.control;
+
+import dev.holdfast.contract.Limits;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.call.SerialExecutor;
+import dev.holdfast.server.change.Changes;
+import dev.holdfast.server.change.ValueWarnings;
+import dev.holdfast.server.change.WildcardWarnings;
+import dev.holdfast.server.effect.Act;
+import dev.holdfast.server.effect.ActionCommands;
+import dev.holdfast.server.effect.Effects;
+import dev.holdfast.server.effect.RollBackScope;
+import dev.holdfast.server.read.ReadState;
+import dev.holdfast.server.read.Reads;
+import dev.holdfast.server.read.ResponseHeaders;
+import dev.holdfast.server.refresh.RestoredBackends;
+import dev.holdfast.server.translation.DefinitionMessages;
+import dev.holdfast.server.translation.EndpointMessages;
+import dev.holdfast.server.translation.PlanRequests;
+import dev.holdfast.server.translation.Refusals;
+import dev.holdfast.server.translation.RollOutMessages;
+import dev.holdfast.server.zone.RecordSetService;
+import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.OperatorAction;
+import dev.holdfast.v1.PreviewActionResponse;
+import dev.holdfast.v1.PreviewRollBackResponse;
+import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.RollBackRequest;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Carries out the acts of operators on a copy of the state. Any node can do so, and nothing enters
+/// the log.
+public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders headers) {
+  private static final int REFUSALS_LISTED = 20;
+
+  public PreviewActionResponse of(OperatorAction action) {
+    ReadState moment = reads.at(ReadOptions.getDefaultInstance());
+    Act act = tried(ActionCommands.of(action, moment.state()), moment.state(), moment.now());
+    var response =
+        PreviewActionResponse.newBuilder()
+            .setHeader(headers.of(moment))
+            .addAllRefusals(refusals(act, REFUSALS_LISTED));
+    if (response.getRefusalsCount() > 0) {
+      return response.build();
+    }
+    Effects.Result result = Effects.of(act);
+    response
+        .getHeaderBuilder()
+        .setEffect(result.effect())
+        .addAllWarnings(warnings(act))
+        .addAllWarnings(ValueWarnings.of(putSets(action, act.outcome())))
+        .addAllWarnings(
+            WildcardWarnings.of(act.command(), act.before(), act.after(), act.caller()));
+    for (EndpointUpdate update : result.listed()) {
+      response
+          .addChangesBuilder()
+          .setBefore(message(update.before(), update.before().endpoint()))
+          .setAfter(message(update.before(), Optional.of(update.after())));
+    }
+    steeredZone(act.command())
+        .flatMap(act.after().zones()::find)
+        .ifPresent(
+            zone -> response.setRollout(RollOutMessages.zone(act.after(), zone, moment.now())));
+    return response.setChangedCount(result.effect().getChangedCount()).build();
+  }
+
+  /// A caller who may only read gets the roll-back of an operator with every role, as far as it may
+  /// read that.
+  public PreviewRollBackResponse of(RollBackRequest request) {
+    Command command = PlanRequests.rollBack(request);
+    ReadState moment = reads.at(ReadOptions.getDefaultInstance());
+    State state = moment.state();
+    boolean isPermitted = Permissions.judge(state, CallerInterceptor.name(), command).isEmpty();
+    Act trial = tried(command, isPermitted ? state : state.withoutAccess(), moment.now());
+    Act act =
+        new Act(
+            state, trial.after().with(state.access()), trial.caller(), command, trial.outcome());
+    var response =
+        PreviewRollBackResponse.newBuilder()
+            .setHeader(headers.of(moment))
+            .addAllRefusals(refusals(act, Limits.NAMES_PER_CALL));
+    RollBackScope.of(command, act.outcome(), act.after())
+        .ifPresent(scope -> response.setScope(scope.message(state, act.caller())));
+    if (response.getRefusalsCount() == 0) {
+      response.getHeaderBuilder().setEffect(Effects.of(act).effect()).addAllWarnings(warnings(act));
+    }
+    return response.build();
+  }
+
+  /// The leader refuses a command of a newer format before the state machine sees it, so a preview
+  /// has to as well.
+  private static Act tried(Command asked, State state, Instant now) {
+    SerialExecutor.pass();
+    int format = state.rules().format();
+    Command command = Formats.fitted(asked, format);
+    if (Formats.of(command) <= format) {
+      return Act.tried(state, CallerInterceptor.name(), command, now);
+    }
+    Refusal early =
+        new Refusal.FormatNotYet(
+            command.getClass().getSimpleName(),
+            Formats.of(command),
+            format,
+            "the leader raises it once every member knows it");
+    return new Act(state, state, CallerInterceptor.name(), command, Outcome.Refused.because(early));
+  }
+
+  private static List<dev.holdfast.v1.Refusal> refusals(Act act, int most) {
+    return act.outcome().refusals().stream()
+        .limit(most)
+        .map(it ->
+            Refusals.previewed(
+                Permissions.disclosed(it, act.command()), act.command(), act.before()))
+        .toList();
+  }
+
+  private List<String> warnings(Act act) {
+    return Stream.concat(
+            changes.warnings(act.command(), act.after()).stream(),
+            RestoredBackends.warnings(act.command(), act.outcome(), act.after(), act.caller())
+                .stream())
+        .toList();
+  }
+
+  private static List<dev.holdfast.v1.RecordSet> putSets(OperatorAction action, Outcome outcome) {
+    return outcome instanceof Outcome.Transacted made
+        ? RecordSetService.executed(action.getTransact(), made).getPutList()
+        : action.getPut().getRecordSetsList();
+  }
+
+  private static Optional<DomainName> steeredZone(Command command) {
+    return switch (command) {
+      case Command.ApproveStage it -> Optional.of(it.zone());
+      case Command.AbortRollOut it -> Optional.of(it.zone());
+      case Command.ResumeRollOut it -> Optional.of(it.zone());
+      case Command _ -> Optional.empty();
+    };
+  }
+
+  private static LiveEndpoint message(NameState name, Optional<Endpoint> endpoint) {
+    DomainName apex = name.zone().orElseThrow().name();
+    return endpoint
+        .map(it ->
+            DefinitionMessages.with(
+                EndpointMessages.live(apex, name.owner(), it.live()), it.live().definition()))
+        .orElseGet(() -> EndpointMessages.name(apex, name.owner()));
+  }
+}

@@ -1,0 +1,356 @@
+package dev.holdfast.server.planner;
+
+import dev.holdfast.access.Area;
+import dev.holdfast.access.Role;
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.Fence;
+import dev.holdfast.protocol.write.LiveDefinition;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.server.drift.DrainScopes;
+import dev.holdfast.server.translation.DefinitionMessages;
+import dev.holdfast.v1.DefinedName;
+import dev.holdfast.v1.FollowDefinitionsResponse;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Gives planners the definitions whose backends they have to check: those that are live, that wait
+/// in sealed plans, or that an abort would restore.
+///
+/// For each planner, the node remembers the state that it has last read. States share what is
+/// equal, so a call costs as much as has changed, and writes cost nothing. A planner whose state
+/// the node lacks gets all names again.
+public final class DefinitionFeed {
+  /// A page ends after the name with which it reaches this size in wire form.
+  private static final int PAGE_BYTES = 256 << 10;
+
+  private static final int MOST_REPORTED_ZONES = 20_000;
+
+  /// Twice the planners that may report at a time.
+  private static final long MOST_CURSORS = 2 * Limit.PLANNERS.usual();
+
+  /// @param zone the apex of the name's zone; the root if it is in none
+  /// @param definitions none if the name no longer needs checks
+  public record Defined(DomainName owner, DomainName zone, List<Definition> definitions) {}
+
+  /// See `FollowDefinitionsResponse`.
+  public record Page(
+      List<Defined> names,
+      List<DomainName> reportedZones,
+      String position,
+      boolean isFromStart,
+      boolean hasMore) {
+    FollowDefinitionsResponse.Builder message() {
+      var message =
+          FollowDefinitionsResponse.newBuilder()
+              .setPosition(position)
+              .setFromStart(isFromStart)
+              .setMore(hasMore);
+      reportedZones.forEach(zone -> message.addReportedZones(zone.toString()));
+      Map<Definition, Integer> indexes = new IdentityHashMap<>();
+      for (Defined name : names) {
+        var one =
+            DefinedName.newBuilder()
+                .setName(name.owner().toString())
+                .setZoneLabelCount(name.zone().labelCount());
+        for (Definition definition : name.definitions()) {
+          if (indexes.putIfAbsent(definition, indexes.size()) == null) {
+            message.addDefinitions(DefinitionMessages.message(definition));
+          }
+          one.addDefinitions(indexes.get(definition));
+        }
+        message.addNames(one);
+      }
+      return message;
+    }
+  }
+
+  /// The least recently used comes first. The references are soft, because the cursor of a planner
+  /// that has stopped holds an old state.
+  private final SequencedMap<Reporter, SoftReference<Cursor>> cursors = new LinkedHashMap<>();
+
+  /// @param position of the planner's previous page; empty at first
+  public Page read(State state, String caller, String planner, String position) {
+    Reporter reporter = new Reporter(planner, caller);
+    Optional<Cursor> known =
+        take(reporter).filter(it -> it.position.equals(position) && it.canReach(state));
+    Cursor cursor = known.orElseGet(() -> new Cursor(caller));
+    List<Defined> names = cursor.next(state);
+    Page page =
+        new Page(
+            names,
+            known.isEmpty() ? reportedZones(state, reporter) : List.of(),
+            cursor.position,
+            known.isEmpty(),
+            !cursor.unsent.isEmpty());
+    keep(reporter, cursor);
+    return page;
+  }
+
+  private synchronized Optional<Cursor> take(Reporter reporter) {
+    return Optional.ofNullable(cursors.remove(reporter)).map(SoftReference::get);
+  }
+
+  private synchronized void keep(Reporter reporter, Cursor cursor) {
+    cursors.put(reporter, new SoftReference<>(cursor));
+    if (cursors.size() > MOST_CURSORS) {
+      cursors.pollFirstEntry();
+    }
+  }
+
+  private static List<DomainName> reportedZones(State state, Reporter reporter) {
+    return Stream.ofNullable(state.planners().byKey().get(reporter.key()))
+        .flatMap(status -> status.zones().keySet().stream())
+        .limit(MOST_REPORTED_ZONES)
+        .toList();
+  }
+
+  /// How far one planner has read. One call uses it at a time.
+  private static final class Cursor {
+    private final String caller;
+    private final NavigableSet<DomainName> unsent = new TreeSet<>();
+    private final OutsideTargets targets = new OutsideTargets();
+    private State seen = State.EMPTY;
+    private String position = "";
+
+    /// Whether a name was left out because the caller lost its role in the middle of a list.
+    private boolean hasGap;
+
+    Cursor(String caller) {
+      this.caller = caller;
+    }
+
+    /// The list starts again if the caller has other roles, or has lost names to another zone. A
+    /// list that has begun is completed first, or frequent changes would keep it from ever ending.
+    boolean canReach(State state) {
+      return !unsent.isEmpty() || (!hasGap && hasSameRoles(state) && !losesNames(state));
+    }
+
+    private boolean hasSameRoles(State state) {
+      return seen.access() == state.access()
+          || DrainScopes.scopesOf(seen, caller, Role.PLANNER)
+              .equals(DrainScopes.scopesOf(state, caller, Role.PLANNER));
+    }
+
+    private boolean losesNames(State state) {
+      List<Area> apexes = new ArrayList<>();
+      if (seen.zones().apexes() != state.zones().apexes()) {
+        seen.zones()
+            .byName()
+            .differences(state.zones().byName(), (apex, _, _) -> apexes.add(new Area.Name(apex)));
+      }
+      return apexes.stream().anyMatch(apex -> mayPlan(seen, apex) && !mayPlan(state, apex));
+    }
+
+    List<Defined> next(State state) {
+      if (unsent.isEmpty()) {
+        moveTo(state);
+      }
+      position = UUID.randomUUID().toString();
+      List<Plan.Sealed> plans =
+          seen.plans().sealedNewestFirst().stream()
+              .filter(plan -> !plan.contents().intents().isEmpty())
+              .toList();
+      boolean plansEverywhere = mayPlan(seen, Area.store()) && mayPlan(state, Area.store());
+      Set<Definition> counted = Collections.newSetFromMap(new IdentityHashMap<>());
+      List<Defined> names = new ArrayList<>();
+      LiveDefinition inherited = new LiveDefinition(seen);
+      long bytes = 0;
+      while (bytes < PAGE_BYTES && !unsent.isEmpty()) {
+        DomainName owner = unsent.removeFirst();
+        if (plansEverywhere || maySend(state, new Area.Name(owner))) {
+          Defined name = defined(owner, plans, inherited);
+          names.add(name);
+          bytes += owner.wireLength();
+          for (Definition definition : name.definitions()) {
+            bytes += counted.add(definition) ? definition.octets() : 0;
+          }
+        }
+      }
+      return names;
+    }
+
+    private boolean maySend(State newest, Area name) {
+      if (!mayPlan(seen, name)) {
+        return false;
+      }
+      boolean isStillAllowed = newest == seen || mayPlan(newest, name);
+      hasGap |= !isStillAllowed;
+      return isStillAllowed;
+    }
+
+    private boolean mayPlan(State state, Area area) {
+      return Permissions.judge(state, caller, Role.PLANNER, area).isEmpty();
+    }
+
+    private Defined defined(DomainName owner, List<Plan.Sealed> plans, LiveDefinition inherited) {
+      NameState name = seen.zones().at(owner);
+      List<Definition> all = new ArrayList<>(List.of(name.definition(), inherited.onTrial(name)));
+      Optional.ofNullable(copies(name.zone()).get(owner))
+          .ifPresent(copy -> all.add(copy.definition()));
+      for (Plan.Sealed plan : plans) {
+        if (Fence.admits(plan.generation(), name)) {
+          all.add(plan.contents().intent(owner).definition());
+        }
+      }
+      all.replaceAll(it -> withoutInnerAliases(owner, it));
+      all.removeIf(Definition::isEmpty);
+      return new Defined(
+          owner,
+          name.zone().map(Zone::name).orElse(DomainName.ROOT),
+          all.size() < 2 ? all : all.stream().distinct().toList());
+    }
+
+    private Definition withoutInnerAliases(DomainName owner, Definition definition) {
+      Definition rest = definition;
+      for (Alias alias : definition.aliases()) {
+        if (!targets.isOutside(alias.target(), owner)) {
+          rest = rest.only(type -> !type.equals(alias.type()));
+        }
+      }
+      return rest;
+    }
+
+    private void moveTo(State state) {
+      State before = seen;
+      seen = state;
+      if (before.plans() != state.plans()) {
+        addPlansOnlyIn(before, state);
+        addPlansOnlyIn(state, before);
+      }
+      if (before.zones() != state.zones()) {
+        List<Plan.Sealed> plans = before.plans().sealedNewestFirst();
+        before
+            .zones()
+            .byName()
+            .differences(
+                state.zones().byName(),
+                (apex, was, is) -> {
+                  addChanges(was, is, plans);
+                  if (was.isPresent() != is.isPresent()) {
+                    addOfOuterZone(before, apex);
+                    addOfOuterZone(state, apex);
+                  }
+                  if (was.isEmpty()
+                      || is.isEmpty()
+                      || was.get().floor() != is.get().floor()
+                      || !was.get().floorsBelow().equals(is.get().floorsBelow())) {
+                    plans.forEach(plan -> addMovedWaiting(before, plan, apex));
+                  }
+                });
+        unsent.addAll(targets.moveTo(state.zones()));
+      }
+    }
+
+    /// Adds the names of the zone around `apex` that a zone at `apex` hides.
+    private void addOfOuterZone(State state, DomainName apex) {
+      Optional<Zone> outer = state.zones().zoneAbove(apex);
+      defining(endpoints(outer), apex, it -> it.live().definition()).forEach(unsent::add);
+      defining(copies(outer), apex, RollOut.Copy::definition).forEach(unsent::add);
+    }
+
+    /// Adds the names within `apex` that wait for `plan` in another zone than before, or no longer
+    /// wait.
+    private void addMovedWaiting(State before, Plan.Sealed plan, DomainName apex) {
+      defining(plan.contents().intents(), apex, Intent::definition)
+          .filter(owner ->
+              !waitsIn(plan, before.zones().at(owner))
+                  .equals(waitsIn(plan, seen.zones().at(owner))))
+          .forEach(unsent::add);
+    }
+
+    private static Optional<DomainName> waitsIn(Plan.Sealed plan, NameState name) {
+      return Optional.of(name.zone().map(Zone::name).orElse(DomainName.ROOT))
+          .filter(_ -> Fence.admits(plan.generation(), name));
+    }
+
+    /// The names at and below `apex` whose values have a definition.
+    private static <V> Stream<DomainName> defining(
+        SortedTable<DomainName, V> table, DomainName apex, Function<V, Definition> definition) {
+      return table.tailMap(apex, true).entrySet().stream()
+          .takeWhile(it -> it.getKey().isWithin(apex))
+          .filter(it -> !definition.apply(it.getValue()).isEmpty())
+          .map(Map.Entry::getKey);
+    }
+
+    /// Adds the names that wait for the plans which only `one` has sealed.
+    private void addPlansOnlyIn(State one, State other) {
+      for (Plan.Sealed plan : one.plans().sealedNewestFirst()) {
+        if (other.plans().find(plan.generation()).filter(Plan.Sealed.class::isInstance).isEmpty()) {
+          plan.contents()
+              .intents()
+              .forEach((owner, intent) -> {
+                if (!intent.definition().isEmpty()
+                    && Fence.admits(plan.generation(), one.zones().at(owner))) {
+                  unsent.add(owner);
+                }
+              });
+        }
+      }
+    }
+
+    private void addChanges(Optional<Zone> before, Optional<Zone> after, List<Plan.Sealed> plans) {
+      endpoints(before)
+          .differences(
+              endpoints(after),
+              (owner, was, is) -> {
+                // A higher fence ends the wait for older plans, even if the definition stays.
+                if (!definition(was).equals(definition(is))
+                    || fence(was) != fence(is)
+                        && plans.stream()
+                            .anyMatch(plan -> plan.contents().intents().containsKey(owner))) {
+                  unsent.add(owner);
+                }
+              });
+      copies(before)
+          .differences(
+              copies(after),
+              (owner, was, is) -> {
+                if (Stream.concat(was.stream(), is.stream())
+                    .anyMatch(copy -> !copy.definition().isEmpty())) {
+                  unsent.add(owner);
+                }
+              });
+    }
+
+    private static Definition definition(Optional<Endpoint> endpoint) {
+      return endpoint.isPresent() ? endpoint.get().live().definition() : Definition.NONE;
+    }
+
+    private static long fence(Optional<Endpoint> endpoint) {
+      return endpoint.isPresent() ? endpoint.get().live().fence() : 0;
+    }
+
+    private static SortedTable<DomainName, Endpoint> endpoints(Optional<Zone> zone) {
+      return zone.map(Zone::endpoints).orElse(SortedTable.empty());
+    }
+
+    private static SortedTable<DomainName, RollOut.Copy> copies(Optional<Zone> zone) {
+      return zone.flatMap(Zone::rollOut).map(RollOut::copies).orElse(SortedTable.empty());
+    }
+  }
+}

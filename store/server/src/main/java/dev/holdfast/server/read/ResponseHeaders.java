@@ -1,0 +1,40 @@
+package dev.holdfast.server.read;
+
+import dev.holdfast.replica.Committed;
+import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.Replica;
+import dev.holdfast.server.translation.Times;
+import dev.holdfast.v1.ResponseHeader;
+
+/// Builds the header of each response, which names the node and the revision that it answers from.
+public final class ResponseHeaders {
+
+  private final Replica replica;
+
+  public ResponseHeaders(Replica replica) {
+    this.replica = replica;
+  }
+
+  public ResponseHeader of(Committed committed) {
+    return here()
+        .setRevision(committed.reply().revision())
+        .setLogIndex(committed.index())
+        .setLogOffset(committed.offset())
+        .setRepeat(committed.reply().repeat())
+        .build();
+  }
+
+  public ResponseHeader of(ReadState moment) {
+    ResponseHeader.Builder header =
+        here().setRevision(moment.state().revision()).setLogIndex(moment.index());
+    moment.age().map(Times::message).ifPresent(header::setAge);
+    return header.build();
+  }
+
+  private ResponseHeader.Builder here() {
+    NodeStanding standing = replica.standing();
+    return ResponseHeader.newBuilder()
+        .setNodeId(standing.node())
+        .setLeaderId(standing.leader().orElse(""));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.holdfast.server.zone;
+
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.read.Lookups;
+import dev.holdfast.server.translation.Field;
+import dev.holdfast.server.translation.Names;
+import dev.holdfast.server.watch.WatchTarget;
+import dev.holdfast.v1.Selection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Selects endpoints for a list or a watch. Every condition that is set must match.
+record EndpointSelection(
+    Optional<DomainName> zone,
+    Optional<DomainName> under,
+    String namePrefix,
+    String namePart,
+    Set<DomainName> names) {
+
+  static EndpointSelection of(Selection selection) {
+    Field field = Field.of("selection");
+    return new EndpointSelection(
+        optional(field.child("zone"), selection.getZone()),
+        optional(field.child("under"), selection.getUnder()),
+        selection.getNamePrefix().toLowerCase(Locale.ROOT),
+        selection.getNamePart().toLowerCase(Locale.ROOT),
+        Set.copyOf(names(field.child("names"), selection.getNamesList())));
+  }
+
+  private static List<DomainName> names(Field field, List<String> texts) {
+    return texts.isEmpty() ? List.of() : Names.readDistinct(field, texts, 1);
+  }
+
+  private static Optional<DomainName> optional(Field field, String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(Names.read(field, text));
+  }
+
+  /// Fails if the zone does not exist: a watch of a mistyped zone would look like one without
+  /// changes.
+  EndpointSelection checkedAgainst(State state) {
+    zone.ifPresent(apex -> Lookups.zone(state, apex));
+    return this;
+  }
+
+  /// The watch targets that cover every match, by the most selective condition.
+  Set<WatchTarget> interests() {
+    if (!names.isEmpty()) {
+      return names.stream().map(WatchTarget.Owner::new).collect(Collectors.toUnmodifiableSet());
+    }
+    if (under.isPresent() && zone.map(apex -> under.get().isWithin(apex)).orElse(true)) {
+      return Set.of(new WatchTarget.Under(under.get()));
+    }
+    return Set.of(
+        zone.<WatchTarget>map(WatchTarget.InZone::new)
+            .orElseGet(() ->
+                namePrefix.isEmpty()
+                    ? new WatchTarget.Everything()
+                    : new WatchTarget.Prefix(namePrefix)));
+  }
+
+  boolean mayHold(DomainName apex) {
+    return zone.map(apex::equals).orElse(true);
+  }
+
+  boolean matches(DomainName apex, DomainName owner) {
+    return mayHold(apex)
+        && under.map(owner::isWithin).orElse(true)
+        && (names.isEmpty() || names.contains(owner))
+        && hasName(owner);
+  }
+
+  boolean hasName(DomainName owner) {
+    return owner.beginsWith(namePrefix) && owner.contains(namePart);
+  }
+}
