@@ -2,8 +2,8 @@ package dev.holdfast.spec;
 
 /// A run of the model checker with its expected result.
 ///
-/// @param configuration the name of a model in `spec/tla`, without `.cfg`; it begins with the name
-///   of its module
+/// @param configuration the name of a configuration in `spec/tla`; it begins with the name of its
+///   module
 public record Check(Set set, String configuration, Expectation expected) {
 
   /// How long a check takes. This decides how TLC is started, and which runs include the check.

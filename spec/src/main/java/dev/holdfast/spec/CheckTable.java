@@ -2,6 +2,7 @@ package dev.holdfast.spec;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Prints checks and their results as a table, with one line for each configuration. The widths of
@@ -34,7 +35,11 @@ public final class CheckTable {
     List<Check> byDefault = Checks.select(Checks.Extent.DEFAULT);
     StringBuilder text =
         new StringBuilder(table.listLine(NAME, "expected", "runs with", "what it shows"));
+    Optional<Check> firstLegacy = checks.stream().filter(Checks.legacy()::contains).findFirst();
     for (Check check : checks) {
+      if (firstLegacy.equals(Optional.of(check))) {
+        text.append("\nWith the planners or the data of earlier releases:\n");
+      }
       String option = check.set() == Check.Set.LONG ? "--all" : "--thorough";
       text.append(
           table.listLine(

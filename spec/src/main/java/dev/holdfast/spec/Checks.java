@@ -22,17 +22,12 @@ public final class Checks {
 
   /// All checks, in the order of the tables.
   public static List<Check> all() {
-    return Resources.SUBJECTS.stream().flatMap(subject -> of(subject).stream()).toList();
+    return Resources.checks().checks();
   }
 
-  /// The checks in one folder of `spec/tla`.
-  static List<Check> of(String subject) {
-    String file = subject + "/checks.txt";
-    try {
-      return CheckList.read(Resources.table(file));
-    } catch (IllegalArgumentException e) {
-      throw new CheckException(file + ", " + e.getMessage(), e);
-    }
+  /// The checks with the planners or the data of earlier releases. They are the last of [#all].
+  static List<Check> legacy() {
+    return Resources.checks().checksOf(Resources.checksFile(Resources.LEGACY));
   }
 
   public static List<Check> select(Extent extent) {
@@ -99,7 +94,8 @@ public final class Checks {
         .findFirst();
   }
 
-  /// The configurations that stand in for those which a release had, by the released name.
+  /// The configurations and modules that stand in for those which a release had, by the released
+  /// name.
   public static Map<String, String> replaced() {
     return Resources.table("replaced.txt")
         .lines()

@@ -1,7 +1,8 @@
 package dev.holdfast.spec;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,31 @@ import java.util.regex.Pattern;
 /// TLC silently accepts a value for a constant that no module declares, so misspelled constants
 /// must be reported here.
 record Configuration(List<String> constants, List<String> invariants, List<String> properties) {
+
+  static final String CONSTANTS = "CONSTANTS";
+
+  /// The keywords of TLC's sections, in the order in which [#text] writes them.
+  private static final List<String> SECTIONS =
+      List.of(
+          "SPECIFICATION",
+          "INIT",
+          "NEXT",
+          CONSTANTS,
+          "SYMMETRY",
+          "VIEW",
+          "CONSTRAINT",
+          "ACTION_CONSTRAINT",
+          "INVARIANTS",
+          "PROPERTIES",
+          "CHECK_DEADLOCK");
+
+  private static final Map<String, String> SYNONYMS =
+      Map.of(
+          "CONSTANT", CONSTANTS,
+          "CONSTRAINTS", "CONSTRAINT",
+          "ACTION_CONSTRAINTS", "ACTION_CONSTRAINT",
+          "INVARIANT", "INVARIANTS",
+          "PROPERTY", "PROPERTIES");
 
   private static final Pattern COMMENT = Pattern.compile("\\\\\\*.*|(?s:\\(\\*.*?\\*\\))");
   private static final Pattern TOKEN = Pattern.compile("\"[^\"]*\"|\\w+|<-|=|\\S");
@@ -22,34 +48,65 @@ record Configuration(List<String> constants, List<String> invariants, List<Strin
   }
 
   static Configuration read(String text) {
-    List<String> tokens =
-        TOKEN
-            .matcher(COMMENT.matcher(text).replaceAll(""))
-            .results()
-            .map(MatchResult::group)
-            .toList();
-    List<String> constants = new ArrayList<>();
-    List<String> invariants = new ArrayList<>();
-    List<String> properties = new ArrayList<>();
-    String section = "";
+    Map<String, String> settings = settings(text);
+    return new Configuration(
+        constantsOf(settings), names(settings, "INVARIANTS"), names(settings, "PROPERTIES"));
+  }
+
+  /// The text that follows each constant and each section's keyword, in the order of `text`. For
+  /// example, `MaxPlan` has `= 3`, and `INVARIANTS` has `TypeOK NeverEmpty`. Text that belongs to
+  /// no constant and no other section has the key [#CONSTANTS].
+  static Map<String, String> settings(String text) {
+    String plain = COMMENT.matcher(text).replaceAll("");
+    List<MatchResult> tokens = TOKEN.matcher(plain).results().toList();
+    Map<String, String> settings = new LinkedHashMap<>();
+    String key = CONSTANTS;
+    int end = 0;
     for (int i = 0; i < tokens.size(); i++) {
-      String token = tokens.get(i);
-      if (isKeyword(token)) {
-        section = token;
-        continue;
+      MatchResult token = tokens.get(i);
+      String word = SYNONYMS.getOrDefault(token.group(), token.group());
+      String next = i + 1 < tokens.size() ? tokens.get(i + 1).group() : "";
+      if (SECTIONS.contains(word) || next.equals("=") || next.equals("<-")) {
+        key = word;
+      } else {
+        settings.merge(key, plain.substring(end, token.end()), String::concat);
       }
-      switch (section) {
-        case "CONSTANT", "CONSTANTS" -> {
-          if (i + 1 < tokens.size() && List.of("=", "<-").contains(tokens.get(i + 1))) {
-            constants.add(token);
-          }
+      end = token.end();
+    }
+    settings.replaceAll((_, value) -> value.strip());
+    return settings;
+  }
+
+  /// The text of a `.cfg` file with these [settings][#settings]. Constants keep their order, which
+  /// decides the order of TLC's search, and thereby the counterexample that it finds.
+  static String text(Map<String, String> settings) {
+    StringBuilder text = new StringBuilder();
+    for (String section : SECTIONS) {
+      if (section.equals(CONSTANTS)) {
+        text.append("\nCONSTANTS\n");
+        for (String constant : constantsOf(settings)) {
+          text.append("    %s %s\n".formatted(constant, settings.get(constant)));
         }
-        case "INVARIANT", "INVARIANTS" -> invariants.add(token);
-        case "PROPERTY", "PROPERTIES" -> properties.add(token);
-        default -> {}
+        text.append('\n');
+      } else if (settings.containsKey(section)) {
+        List<String> names = names(settings, section);
+        String separator = names.size() == 1 ? " " : "\n    ";
+        text.append(section).append(separator).append(String.join(separator, names)).append('\n');
       }
     }
-    return new Configuration(constants, invariants, properties);
+    return text.toString();
+  }
+
+  private static List<String> constantsOf(Map<String, String> settings) {
+    return settings.keySet().stream().filter(key -> !SECTIONS.contains(key)).toList();
+  }
+
+  private static List<String> names(Map<String, String> settings, String section) {
+    return TOKEN
+        .matcher(settings.getOrDefault(section, ""))
+        .results()
+        .map(MatchResult::group)
+        .toList();
   }
 
   /// `text` with another value for one of its constants, and without its comments.
@@ -83,14 +140,5 @@ record Configuration(List<String> constants, List<String> invariants, List<Strin
       }
     }
     return -1;
-  }
-
-  private static boolean isKeyword(String token) {
-    return switch (token) {
-      case "CONSTANT", "CONSTANTS", "INVARIANT", "INVARIANTS", "PROPERTY", "PROPERTIES" -> true;
-      case "SPECIFICATION", "INIT", "NEXT", "SYMMETRY", "VIEW", "CHECK_DEADLOCK" -> true;
-      case "CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS" -> true;
-      default -> false;
-    };
   }
 }

@@ -13,27 +13,31 @@ import java.util.Optional;
 /// an edited file is checked without a build.
 public final class Resources {
 
+  /// The folder with the models of what only earlier releases need.
+  static final String LEGACY = "legacy";
+
   /// The folders of `spec/tla`, in the order in which their checks are listed.
-  static final List<String> SUBJECTS =
+  private static final List<String> SUBJECTS =
       List.of(
           "core",
-          "store",
           "wanted",
-          "guards",
-          "planner",
           "sources",
-          "variants",
-          "rollout",
           "undo",
+          "guards",
+          "store",
+          "planner",
           "targets",
           "signing",
           "consensus",
-          "conformance");
+          "conformance",
+          LEGACY);
 
   private static final Optional<Path> FOLDER =
       Optional.ofNullable(System.getenv("HOLDFAST_SPEC")).filter(it -> !it.isEmpty()).map(Path::of);
 
   private static final String ORIGIN = FOLDER.map(it -> it + " (HOLDFAST_SPEC)").orElse("the jar");
+
+  private static Optional<CheckList> checks = Optional.empty();
 
   private Resources() {}
 
@@ -47,9 +51,22 @@ public final class Resources {
     return inAnySubject(name + ".tla");
   }
 
-  /// The text of a configuration, whichever subject it belongs to.
+  /// The text of a configuration, whether a file has it or a table of checks derives it.
   public static Optional<String> model(String name) {
-    return inAnySubject("models/" + name + ".cfg");
+    return checks().configuration(name, file -> inAnySubject("models/" + file + ".cfg"));
+  }
+
+  /// The tables of all subjects, which are read once.
+  static synchronized CheckList checks() {
+    if (checks.isEmpty()) {
+      List<String> files = SUBJECTS.stream().map(Resources::checksFile).toList();
+      checks = Optional.of(new CheckList(files, Resources::table));
+    }
+    return checks.get();
+  }
+
+  static String checksFile(String subject) {
+    return subject + "/checks.txt";
   }
 
   /// @param file a path below `spec/tla`, such as `core/checks.txt`

@@ -49,6 +49,16 @@ class CheckTableTest {
         .containsPattern("Incident_compare_long +holds +--all +Comparing");
   }
 
+  @Test
+  void listsTheCurrentDesignFirstAndEarlierReleasesUnderAHeading() {
+    String heading = "\nWith the planners or the data of earlier releases:\n";
+
+    assertThat(CheckTable.list(Checks.all()))
+        .containsOnlyOnce(heading)
+        .containsSubsequence(
+            "shows\nCore ", "\nWanted ", "\nHead ", "\nAnyCaller ", heading, "\nFailBack ");
+  }
+
   private static CheckResult fence(Verdict verdict) {
     return new CheckResult(
         check("AnyCaller_bug_fence"), 12, Duration.ofMillis(512), verdict, Optional.empty());

@@ -24,15 +24,18 @@ class ChecksTest {
   private static final Path COMPARISONS = Path.of("src/test/java/dev/holdfast/spec/conformance");
 
   @Test
-  void theTableListsExactlyTheModels() throws IOException {
-    assertThat(Checks.all())
-        .extracting(Check::configuration)
-        .doesNotHaveDuplicates()
-        .containsExactlyInAnyOrderElementsOf(models());
+  void theTablesListEveryFile() throws IOException {
+    assertThat(files()).isNotEmpty().doesNotHaveDuplicates().isSubsetOf(models());
   }
 
   @Test
-  void everyModelStartsWithASentenceThatFitsOnOneLine() throws IOException {
+  void theModelsOfEarlierReleasesComeLastAndAreNoneOfTheMainOnes() {
+    assertThat(Checks.all()).endsWith(Checks.legacy().toArray(Check[]::new));
+    assertThat(Checks.select(Extent.DEFAULT)).doesNotContainAnyElementsOf(Checks.legacy());
+  }
+
+  @Test
+  void everyModelStartsWithASentenceThatFitsOnOneLine() {
     for (String model : models()) {
       assertThat(Sources.summary(model)).as(model).matches("[A-Z].{15,78}\\.");
     }
@@ -161,7 +164,7 @@ class ChecksTest {
   }
 
   @Test
-  void aReplacedNameHasNoModelAndLeadsToOne() throws IOException {
+  void aReplacedNameHasNoModelAndLeadsToOne() {
     assertThat(models())
         .containsAll(Checks.replaced().values())
         .doesNotContainAnyElementsOf(Checks.replaced().keySet());
@@ -234,7 +237,11 @@ class ChecksTest {
     return Checks.select(extent, name).stream().map(Check::configuration).toList();
   }
 
-  private static List<String> models() throws IOException {
+  private static List<String> models() {
+    return Checks.all().stream().map(Check::configuration).toList();
+  }
+
+  private static List<String> files() throws IOException {
     try (Stream<Path> files = Files.walk(SOURCES)) {
       return files
           .map(file -> file.getFileName().toString())

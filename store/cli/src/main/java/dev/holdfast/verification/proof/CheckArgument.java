@@ -7,9 +7,12 @@ import dev.holdfast.spec.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /// Finds out what to check when `holdfast check` gets the name of a file.
 final class CheckArgument {
+
+  private static final Pattern IN_CHECKOUT = Pattern.compile(".*/spec/(tla|models)/.+");
 
   private CheckArgument() {}
 
@@ -23,9 +26,9 @@ final class CheckArgument {
     Path file = Path.of(argument);
     String name = withoutEnding(file);
     boolean exists = Files.exists(file);
-    boolean mayBeOurs = exists ? Resources.contains(file) : file.getParent() == null;
+    boolean mayBeOurs = exists ? Resources.contains(file) : isInSpecification(file);
     boolean isKnown = (isModule ? Resources.module(name) : Resources.model(name)).isPresent();
-    if (mayBeOurs && isKnown) {
+    if (mayBeOurs && (isKnown || Checks.replaced().containsKey(name))) {
       return name;
     }
     if (!isModule) {
@@ -42,6 +45,14 @@ final class CheckArgument {
               .formatted(file, configuration.getFileName()));
     }
     return configuration.toString();
+  }
+
+  /// Whether a path that does not exist means a part of the specification. Most configurations are
+  /// rows of a table, and earlier releases had their files in other folders. A missing file
+  /// anywhere else is the user's own, and the built-in one must not be checked in its place.
+  private static boolean isInSpecification(Path file) {
+    return file.getParent() == null
+        || IN_CHECKOUT.matcher(file.toAbsolutePath().normalize().toString()).matches();
   }
 
   /// Whether this resolved argument is a configuration for which no table has an expected result.

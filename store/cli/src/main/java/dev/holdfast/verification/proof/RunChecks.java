@@ -119,7 +119,7 @@ public final class RunChecks implements Callable<Integer> {
       names = "--export",
       paramLabel = "FOLDER",
       description =
-          "Write all configurations and their modules into this folder, where you can change and check them.")
+          "Write all configurations as .cfg files into this folder, together with their modules. You can change them there, and check them with this command or with TLC itself.")
   private Optional<Path> export = Optional.empty();
 
   @Override
