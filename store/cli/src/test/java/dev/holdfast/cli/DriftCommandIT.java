@@ -38,7 +38,7 @@ class DriftCommandIT {
     assertThat(SharedNode.done("drift", ZONE).out())
         .containsPattern("zone drift.test. +\\S+Z +error in a file +- +drift-1 +drift.test.yaml:3")
         .containsPattern("n0.drift.test. +\\S+Z +changed by hand")
-        .contains("no type AAA", "holdfast records give-back NAME")
+        .contains("no type AAA", "holdfast records give-back n0.drift.test.")
         .containsPattern("drift-1 \\(bob\\) +reporting +\\S+Z +drift.test.");
     assertThat(SharedNode.done("drift", ZONE, "--output", "json").out())
         .contains("\"cause\": \"DRIFT_CAUSE_FILE_ERROR\"", "\"wholeZone\": true");
@@ -56,7 +56,8 @@ class DriftCommandIT {
     report("bob", "", 0);
     assertThat(SharedNode.done("drift", ZONE, "--check").out())
         .startsWith("All names are as their planners want.");
-    assertThat(SharedNode.done("status").out()).doesNotContainIgnoringCase("drift");
+    assertThat(SharedNode.done("status").out().split("For details")[0])
+        .doesNotContainIgnoringCase("drift");
 
     report("bob", "", 1);
     assertThat(SharedNode.run("drift", ZONE, "--check").exitCode()).isOne();

@@ -89,7 +89,7 @@ class ManyZonesIT {
 
     Cli shown = SharedNode.done("zone", "import", file, "--replace", "--dry-run");
     assertThat(shown.out())
-        .contains("- 300 A 192.0.2.2", "+ 300 A 192.0.2.3", "- 300 TXT \"gone\"", "1 retired");
+        .contains("- 300 A 192.0.2.2", "+ 300 A 192.0.2.3", "- 300 TXT \"gone\"", "1 deleted");
     assertThat(live("whole.test.")).isEqualTo(before);
 
     Cli imported = SharedNode.done("zone", "import", file);
@@ -101,11 +101,11 @@ class ManyZonesIT {
     Cli late = SharedNode.run("zone", "import", file, "--replace", "--unchanged-since", revision);
     assertThat(late.exitCode()).isEqualTo(1);
     assertThat(late.err())
-        .contains("old.whole.test. would be retired, but was changed at revision");
+        .contains("old.whole.test. would be deleted, but was changed at revision");
     assertThat(live("whole.test.")).contains("wanted");
 
     assertThat(SharedNode.done("zone", "import", file, "--replace").out())
-        .contains("1 endpoint retired");
+        .contains("1 endpoint deleted");
     assertThat(live("whole.test.")).doesNotContain("old");
   }
 

@@ -1,17 +1,21 @@
 package dev.holdfast.cli;
 
 import dev.holdfast.cli.bench.RunBench;
+import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.PrintableWriter;
 import dev.holdfast.cli.console.ReaderGoneException;
 import dev.holdfast.cli.console.StandardOutput;
+import dev.holdfast.server.translation.Advice;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -34,6 +38,8 @@ final class CommandLines {
   /// Each command that changes something in steps has one of these options.
   private static final Set<String> CHANGING =
       Set.of("--reason", "--yes", "--detach", "--grace", "--leap");
+
+  private static final Pattern DNS_NAME = Pattern.compile("[\\w*][\\w.-]*\\.([a-zA-Z][\\w-]*)?");
 
   private CommandLines() {}
 
@@ -147,6 +153,7 @@ final class CommandLines {
     if (misuse instanceof UnmatchedArgumentException || runs) {
       err.println(sentence(misuse));
       suggest(misuse, err);
+      adviceForName(misuse).ifPresent(err::println);
       err.printf("See '%s --help'.%n", command.getCommandSpec().qualifiedName());
     } else {
       command.usage(err, Ansi.OFF);
@@ -172,6 +179,22 @@ final class CommandLines {
     } else {
       err.printf("Did you mean: %s?%n", String.join(" or ", below));
     }
+  }
+
+  /// The commands to use instead, if the wrong argument looks like a DNS name.
+  private static Optional<String> adviceForName(ParameterException misuse) {
+    if (!(misuse.getCommandLine().getCommand() instanceof ClusterCommand command)) {
+      return Optional.empty();
+    }
+    Stream<String> wrong =
+        misuse instanceof UnmatchedArgumentException it
+            ? it.getUnmatched().stream()
+            : Stream.ofNullable(misuse.getValue());
+    return wrong
+        .filter(DNS_NAME.asMatchPredicate())
+        .findFirst()
+        .flatMap(
+            name -> command.adviceForName().map(text -> Advice.of(text).with("NAME", name).text()));
   }
 
   private static String sentence(ParameterException misuse) {

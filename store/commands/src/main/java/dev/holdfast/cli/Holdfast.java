@@ -54,6 +54,7 @@ import picocli.CommandLine.ScopeType;
     versionProvider = Version.class,
     footer = {
       "  holdfast up",
+      "  holdfast status",
       "  holdfast zone import eu.example.zone",
       "  holdfast plan submit plans/ --enact",
       "",
@@ -117,7 +118,7 @@ final class Holdfast {
                 SourceCommands.class,
                 TargetCommands.class)),
         new Task(
-            "See what is going on",
+            "See what is going on (start with status)",
             List.of(
                 Status.class,
                 Explain.class,

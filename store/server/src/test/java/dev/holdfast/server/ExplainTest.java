@@ -239,7 +239,7 @@ class ExplainTest {
             "by tester at T: new disks.",
             "a freeze holds it back",
             "by tester at T: looking into it.",
-            "next: Fail-over goes on after 'holdfast unfreeze'");
+            "next: Fail-over goes on when the freeze ends");
   }
 
   @Test

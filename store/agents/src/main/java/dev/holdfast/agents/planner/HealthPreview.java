@@ -4,6 +4,7 @@ import dev.holdfast.agents.planfile.contents.DynamicRecord;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.protocol.selection.Selection;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.v1.Backend;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -39,9 +41,14 @@ public final class HealthPreview {
 
   /// The record sets that the backend's health decides over, a line each. Empty if it is not in the
   /// plan files.
-  public List<String> afterChangeOf(Backend backend) {
+  ///
+  /// @param isShown whether all backends of a name are known, which a correct preview needs
+  public List<String> afterChangeOf(Backend backend, Predicate<DomainName> isShown) {
     List<String> lines = new ArrayList<>();
     for (DynamicRecord record : byCheck.getOrDefault(backend.getCheck(), List.of())) {
+      if (!isShown.test(record.owner())) {
+        continue;
+      }
       for (Alias alias : record.definition().aliases()) {
         if (alias.lookup().key().equals(backend.getCheck())) {
           lines.add(

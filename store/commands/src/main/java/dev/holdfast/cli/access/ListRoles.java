@@ -8,6 +8,7 @@ import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.AccessClient;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.ListRolesResponse;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /// Lists who has which role.
@@ -46,5 +47,11 @@ final class ListRoles extends ClusterCommand {
                 Times.print(granted.getGrantedAt()),
                 granted.getReason()));
     return enabled + System.lineSeparator() + table;
+  }
+
+  @Override
+  public Optional<String> adviceForName() {
+    return Optional.of(
+        "The list covers all zones. Its column OVER has the zone or suffix of each role.");
   }
 }

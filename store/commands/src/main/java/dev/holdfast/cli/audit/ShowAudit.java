@@ -3,6 +3,7 @@ package dev.holdfast.cli.audit;
 import com.google.protobuf.Timestamp;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ZoneOrName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
@@ -55,12 +56,19 @@ public final class ShowAudit extends ClusterCommand {
   private Optional<String> name = Optional.empty();
 
   @Option(
+      names = "--under",
+      paramLabel = "NAME",
+      description =
+          "Show only the commands at and below this name, such as a zone. You need the role reader for the whole store.")
+  private Optional<String> under = Optional.empty();
+
+  @Option(
       names = "--since",
       paramLabel = "SEQUENCE|TIME",
       converter = Since.class,
       description =
           "Where to start: after a sequence number (1042), some time ago (1h30m), or at a"
-              + " point in time (2026-01-31T12:00:00Z). Default: at the oldest entry with NAME or"
+              + " point in time (2026-01-31T12:00:00Z). Default: at the oldest entry with NAME, --under or"
               + " --until, and otherwise 10 000 entries before the end.")
   private StreamAuditRequest since = StreamAuditRequest.getDefaultInstance();
 
@@ -99,10 +107,12 @@ public final class ShowAudit extends ClusterCommand {
     try {
       position = start(client, console);
       printToEnd(client, console);
+      name.ifPresent(
+          it -> ZoneOrName.noteIfApex(client, console, it, reading.message(), "--under"));
       hasCaughtUp = true;
       follow(client, console);
     } catch (BrokenException broken) {
-      if (broken.code() != Status.Code.UNIMPLEMENTED || name.isPresent() || until.isPresent()) {
+      if (broken.code() != Status.Code.UNIMPLEMENTED || hasNames() || until.isPresent()) {
         throw broken;
       }
       printAuditLog(client, console);
@@ -110,10 +120,15 @@ public final class ShowAudit extends ClusterCommand {
     return ExitCode.DONE;
   }
 
+  private boolean hasNames() {
+    return name.isPresent() || under.isPresent();
+  }
+
   private ReadJournalRequest.Builder request() {
     ReadJournalRequest.Builder request =
         ReadJournalRequest.newBuilder().setRead(reading.message()).setLimit(Limits.PAGE_SIZE_MAX);
     name.ifPresent(request::addNames);
+    under.ifPresent(request::setUnder);
     until.ifPresent(request::setUntil);
     return since.hasSince() ? request.setSince(since.getSince()) : request;
   }
@@ -121,7 +136,7 @@ public final class ShowAudit extends ClusterCommand {
   /// Without any condition, the start is that of the audit log, because the journal may have
   /// millions of entries.
   private long start(HoldfastClient client, Console console) throws InterruptedException {
-    if (since.hasAfterSequence() || since.hasSince() || name.isPresent() || until.isPresent()) {
+    if (since.hasAfterSequence() || since.hasSince() || hasNames() || until.isPresent()) {
       return since.getAfterSequence();
     }
     try (Watch<StreamAuditResponse> watch =
@@ -185,7 +200,7 @@ public final class ShowAudit extends ClusterCommand {
 
   /// A program that collects all entries must not miss a gap, so the command fails for it.
   private void print(JournalGap gap, Console console) {
-    boolean isCollecting = name.isEmpty() && (since.hasAfterSequence() || hasCaughtUp);
+    boolean isCollecting = !hasNames() && (since.hasAfterSequence() || hasCaughtUp);
     if (isCollecting && gap.getCause() != JournalGap.Cause.CAUSE_RESTORED) {
       throw CommandException.refused(
           "%s Continue with --since %d.".formatted(AuditText.of(gap), gap.getLastSequence()));

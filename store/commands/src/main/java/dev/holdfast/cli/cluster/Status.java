@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = {
-      "Shows whether each node answers, which node is the leader, and how far each has" + " come.",
-      "It then lists what runs out, and what needs attention, the gravest first, as the console does."
+      "Shows what needs attention, and which command to run next. Start here.",
+      "It lists the nodes, the certificates and keys that run out, and then the problems, the gravest first. For details, it leads to 'conditions' (what clients get), 'drift' (what differs from the plan files) and 'health' (why a backend is down)."
           + " The exit code is 3 if no node answers,"
           + " and otherwise 0. With --output json, it prints one line for each node that"
           + " answers."
@@ -88,6 +88,7 @@ public final class Status extends ClusterCommand {
                   overview,
                   allExpiries ? expiries : ExpiryText.firstOfEachKind(expiries),
                   hash));
+      console.out().println(details(overview.filter(GetOverviewResponse::getPartial).isPresent()));
     }
     console.out().flush();
     if (members.stream().anyMatch(NodeReport.Silent.class::isInstance)) {
@@ -97,6 +98,20 @@ public final class Status extends ClusterCommand {
         console.note(
             "%s does not answer, and no member has that address".formatted(stranger.address())));
     return check && !Quorum.of(reports).isLed() ? ExitCode.UNREACHABLE : ExitCode.DONE;
+  }
+
+  /// The commands that lead on from here.
+  private String details(boolean needsZone) {
+    return """
+
+    For details, %1$s:
+      Which names lack healthy backends?       holdfast conditions%2$s
+      Which names differ from the plan files?  holdfast drift%2$s
+      Which backends are down, and why?        holdfast health%2$s\
+    """
+        .formatted(
+            needsZone ? "add one of your zones to these commands" : "also of one zone or name",
+            connection());
   }
 
   /// Asks the node that has come furthest.
@@ -140,5 +155,11 @@ public final class Status extends ClusterCommand {
         .map(NodeReport.Silent.class::cast)
         .map(silent -> "%s does not answer: %s".formatted(silent.address(), silent.trouble()))
         .collect(Collectors.joining("\n"));
+  }
+
+  @Override
+  public Optional<String> adviceForName() {
+    return Optional.of(
+        "The status covers the whole cluster. For a zone or a name, run 'holdfast conditions NAME', 'holdfast drift NAME' or 'holdfast health NAME'.");
   }
 }

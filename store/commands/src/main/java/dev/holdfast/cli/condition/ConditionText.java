@@ -2,6 +2,7 @@ package dev.holdfast.cli.condition;
 
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.v1.ConditionCount;
 import dev.holdfast.v1.ConditionKind;
 import dev.holdfast.v1.DriftSummary;
@@ -107,7 +108,9 @@ public final class ConditionText {
                 .formatted(
                     alike.getFirst().getName(),
                     alike.size() == 1 ? "" : " and %d more".formatted(alike.size() - 1),
-                    alike.getFirst().getNextStep()));
+                    Advice.of(alike.getFirst().getNextStep())
+                        .with("NAME", alike.getFirst().getName())
+                        .text()));
   }
 
   /// Types and rules are named only if their steps differ.

@@ -2,11 +2,13 @@ package dev.holdfast.cli.condition;
 
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ZoneOrName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.v1.ConditionCount;
 import dev.holdfast.v1.ListConditionsRequest;
 import dev.holdfast.v1.ListConditionsResponse;
@@ -23,8 +25,8 @@ import picocli.CommandLine.Parameters;
     name = "conditions",
     description = {
       "Shows which names answer with dead or drained backends, or have failed over.",
-      "Without NAME, it lists all names with pools or an ALIAS whose condition is not normal, the"
-          + " worst first, and those whose pools were replaced by hand. For each name, it shows the state of each value, the step that selects the answer, and why the name has no"
+      "Without a name, it lists all names with pools or an ALIAS whose condition is not normal, the"
+          + " worst first, and those whose pools were replaced by hand. For each name, it shows the state of each backend, the step that selects the answer, and why the name has no"
           + " better answer."
     },
     footer = {
@@ -35,9 +37,10 @@ import picocli.CommandLine.Parameters;
 public final class ShowConditions extends ClusterCommand {
 
   @Parameters(
-      paramLabel = "NAME",
+      paramLabel = "ZONE|NAME",
       arity = "0..*",
-      description = "Show this name, also if it is normal.")
+      description =
+          "Show this name, also if it is normal. A single zone works like --zone, unless its apex has pools or an ALIAS.")
   private List<String> names = new ArrayList<>();
 
   @Option(names = "--zone", paramLabel = "ZONE", description = "List only names of this zone.")
@@ -62,7 +65,7 @@ public final class ShowConditions extends ClusterCommand {
     if (limit < 1) {
       throw CommandException.usage("--limit is %d; give at least 1.".formatted(limit));
     }
-    ListConditionsResponse.Builder list = page(client, "", limit).toBuilder();
+    ListConditionsResponse.Builder list = firstPage(client, console).toBuilder();
     while (!list.getNextPageToken().isEmpty() && list.getNamesCount() < limit) {
       ListConditionsResponse next =
           page(client, list.getNextPageToken(), limit - list.getNamesCount());
@@ -82,13 +85,33 @@ public final class ShowConditions extends ClusterCommand {
     }
     if (all < names.size()) {
       console.note(
-          "The store has neither pools nor an ALIAS for %d of the names. 'holdfast records get NAME' shows their records."
-              .formatted(names.size() - all));
+          Advice.of(
+                  "The store has neither pools nor an ALIAS for %d of the names. 'holdfast explain NAME' shows where an answer comes from."
+                      .formatted(names.size() - all))
+              .with("NAME", names.size() == 1 ? names.getFirst() : "")
+              .text());
       return ExitCode.REFUSED;
     }
     return check && ConditionText.needsAttention(list.getCountsList())
         ? ExitCode.REFUSED
         : ExitCode.DONE;
+  }
+
+  /// Takes a single name as a zone, if it is one and has no condition of its own.
+  private ListConditionsResponse firstPage(HoldfastClient client, Console console) {
+    ListConditionsResponse page = page(client, "", limit);
+    if (names.size() != 1 || !zone.isEmpty()) {
+      return page;
+    }
+    if (page.getNamesCount() > 0) {
+      ZoneOrName.noteIfApex(client, console, names.getFirst(), reading.message(), "--zone");
+    } else if (ZoneOrName.find(client, names.getFirst(), reading.message())
+        .filter(ZoneOrName::isZone)
+        .isPresent()) {
+      zone = names.removeFirst();
+      return page(client, "", limit);
+    }
+    return page;
   }
 
   private ListConditionsResponse page(HoldfastClient client, String token, int size) {

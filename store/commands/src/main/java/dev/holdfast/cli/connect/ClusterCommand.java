@@ -6,12 +6,16 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.OutputFormat;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.NotFoundException;
 import dev.holdfast.client.OutcomeUnknownException;
 import dev.holdfast.client.UnreachableException;
 import dev.holdfast.server.config.InvalidConfigException;
 import dev.holdfast.server.config.TracingConfig;
 import dev.holdfast.server.tracing.Tracing;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.tls.TlsProbe;
+import dev.holdfast.v1.Consistency;
+import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.StatusRequest;
 import io.grpc.ClientInterceptor;
 import java.io.IOException;
@@ -22,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,7 +61,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
     ResponseNotes notes = new ResponseNotes(console);
     try (Tracing tracing = tracing();
         HoldfastClient client = cluster.connect(servers, interceptors(tracing, notes))) {
-      ExitCode code = run(client, console);
+      ExitCode code = runNamingZone(client, console);
       notes.printAge();
       return code.code();
     } catch (UnreachableException unreachable) {
@@ -69,6 +74,51 @@ public abstract class ClusterCommand implements Callable<Integer> {
       withoutLeader().ifPresent(console::note);
       throw unknown;
     }
+  }
+
+  /// If the user has given a name where a zone belongs, the error names the zone of that name.
+  private ExitCode runNamingZone(HoldfastClient client, Console console) throws Exception {
+    try {
+      return run(client, console);
+    } catch (NotFoundException missing) {
+      if (!missing.rule().equals("no-such-zone")) {
+        throw missing;
+      }
+      ReadOptions local =
+          ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL).build();
+      ZoneOrName given =
+          spec.args().stream()
+              .filter(argument -> argument.paramLabel().startsWith("ZONE"))
+              .flatMap(argument -> argument.stringValues().stream())
+              .filter(typed -> !typed.isEmpty())
+              .flatMap(typed -> ZoneOrName.find(client, typed, local).stream())
+              .filter(it -> !it.isZone())
+              .findFirst()
+              .orElseThrow(() -> missing);
+      throw new CommandException(
+          ExitCode.REFUSED,
+          "There is no zone %s, and this command needs a zone. That name is in zone %s"
+              .formatted(given.name(), given.zone()),
+          missing);
+    }
+  }
+
+  /// For a command that takes no DNS name: a sentence with the commands that do, for [Advice].
+  public Optional<String> adviceForName() {
+    return Optional.empty();
+  }
+
+  /// The options with which the user has selected the cluster and the credentials, each after a
+  /// space, for a suggested command.
+  protected final String connection() {
+    return Stream.of("--server", "--data", "--ca", "--cert", "--key", "--token-file", "--caller")
+        .map(spec::findOption)
+        .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+        .map(option ->
+            Advice.of(" " + option.longestName() + " VALUE")
+                .with("VALUE", String.join(",", option.originalStringValues()))
+                .text())
+        .collect(Collectors.joining());
   }
 
   private static List<ClientInterceptor> interceptors(Tracing tracing, ResponseNotes notes) {

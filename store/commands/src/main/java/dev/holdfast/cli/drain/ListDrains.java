@@ -62,4 +62,10 @@ public final class ListDrains extends ClusterCommand {
         () -> drains.isEmpty() ? "Nothing is drained." : DrainText.table(drains));
     return ExitCode.DONE;
   }
+
+  @Override
+  public Optional<String> adviceForName() {
+    return Optional.of(
+        "'holdfast conditions NAME' shows the drained backends of a zone or a name.");
+  }
 }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "drain",
     description = {
-      "Takes the addresses of a site, a load balancer or one server out of all pools.",
+      "Takes the addresses of a site, a load balancer or one backend out of all pools.",
       "Names then answer with the other addresses of each pool, or those of the next pool. A drain"
           + " keeps the last healthy address of a record set, and freezes and guards still apply."
           + " The command waits until all nodes answer without the addresses, and lists the"

@@ -6,6 +6,7 @@ import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.source.SourceText;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.v1.DriftCount;
 import dev.holdfast.v1.DriftEntry;
@@ -14,7 +15,9 @@ import dev.holdfast.v1.ListDriftResponse;
 import dev.holdfast.v1.PlannerState;
 import dev.holdfast.v1.SourceSummary;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,10 +68,11 @@ public final class DriftText {
   }
 
   /// @param zone empty for all zones
-  static String of(ListDriftResponse drift, String zone) {
+  /// @param name empty for all names
+  static String of(ListDriftResponse drift, String zone, String name) {
     String names =
         drift.getEntriesCount() == 0
-            ? nothing(drift.getSummary())
+            ? nothing(drift.getSummary(), name)
             : names(drift.getEntriesList()) + "\n\n" + nextSteps(drift.getEntriesList());
     String planners =
         drift.getPlannersCount() == 0
@@ -77,7 +81,7 @@ public final class DriftText {
             : planners(drift.getPlannersList());
     return names
         + unlisted(drift.getSummary())
-        + ConditionText.inShort(drift.getSummary())
+        + (name.isEmpty() ? ConditionText.inShort(drift.getSummary()) : "")
         + "\n\n"
         + planners
         + sources(drift.getSourcesList());
@@ -100,7 +104,10 @@ public final class DriftText {
     return table.isEmpty() ? "" : "\n\n" + table;
   }
 
-  private static String nothing(DriftSummary summary) {
+  private static String nothing(DriftSummary summary, String name) {
+    if (!name.isEmpty()) {
+      return "No drift is known at " + name;
+    }
     return summary.getPlannerCount() > 0
             && inShort(summary).isEmpty()
             && !ConditionText.needsAttention(summary)
@@ -122,11 +129,13 @@ public final class DriftText {
     return table.toString();
   }
 
+  /// Each step is printed once, with the commands for the first entry that needs it.
   private static String nextSteps(List<DriftEntry> entries) {
-    return entries.stream()
-        .map(
-            entry -> "  %s: %s".formatted(DriftMessages.why(entry.getCause()), entry.getNextStep()))
-        .distinct()
+    Map<String, DriftEntry> firstByStep = new LinkedHashMap<>();
+    entries.forEach(entry -> firstByStep.putIfAbsent(entry.getNextStep(), entry));
+    return firstByStep.values().stream()
+        .map(entry ->
+            "  %s: %s".formatted(DriftMessages.why(entry.getCause()), Advice.forDrift(entry)))
         .collect(Collectors.joining("\n", "Next steps:\n", ""));
   }
 

@@ -5,12 +5,15 @@ import dev.holdfast.cli.condition.ConditionText;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ZoneOrName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.SourceName;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.NotFoundException;
+import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.v1.CheckCommitRequest;
 import dev.holdfast.v1.DriftSummary;
@@ -35,7 +38,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "drift",
     description = {
-      "Lists the names whose live records differ from what their planner wants, and" + " why.",
+      "Lists the names whose live records differ from the plan files, and why.",
       "It also shows the next step for each cause, the commit of each source, and the state of each planner. A"
           + " planner that has not reported for a minute counts as stuck or gone. Drift"
           + " changes the exit code only if you give --check."
@@ -49,11 +52,14 @@ import picocli.CommandLine.Parameters;
     })
 public final class ShowDrift extends ClusterCommand {
   @Parameters(
-      paramLabel = "ZONE",
+      paramLabel = "ZONE|NAME",
       arity = "0..1",
       description =
-          "Show only this zone and its planners. For that, a role for this zone is enough.")
+          "Show only this zone or name, and its planners. For that, a role for the zone is enough. --check and --wait need a zone.")
   private String zone = "";
+
+  /// The only name to list; empty for all.
+  private String owner = "";
 
   @Option(
       names = "--limit",
@@ -132,13 +138,13 @@ public final class ShowDrift extends ClusterCommand {
       }
       return forget(client, console, forget.get());
     }
-    ListDriftResponse.Builder drift = page(client, "", limit).toBuilder();
+    ListDriftResponse.Builder drift = firstPage(client).toBuilder();
     while (!drift.getNextPageToken().isEmpty() && drift.getEntriesCount() < limit) {
       ListDriftResponse next =
           page(client, drift.getNextPageToken(), limit - drift.getEntriesCount());
       drift.addAllEntries(next.getEntriesList()).setNextPageToken(next.getNextPageToken());
     }
-    console.show(drift, () -> DriftText.of(drift.build(), zone));
+    console.show(drift, () -> DriftText.of(drift.build(), zone, owner));
     if (!drift.getNextPageToken().isEmpty()) {
       long all = Math.max(DriftText.count(drift.getSummary()), limit + 1L);
       console.note(
@@ -172,11 +178,30 @@ public final class ShowDrift extends ClusterCommand {
         && !ConditionText.needsAttention(summary);
   }
 
+  /// The argument is first tried as a zone, because a zone that only has plan files can drift too.
+  private ListDriftResponse firstPage(HoldfastClient client) {
+    try {
+      return page(client, "", limit);
+    } catch (NotFoundException | NotPermittedException failed) {
+      if (zone.isEmpty() || check) {
+        throw failed;
+      }
+      ZoneOrName given =
+          ZoneOrName.find(client, zone, reading.message())
+              .filter(it -> !it.isZone())
+              .orElseThrow(() -> failed);
+      zone = given.zone();
+      owner = given.name();
+      return page(client, "", limit);
+    }
+  }
+
   private ListDriftResponse page(HoldfastClient client, String token, int size) {
     return client
         .planners()
         .drift(
             ListDriftRequest.newBuilder()
+                .setName(owner)
                 .setZone(zone)
                 .setRead(reading.message())
                 .setPage(

@@ -42,7 +42,7 @@ final class GuardOptions {
       description =
           "One plan or command may change at most this share of the zone's endpoints. With a"
               + " time such as 1h, all changes within that time count together. Fail-overs and"
-              + " rollbacks are exempt. This guard cannot be combined with --endpoint.")
+              + " roll-backs are exempt. This guard cannot be combined with --endpoint.")
   private Optional<GuardSettings> maxEndpointsChanged = Optional.empty();
 
   @Option(

@@ -3,8 +3,10 @@ package dev.holdfast.cli.health;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.drain.DrainText;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.DrainInForce;
+import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.PlannerResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +26,11 @@ final class HealthText {
 
   /// @param preview what the answers would be if this backend changed, a line for each record set
   static String of(
-      List<Backend> backends, List<DrainInForce> drains, Function<Backend, List<String>> preview) {
-    String pools = pools(backends, preview);
+      ListBackendsRequest request,
+      List<Backend> backends,
+      List<DrainInForce> drains,
+      Function<Backend, List<String>> preview) {
+    String pools = backends.isEmpty() ? nothing(request) : pools(backends, preview);
     return drains.isEmpty()
         ? pools
         : pools
@@ -33,10 +38,20 @@ final class HealthText {
             + DrainText.table(drains);
   }
 
-  private static String pools(List<Backend> backends, Function<Backend, List<String>> preview) {
-    if (backends.isEmpty()) {
-      return "No planner reports backends.";
+  private static String nothing(ListBackendsRequest request) {
+    if (!request.getName().isEmpty()) {
+      return Advice.of(
+              "No planner reports backends of this name. 'holdfast explain NAME' shows where its answer comes from.")
+          .with("NAME", request.getName())
+          .text();
     }
+    return request.getZone().isEmpty()
+        ? "No planner reports backends."
+        : "No planner reports backends of this zone.";
+  }
+
+  private static String pools(List<Backend> backends, Function<Backend, List<String>> preview) {
+
     HealthText text = new HealthText(preview);
     byPool(backends).forEach(text::addPool);
     return String.join("\n", text.lines);

@@ -34,7 +34,7 @@ final class ImportJson {
   private static JsonObject of(ZoneResult result) {
     return switch (result) {
       case ZoneResult.Live live ->
-          with(result, live.response(), live.retired() ? List.of() : live.before().missing());
+          with(result, live.response(), live.deleted() ? List.of() : live.before().missing());
       case ZoneResult.Shown shown ->
           with(result, diff(shown.difference()), shown.difference().missing());
       case ZoneResult.Refused refused -> {

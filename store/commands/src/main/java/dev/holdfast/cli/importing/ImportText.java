@@ -21,8 +21,8 @@ final class ImportText {
     if (!before.changed().isEmpty()) {
       parts.add(Texts.counted(before.changed().size(), "endpoint") + " changed");
     }
-    if (live.retired()) {
-      parts.add(Texts.counted(before.missing().size(), "endpoint") + " retired");
+    if (live.deleted()) {
+      parts.add(Texts.counted(before.missing().size(), "endpoint") + " deleted");
     }
     if (parts.isEmpty()) {
       parts.add("its SOA changed");
@@ -34,7 +34,7 @@ final class ImportText {
             String.join(", ", parts));
   }
 
-  /// The notes beside the result. Retired names are always listed in full, because a second run
+  /// The notes beside the result. Deleted names are always listed in full, because a second run
   /// cannot show them.
   ///
   /// @param whole whether other long lists are printed in full too
@@ -44,9 +44,9 @@ final class ImportText {
     List<LiveEndpoint> missing = live.before().missing();
     if (!missing.isEmpty()) {
       notes.add(
-          live.retired()
-              ? "Retired in %s: %s".formatted(zone, names(missing, true))
-              : "%s live in %s but not in %s, and kept. Add --replace to retire them, and --dry-run to see that first: %s"
+          live.deleted()
+              ? "Deleted in %s: %s".formatted(zone, names(missing, true))
+              : "%s live in %s but not in %s, and kept. Add --replace to delete them, and --dry-run to see that first: %s"
                   .formatted(
                       are(missing.size()), zone, live.source().file(), names(missing, whole)));
     }
@@ -89,17 +89,17 @@ final class ImportText {
                 .formatted(
                     zone,
                     Texts.counted(difference.changed().size(), "endpoint"),
-                    replace ? ", %d retired".formatted(missing.size()) : "",
+                    replace ? ", %d deleted".formatted(missing.size()) : "",
                     difference.settings() ? ", its SOA or serial, too" : "")
             : "Zone %s would not change.".formatted(zone));
     if (!replace && !missing.isEmpty()) {
       lines.add(
-          "%s live and not in %s (--replace would retire them): %s"
+          "%s live and not in %s (--replace would delete them): %s"
               .formatted(are(missing.size()), shown.source().file(), names(missing, false)));
     }
     if (replace && !missing.isEmpty()) {
       lines.add(
-          "To retire only what is shown here: --replace --unchanged-since "
+          "To delete only what is shown here: --replace --unchanged-since "
               + difference.revision());
     }
     return String.join("\n", lines);

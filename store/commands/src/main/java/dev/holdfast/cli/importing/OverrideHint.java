@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The command that permits to retire names that answer, for those that `never-empty` refused.
+/// The command that permits to delete names that answer, for those that `never-empty` refused.
 final class OverrideHint {
 
   private final Set<String> names = new TreeSet<>();
@@ -32,7 +32,7 @@ final class OverrideHint {
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "To retire these names: holdfast override grant --rule %s --at %s --uses %d --for 1h --reason TEXT, then add --override with the id it prints.%s%s"
+            "To delete these names: holdfast override grant --rule %s --at %s --uses %d --for 1h --reason TEXT, then add --override with the id it prints.%s%s"
                 .formatted(
                     NeverEmpty.RULE,
                     String.join(",", names),
@@ -41,7 +41,7 @@ final class OverrideHint {
                         ? " One override takes %d names.".formatted(Limits.NAMES_PER_CALL)
                         : "",
                     incomplete
-                        ? " More names were refused than are listed here; --dry-run shows all that would be retired."
+                        ? " More names were refused than are listed here; --dry-run shows all that would be deleted."
                         : ""));
   }
 }

@@ -36,7 +36,7 @@ final class RemarkList {
     if (printed > 0 && printed < remarks.size()) {
       console.note(
           "%s: %s more (--output json lists all)"
-              .formatted(found.file(), Texts.counted(remarks.size() - printed, "remark")));
+              .formatted(found.file(), Texts.counted(remarks.size() - printed, "warning")));
     }
   }
 
@@ -46,7 +46,7 @@ final class RemarkList {
         ? ""
         : ", %s in %s%s"
             .formatted(
-                Texts.counted(count, "remark"),
+                Texts.counted(count, "warning"),
                 Texts.counted(files, "file"),
                 listed == count ? "" : " (--output json lists all)");
   }

@@ -44,13 +44,13 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
 
   /// @param generation of an open plan that holds nothing yet; 0 to have one opened
   /// @param without names in the file that are left out
-  /// @param retired names that are to answer nothing
+  /// @param deleted names that are to answer nothing
   ImportZoneResponse run(
       ZoneFile zone,
       String what,
       long generation,
       Set<DomainName> without,
-      Collection<DomainName> retired) {
+      Collection<DomainName> deleted) {
     PlanSize.problem(zone.endpoints())
         .ifPresent(reason -> {
           throw CommandException.refused(
@@ -64,7 +64,7 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
             .setSerial((int) zone.serial())
             .setGeneration(generation)
             .addAllOverrideIds(overrideIds);
-    Iterable<PlannedEndpoint> endpoints = () -> endpoints(zone, without, retired).iterator();
+    Iterable<PlannedEndpoint> endpoints = () -> endpoints(zone, without, deleted).iterator();
     int waits = zone.endpoints().size() / ENDPOINTS_IN_TIME;
     return atOnce(request.clone(), endpoints).orElseGet(() -> staged(request, endpoints, waits));
   }
@@ -178,12 +178,12 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
   }
 
   private static Stream<PlannedEndpoint> endpoints(
-      ZoneFile zone, Set<DomainName> without, Collection<DomainName> retired) {
+      ZoneFile zone, Set<DomainName> without, Collection<DomainName> deleted) {
     return Stream.concat(
         zone.endpoints().entrySet().stream()
             .filter(endpoint -> !without.contains(endpoint.getKey()))
             .map(endpoint -> EndpointMessages.planned(endpoint.getKey(), endpoint.getValue())),
-        retired.stream()
+        deleted.stream()
             .map(name -> PlannedEndpoint.newBuilder().setName(name.toString()).build()));
   }
 

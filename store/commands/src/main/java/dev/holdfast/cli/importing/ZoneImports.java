@@ -136,7 +136,7 @@ public record ZoneImports(
       return Optional.of(
           CommandException.refused(
               "%s has %s, so --strict refuses it. Nothing was changed."
-                  .formatted(found.file(), Texts.counted(remarks, "remark"))));
+                  .formatted(found.file(), Texts.counted(remarks, "warning"))));
     }
     return FileSignatures.problem(found.zone())
         .map(problem ->

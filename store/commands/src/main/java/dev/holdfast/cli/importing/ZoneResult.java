@@ -13,13 +13,13 @@ sealed interface ZoneResult {
   ///
   /// @param before how the file differed
   /// @param response what the store answered, or would have answered where nothing had to change
-  /// @param retired whether names that were missing in the file are retired
+  /// @param deleted whether names that were missing in the file are deleted
   /// @param elsewhere names in the file that another zone answers for; they were left out
   record Live(
       FoundZone source,
       Difference before,
       ImportZoneResponse response,
-      boolean retired,
+      boolean deleted,
       Set<DomainName> elsewhere)
       implements ZoneResult {}
 

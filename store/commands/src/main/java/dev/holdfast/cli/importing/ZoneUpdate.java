@@ -74,7 +74,7 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
     return new ZoneResult.Live(found, before, response, false, leftOut);
   }
 
-  /// Retires the names that are not in the file. The generation is reserved before the zone is
+  /// Deletes the names that are not in the file. The generation is reserved before the zone is
   /// read, so that a name that another caller changes afterwards has a greater one and is not
   /// overwritten.
   private ZoneResult replace(
@@ -84,10 +84,10 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
     try {
       Difference before = Difference.of(client(), found.zone(), false).without(elsewhere);
       before.missing().forEach(this::requireUnchanged);
-      List<DomainName> retired =
+      List<DomainName> deleted =
           before.missing().stream().map(LiveEndpoint::getName).map(DomainName::of).toList();
       sent = true;
-      ImportZoneResponse response = load.run(found.zone(), what, generation, elsewhere, retired);
+      ImportZoneResponse response = load.run(found.zone(), what, generation, elsewhere, deleted);
       return new ZoneResult.Live(found, before, response, true, leftOut);
     } catch (RefusedException refused) {
       if (refused.names("stale-generation")) {
@@ -109,7 +109,7 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
         .ifPresent(revision -> {
           if (endpoint.getRevision() > revision) {
             throw CommandException.refused(
-                "%s would be retired, but was changed at revision %d, after revision %d. Nothing was changed; check it with --dry-run."
+                "%s would be deleted, but was changed at revision %d, after revision %d. Nothing was changed; check it with --dry-run."
                     .formatted(endpoint.getName(), endpoint.getRevision(), revision));
           }
         });

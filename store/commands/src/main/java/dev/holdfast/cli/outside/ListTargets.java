@@ -10,6 +10,7 @@ import dev.holdfast.v1.ListTargetsRequest;
 import dev.holdfast.v1.ListTargetsResponse;
 import dev.holdfast.v1.Target;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,5 +60,11 @@ final class ListTargets extends ClusterCommand {
 
   private static String orDash(String text) {
     return text.isEmpty() ? "-" : text;
+  }
+
+  @Override
+  public Optional<String> adviceForName() {
+    return Optional.of(
+        "The list covers all zones. 'holdfast target show TARGET' lists the names at one outside target.");
   }
 }

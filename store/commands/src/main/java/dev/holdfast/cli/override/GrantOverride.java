@@ -34,8 +34,8 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "  holdfast override grant --rule never-empty --at api.eu.example. --for 10m --reason"
-          + " 'retired'",
-      "  holdfast override grant --rule never-empty --at old.eu.example. --for 1h --reason 'retired'"
+          + " 'shut down'",
+      "  holdfast override grant --rule never-empty --at old.eu.example. --for 1h --reason 'shut down'"
           + " --for-enactors",
       "  holdfast override grant --rule zone-not-empty --at eu.example. --for 1h --reason 'moved"
           + " out'",

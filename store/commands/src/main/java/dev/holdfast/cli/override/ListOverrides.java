@@ -3,6 +3,7 @@ package dev.holdfast.cli.override;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.NameFilter;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
@@ -11,8 +12,11 @@ import dev.holdfast.guard.Guards;
 import dev.holdfast.v1.GrantedOverride;
 import dev.holdfast.v1.ListOverridesResponse;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /// Lists permissions in force.
 @Command(
@@ -21,17 +25,29 @@ import picocli.CommandLine.Command;
     footer = {"  holdfast override list", "  holdfast override list --output json"})
 final class ListOverrides extends ClusterCommand {
 
+  @Parameters(
+      paramLabel = "ZONE|NAME",
+      arity = "0..1",
+      description = "List only the overrides at, below and above this name.")
+  private Optional<String> subject = Optional.empty();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
-    List<GrantedOverride> overrides = client.overrides().list().toList();
+    Predicate<String> isRelated = NameFilter.related(subject, name -> name);
+    List<GrantedOverride> overrides =
+        client
+            .overrides()
+            .list()
+            .filter(it -> subject.isEmpty() || it.getEndpointsList().stream().anyMatch(isRelated))
+            .toList();
     console.show(
         ListOverridesResponse.newBuilder().addAllOverrides(overrides), () -> text(overrides));
     return ExitCode.DONE;
   }
 
-  private static String text(List<GrantedOverride> overrides) {
+  private String text(List<GrantedOverride> overrides) {
     if (overrides.isEmpty()) {
-      return "No override is in force.";
+      return "No override is in force%s.".formatted(subject.isPresent() ? " there" : "");
     }
     Table table = Table.of("ID", "RULES", "AT", "UNTIL", "USES LEFT", "FOR", "BY", "REASON");
     overrides.forEach(granted ->

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
     subcommands = {GrantOverride.class, ListOverrides.class, RevokeOverride.class},
     footer = {
       "  holdfast override grant --rule never-empty --at api.eu.example. --for 10m --reason"
-          + " 'retired'",
+          + " 'shut down'",
       "  holdfast records delete api.eu.example. --override 1",
       "  holdfast override list"
     })

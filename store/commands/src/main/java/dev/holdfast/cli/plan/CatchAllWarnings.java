@@ -28,7 +28,7 @@ final class CatchAllWarnings {
     }
     String listed = String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())));
     return Optional.of(
-        "Only the nodes answer by rules. Secondaries, zone exports and outside targets get the catch-all, and one target of a CNAME, at %s%s"
+        "Only the nodes answer by rules. Secondaries, zone exports and outside targets get the catch-all, and one value of a CNAME, at %s%s"
             .formatted(
                 listed,
                 names.size() > MOST_NAMED

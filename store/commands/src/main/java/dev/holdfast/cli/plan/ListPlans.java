@@ -14,6 +14,7 @@ import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlanState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -95,5 +96,11 @@ final class ListPlans extends ClusterCommand {
                 plan.getAuthor(),
                 PlanTexts.reason(plan)));
     return table.toString();
+  }
+
+  @Override
+  public Optional<String> adviceForName() {
+    return Optional.of(
+        "'holdfast audit --under NAME' shows the plans and other changes at and below that name, and 'holdfast drift NAME' shows the plans that wait.");
   }
 }

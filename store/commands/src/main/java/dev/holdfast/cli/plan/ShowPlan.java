@@ -19,6 +19,7 @@ import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.RecordSet;
 import java.util.HexFormat;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -98,7 +99,7 @@ final class ShowPlan extends ClusterCommand {
       if (endpoint.getRecordSetsCount() == 0
           && !endpoint.hasDefinition()
           && endpoint.getKeptTypesCount() == 0) {
-        table.row(endpoint.getName(), "-", "-", "(retired)");
+        table.row(endpoint.getName(), "-", "-", "(no records)");
       }
       for (RecordSet set : endpoint.getRecordSetsList()) {
         WeightedValues.print(set)
@@ -113,5 +114,11 @@ final class ShowPlan extends ClusterCommand {
           .forEach(type -> table.row(endpoint.getName(), "-", type, "(kept)"));
     }
     return table.toString();
+  }
+
+  @Override
+  public Optional<String> adviceForName() {
+    return Optional.of(
+        "Give the number of a plan. 'holdfast records history NAME' shows the plans that have changed that name.");
   }
 }

@@ -62,7 +62,7 @@ import picocli.CommandLine.Parameters;
       "",
       "eu.example.yaml:",
       "  api: {type: A, ttl: 60, values: [192.0.2.1, 192.0.2.2]}",
-      "  gone: []    # retires the endpoint, which needs an override of never-empty"
+      "  gone: []    # deletes the endpoint, which needs an override of never-empty"
     })
 final class SubmitPlan extends ClusterCommand {
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  holdfast records delete api.eu.example. TXT",
-      "  holdfast records delete api.eu.example. --override 3 --reason 'service retired'"
+      "  holdfast records delete api.eu.example. --override 3 --reason 'service shut down'"
     })
 final class DeleteRecords extends ClusterCommand {
 

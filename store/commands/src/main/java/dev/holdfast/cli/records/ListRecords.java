@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
     name = "list",
     description = "Lists the live records, sorted by name in the canonical order of DNS.",
     footer = {
-      "  holdfast records list --zone eu.example.",
+      "  holdfast records list eu.example.",
       "  holdfast records list --under api.eu.example. --type A"
     })
 final class ListRecords extends ClusterCommand {
@@ -47,7 +47,7 @@ final class ListRecords extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) {
     ListRecordSetsRequest request =
         ListRecordSetsRequest.newBuilder()
-            .setSelection(selection.message())
+            .setSelection(selection.message(client, reading.message()))
             .addAllTypes(types)
             .setRead(reading.message())
             .build();

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "transact",
     description = {
-      "Checks conditions on live records and makes one of two changes, all in one step.",
+      "Compares live records and makes one of two changes, all in one step.",
       "FILE contains the API's message TransactRequest as JSON. If all of its"
           + " 'comparisons' are true, the store makes the change in 'then'. If not, it makes"
           + " the change in 'otherwise'.",

@@ -9,6 +9,7 @@ import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.Watch;
 import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import dev.holdfast.v1.WatchRecordSetsResponse;
@@ -28,8 +29,8 @@ import picocli.CommandLine.Option;
       "The changes come in order and without gaps. With --output json, each event is" + " one line."
     },
     footer = {
-      "  holdfast records watch --zone eu.example.",
-      "  holdfast records watch --name api.eu.example. --current",
+      "  holdfast records watch eu.example.",
+      "  holdfast records watch api.eu.example. --current",
       "  holdfast records watch --after 1042 --output json"
     })
 final class WatchRecords extends ClusterCommand {
@@ -67,7 +68,7 @@ final class WatchRecords extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) throws InterruptedException {
     WatchRecordSetsRequest.Builder request =
         WatchRecordSetsRequest.newBuilder()
-            .setSelection(selection.message())
+            .setSelection(selection.message(client, ReadOptions.getDefaultInstance()))
             .setCurrentFirst(start.current);
     start.after.ifPresent(request::setAfterRevision);
     long longest = time.orElse(Duration.ofDays(36_500)).toNanos();

@@ -92,7 +92,7 @@ final class SetPolicy extends ClusterCommand {
 
   @Option(
       names = "--off",
-      description = "Remove the policy. Plans that wait for a stage then go live at once.")
+      description = "Remove the roll-out policy. Plans that wait for a stage then go live at once.")
   private boolean off;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -105,7 +105,8 @@ final class SetPolicy extends ClusterCommand {
     } else if (approval
         || !stages.isEmpty()
         || Stream.of(waitingTime, url, query, atLeast, atMost).anyMatch(Optional::isPresent)) {
-      throw CommandException.usage("--off removes the whole policy, and takes no other setting.");
+      throw CommandException.usage(
+          "--off removes the whole roll-out policy, and takes no other setting.");
     }
     console.show(
         client.rollOuts().setPolicy(request.build()),

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     name = "show",
     description = {
       "Shows the stage of a zone's roll-out, what is live, and the gate's last answer.",
-      "Without a zone, it lists all zones that have a policy."
+      "Without a zone, it lists all zones that have a roll-out policy."
     },
     footer = {
       "  holdfast rollout show",

@@ -45,7 +45,7 @@ public final class RollKey extends ClusterCommand {
   @Option(
       names = "--compromised",
       description =
-          "Remove the old key as soon as the TTLs of the zone's records allow. If the key is already being replaced, this shortens that rollover.")
+          "Remove the old key as soon as the TTLs of the zone's records allow. If the key is already being replaced, this shortens that roll-over.")
   private boolean compromised;
 
   @Option(
@@ -63,7 +63,7 @@ public final class RollKey extends ClusterCommand {
 
   @Option(
       names = "--cancel",
-      description = "Turn back the rollover that is under way, in steps that keep the zone valid.")
+      description = "Turn back the roll-over that is under way, in steps that keep the zone valid.")
   private boolean cancel;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

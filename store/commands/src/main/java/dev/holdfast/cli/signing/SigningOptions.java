@@ -29,7 +29,7 @@ final class SigningOptions {
       paramLabel = "TIME",
       converter = Durations.class,
       description =
-          "The time that is added to every wait in a key rollover, so that secondaries"
+          "The time that is added to every wait in a key roll-over, so that secondaries"
               + " which dns.notify does not list can catch up. Default: 5m.")
   private Optional<Duration> propagation = Optional.empty();
 

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.traffic;
 
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.ZoneOrName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
@@ -8,7 +9,9 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.OutputFormat;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.NodeTraffic;
+import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.ReadTrafficRequest;
 import dev.holdfast.v1.ReadTrafficResponse;
 import dev.holdfast.v1.TrafficCount;
@@ -16,11 +19,13 @@ import dev.holdfast.v1.TrafficState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /// Prints the lists of the traffic.
@@ -30,8 +35,15 @@ import picocli.CommandLine.Spec;
       "Shows the busiest zones, names, client networks and response codes.",
       "It adds up the DNS queries of the last minutes at all nodes, as far as you may read their zones. It needs no leader, and names each node whose queries are missing. The exit code is 3 if no node has counts."
     },
-    footer = {"  holdfast traffic", "  holdfast traffic --zone eu.example. --minutes 1 --limit 30"})
+    footer = {"  holdfast traffic", "  holdfast traffic eu.example. --minutes 1 --limit 30"})
 public final class ShowTraffic extends ClusterCommand {
+
+  @Parameters(
+      paramLabel = "ZONE|NAME",
+      arity = "0..1",
+      description = "Count only the queries for this zone, or for the zone of this name.")
+  private Optional<String> subject = Optional.empty();
+
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
@@ -66,7 +78,7 @@ public final class ShowTraffic extends ClusterCommand {
             .traffic()
             .read(
                 ReadTrafficRequest.newBuilder()
-                    .setZone(zone)
+                    .setZone(zone(client, console))
                     .setMinutes(minutes)
                     .setLimit(limit)
                     .build());
@@ -85,6 +97,25 @@ public final class ShowTraffic extends ClusterCommand {
       throw CommandException.unreachable("No node has returned counts.");
     }
     return ExitCode.DONE;
+  }
+
+  /// The zone is looked up in the node's own copy, because this command needs no leader.
+  private String zone(HoldfastClient client, Console console) {
+    if (subject.isEmpty()) {
+      return zone;
+    }
+    if (!zone.isEmpty()) {
+      throw CommandException.usage("Give either ZONE or --zone.");
+    }
+    ZoneOrName given =
+        ZoneOrName.of(
+            client,
+            subject.get(),
+            ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL).build());
+    if (!given.isZone()) {
+      console.note("The counts cover the whole zone " + given.zone());
+    }
+    return given.zone();
   }
 
   private static void requirePositive(String option, int value) {

@@ -3,12 +3,15 @@ package dev.holdfast.cli.zone;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.NameFilter;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.ListSecondariesResponse;
 import dev.holdfast.v1.Secondary;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /// Lists the zones at secondaries.
 @Command(
@@ -20,18 +23,31 @@ import picocli.CommandLine.Command;
     footer = {"  holdfast zone secondaries", "  holdfast zone secondaries --output json"})
 final class ListSecondaries extends ClusterCommand {
 
+  @Parameters(
+      paramLabel = "ZONE|NAME",
+      arity = "0..1",
+      description = "List only the zones at, below and above this name.")
+  private Optional<String> subject = Optional.empty();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
-    List<Secondary> secondaries = client.zones().secondaries().toList();
+    List<Secondary> secondaries =
+        client
+            .zones()
+            .secondaries()
+            .filter(NameFilter.related(subject, Secondary::getZone))
+            .toList();
     console.show(
         ListSecondariesResponse.newBuilder().addAllSecondaries(secondaries),
         () -> text(secondaries));
     return ExitCode.DONE;
   }
 
-  private static String text(List<Secondary> secondaries) {
+  private String text(List<Secondary> secondaries) {
     if (secondaries.isEmpty()) {
-      return "There are no secondaries. To notify one, add its address to dns.notify.";
+      return subject.isPresent()
+          ? "No secondary has a matching zone."
+          : "There are no secondaries. To notify one, add its address to dns.notify.";
     }
     Table table = Table.of("ZONE", "SECONDARY", "SERIAL", "CURRENT", "STATE");
     secondaries.forEach(one ->

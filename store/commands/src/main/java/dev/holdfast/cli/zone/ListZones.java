@@ -4,33 +4,49 @@ import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.NameFilter;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.ListZonesResponse;
 import dev.holdfast.v1.Zone;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /// Lists all zones.
 @Command(
     name = "list",
-    description = "Lists all zones.",
+    description = "Lists the zones. 'holdfast records list ZONE' lists the records of one.",
     footer = {"  holdfast zone list", "  holdfast zone list --output json"})
 final class ListZones extends ClusterCommand {
+
+  @Parameters(
+      paramLabel = "ZONE|NAME",
+      arity = "0..1",
+      description = "List only the zones at, below and above this name.")
+  private Optional<String> subject = Optional.empty();
 
   @Mixin private ReadingOptions reading = new ReadingOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
-    List<Zone> zones = client.zones().list(reading.message()).toList();
+    List<Zone> zones =
+        client
+            .zones()
+            .list(reading.message())
+            .filter(NameFilter.related(subject, Zone::getName))
+            .toList();
     console.show(ListZonesResponse.newBuilder().addAllZones(zones), () -> text(zones));
     return ExitCode.DONE;
   }
 
-  private static String text(List<Zone> zones) {
+  private String text(List<Zone> zones) {
     if (zones.isEmpty()) {
-      return "There are no zones. To import one: holdfast zone import FILE";
+      return subject.isPresent()
+          ? "No zone matches."
+          : "There are no zones. To import one: holdfast zone import FILE";
     }
     Table table = Table.of("ZONE", "SERIAL", "ENDPOINTS", "HISTORY", "PRIMARY", "FROZEN");
     zones.forEach(zone ->

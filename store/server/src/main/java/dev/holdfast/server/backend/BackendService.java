@@ -17,6 +17,7 @@ import dev.holdfast.server.translation.BackendMessages;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.Times;
+import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendChange;
 import dev.holdfast.v1.BackendServiceGrpc;
 import dev.holdfast.v1.GetAgreedHealthRequest;
@@ -31,6 +32,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Receives the planners' reports on the health of backends, and lists the verdicts.
 public final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
@@ -127,10 +129,7 @@ public final class BackendService extends BackendServiceGrpc.BackendServiceImplB
     Pagination page = Pagination.of(request);
     ReadState moment = reads.at(request.getRead());
     BackendList list = new BackendList(moment);
-    var backends =
-        request.getZone().isEmpty()
-            ? list.ofStore(pools)
-            : list.ofZone(Names.read(Field.of("zone"), request.getZone()));
+    var backends = select(list, request);
     var filled =
         page.fill(
             list.checksAfter(page.after().orElse("")),
@@ -150,6 +149,20 @@ public final class BackendService extends BackendServiceGrpc.BackendServiceImplB
             .setNextPageToken(filled.nextToken())
             .build());
     observer.onCompleted();
+  }
+
+  private Function<String, Optional<Backend.Builder>> select(
+      BackendList list, ListBackendsRequest request) {
+    if (request.getName().isEmpty()) {
+      return request.getZone().isEmpty()
+          ? list.ofStore(pools)
+          : list.ofZone(Names.read(Field.of("zone"), request.getZone()));
+    }
+    if (!request.getZone().isEmpty()) {
+      throw Field.of("name").invalid("is given beside zone; give one of them");
+    }
+    return list.ofName(
+        Names.endpoint(Field.of("name"), request.getName()), CallerInterceptor.name());
   }
 
   private static BackendChange message(BackendHistory.Change change) {

@@ -85,6 +85,10 @@ final class DefinedPools {
     }
   }
 
+  DefinedPools(Map<DomainName, Definition> definitions) {
+    definitions.forEach(this::add);
+  }
+
   private void add(DomainName owner, Definition definition) {
     definition.aliases().forEach(alias -> add(alias.lookup(), owner + " ALIAS target"));
     for (PooledSet set : definition.pooled()) {

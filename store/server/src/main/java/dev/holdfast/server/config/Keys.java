@@ -354,7 +354,7 @@ final class Keys {
           ValueTypes.orNone("unlimited", ValueTypes.count(1, 1_000_000)),
           "unlimited",
           "The maximum number of calls per second that one caller may make at this node."
-              + " Further calls fail with RESOURCE_EXHAUSTED. Rollbacks, freezes, overrides,"
+              + " Further calls fail with RESOURCE_EXHAUSTED. Roll-backs, freezes, overrides,"
               + " reports of backends and"
               + " `Status` are not limited, so that they work during an incident.");
   static final Key<Integer> WATCH_REVISIONS =

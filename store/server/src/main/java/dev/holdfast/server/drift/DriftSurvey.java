@@ -21,6 +21,7 @@ import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.drift.NameRange.Group;
 import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.ConditionMessages;
 import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.DriftMessages;
@@ -478,6 +479,19 @@ public final class DriftSurvey {
         .iterator();
   }
 
+  /// The entries about the survey's whole zone, and then the entry of `owner`.
+  public Iterator<Entry> entriesOf(DomainName owner, Optional<Key> after) {
+    return Stream.concat(
+            at(zone.orElseThrow()).filter(it -> it.key().isZone()),
+            at(owner).filter(it -> !it.key().isZone()))
+        .filter(entry -> after.isEmpty() || entry.key().compareTo(after.get()) > 0)
+        .iterator();
+  }
+
+  private Stream<Entry> at(DomainName name) {
+    return from(name, wantedRanges()).takeWhile(entry -> entry.name().equals(name));
+  }
+
   public DriftEntry message(Entry entry) {
     DriftCause cause = cause(entry);
     DriftEntry.Builder message =
@@ -486,7 +500,12 @@ public final class DriftSurvey {
             .setWholeZone(entry.key().isZone())
             .setSince(Times.message(entry.since()))
             .setCause(cause)
-            .setNextStep(DriftMessages.nextStep(cause));
+            .setNextStep(
+                Advice.of(DriftMessages.nextStep(cause))
+                    .with(
+                        "ZONE",
+                        state.zones().enclosing(entry.name()).map(Zone::name).orElse(entry.name()))
+                    .text());
     switch (entry) {
       case Reported reported ->
           message

@@ -7,6 +7,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.v1.JournalGap;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
@@ -92,8 +93,9 @@ final class Words {
 
   /// Puts a name and its zone into advice that is written for lists of many names.
   static String advice(String template, NameState name) {
-    return template
-        .replace("ZONE", name.zone().orElseThrow().name().toString())
-        .replace(" NAME", " " + name.owner());
+    return Advice.of(template)
+        .with("ZONE", name.zone().orElseThrow().name())
+        .with("NAME", name.owner())
+        .text();
   }
 }

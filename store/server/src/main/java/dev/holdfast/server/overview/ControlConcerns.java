@@ -17,6 +17,7 @@ import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.drift.NameRanges;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AbortRollOutRequest;
@@ -53,7 +54,10 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
                           SEVERITY_WARNING,
                           "The signing of %s has a problem".formatted(zone.name()))
                       .setCause(it.problem())
-                      .setNextStep("'holdfast zone signing ZONE' shows the next step."));
+                      .setNextStep(
+                          Advice.of("'holdfast zone signing ZONE' shows the next step.")
+                              .with("ZONE", zone.name())
+                              .text()));
         });
 
     rejected();
@@ -99,7 +103,10 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
                         left == 0 ? "" : ", and %d could not be".formatted(left),
                         Concerns.by(end.by()),
                         gate(rollOut)))
-            .setNextStep("Correct the plan file. Plans wait for 'holdfast rollout resume ZONE'.")
+            .setNextStep(
+                Advice.of("Correct the plan file. Plans wait for 'holdfast rollout resume ZONE'.")
+                    .with("ZONE", zone.name())
+                    .text())
             .addAllActions(
                 viewer.permitted(
                     OperatorAction.newBuilder()
@@ -131,7 +138,10 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
           concerns
               .add(CONCERN_KIND_ROLL_OUT, SEVERITY_WARNING, subject + " waits for approval")
               .setNextStep(
-                  "Check the changed names. Then run 'holdfast rollout approve ZONE' or 'holdfast rollout abort ZONE'.")
+                  Advice.of(
+                          "Check the changed names. Then run 'holdfast rollout approve ZONE' or 'holdfast rollout abort ZONE'.")
+                      .with("ZONE", zone.name())
+                      .text())
               .addAllActions(
                   viewer.permitted(
                       OperatorAction.newBuilder()
@@ -180,7 +190,9 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
                 .setCause(Concerns.by(rejected.by()))
                 .setNextStep(
                     "No plan brings these values. "
-                        + DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_ROLLED_BACK)));
+                        + Advice.of(DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_ROLLED_BACK))
+                            .with("PLAN", plan)
+                            .text()));
   }
 
   private static List<String> examples(Stream<DomainName> names) {
@@ -196,7 +208,10 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
         .forEach((apex, freeze) -> {
           if (viewer.seesZone(apex)) {
             addFreeze(
-                SEVERITY_NOTICE, "Zone %s is frozen".formatted(apex), freeze.by(), "--zone ZONE");
+                SEVERITY_NOTICE,
+                "Zone %s is frozen".formatted(apex),
+                freeze.by(),
+                Advice.of("--zone ZONE").with("ZONE", apex).text());
           }
         });
     index
@@ -206,12 +221,20 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
           Merged<DomainName> names = together.getValue();
           String title = Concerns.counted(names.size(), "name is frozen", "names are frozen");
           Concern.Builder concern =
-              addFreeze(SEVERITY_NOTICE, title, by, "NAME").addAllNames(examples(names.stream()));
+              addFreeze(
+                      SEVERITY_NOTICE,
+                      title,
+                      by,
+                      Advice.of("NAME").with("NAME", names.first()).text())
+                  .addAllNames(examples(names.stream()));
           if (freezes.ofEndpoint(names.first()).orElseThrow().isOfRollBack()) {
             concern
                 .setTitle(title + " against plans")
                 .setNextStep(
-                    "Fail-over goes on, and operators can change these names. Even a corrected plan waits for 'holdfast unfreeze NAME'.");
+                    Advice.of(
+                            "Fail-over goes on, and operators can change these names. Even a corrected plan waits for 'holdfast unfreeze NAME'.")
+                        .with("NAME", names.first())
+                        .text());
           }
         });
   }

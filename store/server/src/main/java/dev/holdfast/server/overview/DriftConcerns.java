@@ -8,6 +8,7 @@ import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.Merged;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.Concern;
@@ -108,7 +109,7 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
             .setCause(
                 planners(entries) + (viewer.seesAll() ? example.getDetail() : example.getRule()))
             .setGeneration(example.getGeneration())
-            .setNextStep(example.getNextStep()));
+            .setNextStep(Advice.forDrift(example)));
   }
 
   private Severity severity(DriftCause cause, Instant since) {

@@ -1,6 +1,7 @@
 package dev.holdfast.server.overview;
 
 import dev.holdfast.server.expiry.Expiries;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.v1.ConcernKind;
 import dev.holdfast.v1.Expiry;
 import dev.holdfast.v1.ExpiryKind;
@@ -42,7 +43,10 @@ final class ExpiryConcerns {
           new Words(
               "The certificate of node " + ends,
               "From %s on, other nodes and callers refuse this node.".formatted(end),
-              "Renew it with 'holdfast certs node ID --renew', and copy it to the node. No restart is needed.");
+              Advice.of(
+                      "Renew it with 'holdfast certs node ID --renew', and copy it to the node. No restart is needed.")
+                  .with("ID", expiry.getName())
+                  .text());
       case EXPIRY_KIND_CA ->
           new Words(
               "The certificate of the CA " + ends,
@@ -52,7 +56,10 @@ final class ExpiryConcerns {
           new Words(
               "The certificate of caller " + ends,
               "From %s on, the nodes refuse its calls.".formatted(end),
-              "Renew it with 'holdfast certs client NAME --renew'. If the caller is gone for good, revoke its roles.");
+              Advice.of(
+                      "Renew it with 'holdfast certs client NAME --renew'. If the caller is gone for good, revoke its roles.")
+                  .with("NAME", expiry.getName())
+                  .text());
       case EXPIRY_KIND_TOKEN, EXPIRY_KIND_KEY ->
           new Words(
               (expiry.getKind() == ExpiryKind.EXPIRY_KIND_KEY ? "The TSIG key " : "The token ")

@@ -11,6 +11,7 @@ import dev.holdfast.drain.Drain;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.ConditionMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.Concern;
@@ -23,8 +24,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,7 +49,9 @@ final class NameGroup {
   private final Set<NameCondition.Obstacle> obstacles =
       EnumSet.noneOf(NameCondition.Obstacle.class);
   private final Set<String> guards = new TreeSet<>();
-  private final Set<String> nextSteps = new LinkedHashSet<>();
+
+  /// Each next step, with the first name that needs it.
+  private final Map<String, DomainName> nextSteps = new LinkedHashMap<>();
 
   private record Backend(RecordType type, Rdata value) {
     @Override
@@ -61,7 +66,7 @@ final class NameGroup {
 
   void add(DomainName owner, NameCondition condition) {
     names.computeIfAbsent(condition.kind(), _ -> new ArrayList<>()).add(owner);
-    nextSteps.add(ConditionMessages.nextStep(condition));
+    nextSteps.putIfAbsent(ConditionMessages.nextStep(condition), owner);
     obstacles.add(condition.obstacle());
     if (!condition.guard().isEmpty()) {
       guards.add(condition.guard());
@@ -189,8 +194,9 @@ final class NameGroup {
   }
 
   private String nextStep() {
-    List<String> steps = new ArrayList<>(nextSteps);
-    if (severity() == SEVERITY_CRITICAL && nextSteps.stream().allMatch(String::isEmpty)) {
+    List<String> steps = new ArrayList<>();
+    nextSteps.forEach((step, name) -> steps.add(Advice.of(step).with("NAME", name).text()));
+    if (severity() == SEVERITY_CRITICAL && steps.stream().allMatch(String::isEmpty)) {
       steps.add("Repair the backends, or give these names working ones.");
     }
     if (!names.isEmpty()) {

@@ -14,6 +14,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.drift.HeadSurvey;
+import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.TargetMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.Alarm;
@@ -194,7 +195,10 @@ record Participants(Viewer viewer, Concerns concerns) {
                 .setCause(
                     "It no longer reports on backends, so fewer planners decide which are down.")
                 .setNextStep(
-                    "Restart it. If it has stopped for good, run 'holdfast drift --forget PLANNER'.");
+                    Advice.of(
+                            "Restart it. If it has stopped for good, run 'holdfast drift --forget PLANNER'.")
+                        .with("PLANNER", Reporter.of(key).planner())
+                        .text());
           }
         });
   }

@@ -126,6 +126,13 @@ public final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplB
         Optional.of(request.getZone())
             .filter(name -> !name.isEmpty())
             .map(name -> Names.read(Field.of("zone"), name));
+    Optional<DomainName> owner =
+        Optional.of(request.getName())
+            .filter(name -> !name.isEmpty())
+            .map(name -> Names.endpoint(Field.of("name"), name));
+    if (owner.isPresent() && zone.filter(owner.get()::isWithin).isEmpty()) {
+      throw Field.of("zone").invalid("must be the zone of " + owner.get());
+    }
     Pagination page = Pagination.of(request);
     Optional<DriftSurvey.Key> after = page.afterAs(DriftSurvey.Key::parse);
     ReadState moment = reads.at(request.getRead());
@@ -143,7 +150,7 @@ public final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplB
     }
     var filled =
         page.fill(
-            survey.entries(after),
+            owner.isPresent() ? survey.entriesOf(owner.get(), after) : survey.entries(after),
             entry -> entry.key().text(),
             entry -> Optional.of(survey.message(entry)));
     observer.onNext(

@@ -247,12 +247,7 @@ final class MethodAccess {
     put(OverrideServiceGrpc.getListOverridesMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListTargetsMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListHeldEndpointsMethod(), EVERYTHING);
-    reads(
-        BackendServiceGrpc.getListBackendsMethod(),
-        (ListBackendsRequest request) ->
-            request.getZone().isEmpty()
-                ? Stream.of(Area.store())
-                : zone("zone", request.getZone()));
+    reads(BackendServiceGrpc.getListBackendsMethod(), MethodAccess::backends);
     // The response has only names at which the caller may plan.
     put(
         PlannerServiceGrpc.getFollowDefinitionsMethod(),
@@ -306,6 +301,14 @@ final class MethodAccess {
 
   private static Stream<Area> zone(String field, String name) {
     return Stream.of(Area.zone(Names.read(Field.of(field), name)));
+  }
+
+  /// The service checks each further name to which an alias leads.
+  private static Stream<Area> backends(ListBackendsRequest request) {
+    if (!request.getName().isEmpty()) {
+      return names(List.of(request.getName()));
+    }
+    return request.getZone().isEmpty() ? Stream.of(Area.store()) : zone("zone", request.getZone());
   }
 
   private static Stream<Area> selected(Selection selection) {

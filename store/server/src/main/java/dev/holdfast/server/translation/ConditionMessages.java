@@ -57,21 +57,21 @@ public final class ConditionMessages {
     return switch (step) {
       case ALIAS -> "The name takes the addresses of its target.";
       case NO_VERDICT -> "No backend has a verdict, so the answer stays.";
-      case FIRST_POOL -> "The healthy members of the first pool answer.";
-      case FALLBACK_POOL -> "The healthy members of a fallback pool answer.";
+      case FIRST_POOL -> "The healthy backends of the first pool answer.";
+      case FALLBACK_POOL -> "The healthy backends of a fallback pool answer.";
       case LAST_WORKING_ANSWER ->
-          "Too few members are healthy, and the last answer stays because it still works.";
-      case FEW_HEALTHY -> "The few healthy members of a pool answer.";
+          "Too few backends are healthy, and the last answer stays because it still works.";
+      case FEW_HEALTHY -> "The few healthy backends of a pool answer.";
       case POOLS_OUT_OF_USE ->
-          "All members are drained or switched off, so the record's own values answer.";
-      case OTHER_POOL -> "The healthy members of another rule's pool answer.";
+          "All backends are drained or switched off, so the record's own values answer.";
+      case OTHER_POOL -> "The healthy backends of another rule's pool answer.";
       case AWAITING_CHECKS -> "An unchecked backend may be healthy, so the last answer stays.";
       case KEEP_LAST -> "No pool is healthy enough, so the last answer stays.";
       case FAIL_CLOSED ->
           "No pool is healthy enough, and the policy allows no dead backend in the answer.";
       case OWN_VALUES -> "No pool is healthy enough, so the record's own values answer.";
       case FAIL_OPEN ->
-          "No pool is healthy enough, so a whole pool answers, dead members included.";
+          "No pool is healthy enough, so a whole pool answers, dead backends included.";
     };
   }
 
@@ -83,7 +83,7 @@ public final class ConditionMessages {
       case NO_DEFINITION ->
           "Run an upgraded planner with the name's plan file. If one runs, 'holdfast drift' shows why its plan is not live. Until then, the store cannot let the name fail over.";
       case FROZEN ->
-          "Fail-over goes on after 'holdfast unfreeze'. 'holdfast freezes NAME' shows the freeze.";
+          "Fail-over goes on when the freeze ends. 'holdfast freezes NAME' shows the freeze.";
       case GUARD ->
           lacksPermissionToFailClosed(condition)
               ? "To let the name fail closed, run 'holdfast override grant --rule fail-closed --at NAME --reason TEXT'."
@@ -105,13 +105,13 @@ public final class ConditionMessages {
       return "A change by hand has replaced the pools or the ALIAS. To let the name fail over again, run 'holdfast records give-back NAME'.";
     }
     if (condition.kind() == Kind.UNCHECKED) {
-      return "Check that the target of the ALIAS has addresses. For a target outside the store, 'holdfast health' shows the planners' lookups.";
+      return "Check that the target of the ALIAS has addresses. For a target outside the store, 'holdfast health NAME' shows the planners' lookups.";
     }
     if (condition.kind() == Kind.ANSWERS_DRAINED) {
       return "Repair or add another backend before you switch the drained one off.";
     }
     return condition.values().stream().anyMatch(it -> it.fact().isDown() && !it.fact().isDrained())
-        ? "Repair the backends. 'holdfast health' shows why their checks fail."
+        ? "Repair the backends. 'holdfast health NAME' shows why their checks fail."
         : "";
   }
 

@@ -96,15 +96,15 @@ public final class DriftMessages {
           "This ends when the planner has checked each backend once. If it lasts, read the"
               + " planner's log.";
       case DRIFT_CAUSE_REMOVAL_LIMITED ->
-          "Old addresses are still answered. Repair the backends that 'holdfast conditions'"
+          "Old addresses are still answered. Repair the backends that 'holdfast conditions NAME'"
               + " lists as down, or change the limit that 'holdfast guards show NAME' shows.";
       case DRIFT_CAUSE_DEAD_ANSWER ->
-          "The edit goes live by itself when its backends work; 'holdfast health' shows why their checks fail. If it must go live before that, 'holdfast plan diff PLAN' shows the override.";
+          "The edit goes live by itself when its backends work; 'holdfast health ZONE' shows why their checks fail. If it must go live before that, 'holdfast plan diff PLAN' shows the override.";
       case DRIFT_CAUSE_FILE_ERROR -> "Correct the plan file. The planner reads it again by itself.";
       case DRIFT_CAUSE_NOT_PROPOSED ->
           "Remove the cause that the detail names. The planner tries again by itself.";
       case DRIFT_CAUSE_LOOKUP_FAILED ->
-          "'holdfast health' shows why the lookup fails. Repair the planner's resolver, or correct the target of the ALIAS.";
+          "'holdfast health NAME' shows why the lookup fails. Repair the planner's resolver, or correct the target of the ALIAS.";
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR ->
           "If this lasts, check that an enactor runs, and read its log. An enactor with --atomic"
               + " waits until all names of the plan are allowed. 'holdfast plan enact PLAN' enacts"
