@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,26 @@ class CheckCommandTest {
   }
 
   @Test
+  @Tag("thorough")
+  void theReleasedPathOfARowWorksWithTraceAndSet() {
+    String path = "spec/tla/store/models/Leases_bug_leases_only.cfg";
+    Cli trace = Cli.run("check", "--trace", path);
+    Cli repaired = Cli.run("check", path, "--set", "Without={}");
+
+    assertThat(trace.out()).as("%s", trace).contains("Leases_bug_leases_only: ", "Broken: ");
+    assertThat(repaired.out()).as("%s", repaired).startsWith("Leases_bug_leases_only holds");
+  }
+
+  @Test
+  void refusesAMissingFileOfTheUserThatIsNamedLikeARow(@TempDir Path folder) {
+    String file = folder.resolve("Leases_bug_leases_only.cfg").toString();
+    Cli run = Cli.run("check", file);
+
+    assertThat(run.exitCode()).isNotZero();
+    assertThat(run.err()).contains(file);
+  }
+
+  @Test
   void refusesArgumentsThatExcludeEachOther() {
     Cli options = Cli.run("check", "--all", "--list");
     Cli names = Cli.run("check", "Leases", "--trace", "Incident");
@@ -118,6 +139,7 @@ class CheckCommandTest {
   @Test
   void findsTheFlawInAnExportedAndChangedModule(@TempDir Path folder) throws IOException {
     assertThat(Cli.run("check", "--export", folder.toString()).exitCode()).isZero();
+    assertThat(folder.resolve("CoreWithout_bug_fence.cfg")).content().contains("MaxPlan = 3", "MayWrite <- WriteAnyPlan");
     Path module = folder.resolve("Core.tla");
     String flawed =
         "\uFEFF"
