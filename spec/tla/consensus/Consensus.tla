@@ -3,7 +3,7 @@
 (* How the nodes of a cluster agree on one log.  This is Raft as Apache    *)
 (* Ratis runs it, with the parts that Holdfast replaces or adds.  The      *)
 (* first half of the module has the steps of a node.  Each action there is *)
-(* one step of the running code, and spec/README.md names that code.  The  *)
+(* one step of the running code, which spec/maintaining.md names.  The     *)
 (* second half lets these steps happen in any order within the bounds of a *)
 (* model, and states the properties.                                       *)
 (*                                                                         *)

@@ -1,7 +1,8 @@
 -------------------------------- MODULE Store --------------------------------
 (***************************************************************************)
-(* The commands of the store.  Each command is one action, with the same   *)
-(* name and in the same order as in the Java state machine.                *)
+(* The store's commands for plans and static records.  Each command is one *)
+(* action, with the same name as in the Java state machine.  Wanted.tla    *)
+(* has the names whose answers follow health checks and drains.            *)
 (*                                                                         *)
 (* An accepted command is a step.  A refused command changes nothing, so   *)
 (* it is not a step.  This module does not say who sends a command, when,  *)

@@ -3,7 +3,6 @@ package dev.holdfast.spec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Prints checks and their results as a table, with one line for each configuration. The widths of
 /// the columns do not depend on the results, so each line can be printed as soon as it is known.
@@ -18,15 +17,6 @@ public final class CheckTable {
         checks.stream()
             .mapToInt(check -> check.configuration().length())
             .reduce(NAME.length(), Math::max);
-  }
-
-  /// The whole table of these results, with its conclusion.
-  public static String render(List<CheckResult> results) {
-    CheckTable table = new CheckTable(results.stream().map(CheckResult::check).toList());
-    return table.heading()
-        + results.stream().map(table::row).collect(Collectors.joining())
-        + "\n"
-        + conclusion(results);
   }
 
   /// The checks with their expected results, for a reader who has not run them.

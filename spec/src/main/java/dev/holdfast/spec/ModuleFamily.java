@@ -54,7 +54,7 @@ record ModuleFamily(Map<String, String> sources) {
   }
 
   /// The names of `module` and of all modules of ours that it extends.
-  private Stream<String> extended(String module) {
+  Stream<String> extended(String module) {
     return Stream.ofNullable(sources.get(module))
         .flatMap(source ->
             Stream.concat(Stream.of(module), names(EXTENDS, source).flatMap(this::extended)));
@@ -65,13 +65,6 @@ record ModuleFamily(Map<String, String> sources) {
     return sources.values().stream()
         .flatMap(source -> names(DEFINITIONS, source))
         .collect(Collectors.toUnmodifiableSet());
-  }
-
-  /// The name of the module that defines `name`: the root, or a module that it extends.
-  Optional<String> home(String name) {
-    return extended(sources.keySet().iterator().next())
-        .filter(module -> names(DEFINITIONS, sources.get(module)).anyMatch(name::equals))
-        .findFirst();
   }
 
   private static Stream<String> names(Pattern pattern, String source) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class CheckTableTest {
@@ -19,7 +20,7 @@ class CheckTableTest {
 
   @Test
   void printsOneLineForEachResultWithWhatItShows() {
-    assertThat(CheckTable.render(List.of(HELD, fence(new Verdict.AsExpected()))))
+    assertThat(render(List.of(HELD, fence(new Verdict.AsExpected()))))
         .isEqualTo(
             """
             configuration        result     states    time  what it shows
@@ -32,7 +33,7 @@ class CheckTableTest {
 
   @Test
   void givesTheReasonOfAnUnexpectedResultAndClaimsNothing() {
-    assertThat(CheckTable.render(List.of(HELD, fence(new Verdict.Unexpected("It holds.")))))
+    assertThat(render(List.of(HELD, fence(new Verdict.Unexpected("It holds.")))))
         .endsWith(
             """
             AnyCaller_bug_fence  FAILED         12   0.5 s  It holds.
@@ -57,6 +58,15 @@ class CheckTableTest {
         .containsOnlyOnce(heading)
         .containsSubsequence(
             "shows\nCore ", "\nWanted ", "\nHead ", "\nAnyCaller ", heading, "\nFailBack ");
+  }
+
+  /// The whole table of these results, with its conclusion.
+  static String render(List<CheckResult> results) {
+    CheckTable table = new CheckTable(results.stream().map(CheckResult::check).toList());
+    return table.heading()
+        + results.stream().map(table::row).collect(Collectors.joining())
+        + "\n"
+        + CheckTable.conclusion(results);
   }
 
   private static CheckResult fence(Verdict verdict) {

@@ -82,7 +82,8 @@ class ChecksTest {
       UnaryOperator<String> qualified =
           name ->
               homes.computeIfAbsent(
-                  check.module() + "!" + name, _ -> family.home(name).orElseThrow() + "!" + name);
+                  check.module() + "!" + name,
+                  _ -> home(family, check.module(), name) + "!" + name);
       switch (check.expected()) {
         case Expectation.Holds _ -> {
           Configuration model =
@@ -231,6 +232,16 @@ class ChecksTest {
         .doesNotContain("Velocity_long", "VelocityInduction");
     assertThat(names(Extent.ALL, "Velocity")).contains("Velocity", "Velocity_long");
     assertThat(names(Extent.THOROUGH, "Velocity_long")).containsExactly("Velocity_long");
+  }
+
+  /// The module that defines `name`: `root`, or a module that it extends.
+  private static String home(ModuleFamily family, String root, String name) {
+    Pattern definition = Pattern.compile("(?m)^" + name + "\\s*==");
+    return family
+        .extended(root)
+        .filter(module -> definition.matcher(family.sources().get(module)).find())
+        .findFirst()
+        .orElseThrow();
   }
 
   private static List<String> names(Extent extent, String name) {

@@ -33,7 +33,7 @@ class DefaultSetIT {
       throws InterruptedException, IOException {
     assertThat(checks).isNotEmpty();
     List<CheckResult> results = SharedTlc.run(checks, listener);
-    Files.writeString(Path.of("target", report), CheckTable.render(results));
+    Files.writeString(Path.of("target", report), CheckTableTest.render(results));
     return results.stream()
         .map(result ->
             DynamicTest.dynamicTest(

@@ -139,7 +139,9 @@ class CheckCommandTest {
   @Test
   void findsTheFlawInAnExportedAndChangedModule(@TempDir Path folder) throws IOException {
     assertThat(Cli.run("check", "--export", folder.toString()).exitCode()).isZero();
-    assertThat(folder.resolve("CoreWithout_bug_fence.cfg")).content().contains("MaxPlan = 3", "MayWrite <- WriteAnyPlan");
+    assertThat(folder.resolve("CoreWithout_bug_fence.cfg"))
+        .content()
+        .contains("MaxPlan = 3", "MayWrite <- WriteAnyPlan");
     Path module = folder.resolve("Core.tla");
     String flawed =
         "\uFEFF"

@@ -54,7 +54,8 @@ class ReleasedChecksTest {
       StringWriter out = new StringWriter();
       PrintWriter writer = new PrintWriter(out);
 
-      int exitCode = new CommandLine(new RunChecks()).setOut(writer).setErr(writer).execute("--list", name);
+      int exitCode =
+          new CommandLine(new RunChecks()).setOut(writer).setErr(writer).execute("--list", name);
 
       assertThat(exitCode).as("%s: %s", name, out).isZero();
       assertThat(out.toString()).as(name).containsPattern("\n\\w+ +(holds|breaks|reaches) ");
@@ -66,7 +67,10 @@ class ReleasedChecksTest {
   @Test
   void everyConfigurationHasATextAndEveryFlawedOneACounterexample() {
     List<String> names =
-        FILES.stream().filter(file -> Model.isFile(file.toString())).map(CheckArgument::withoutEnding).toList();
+        FILES.stream()
+            .filter(file -> Model.isFile(file.toString()))
+            .map(CheckArgument::withoutEnding)
+            .toList();
     for (String name : names) {
       String current = Checks.replaced().getOrDefault(name, name);
 
