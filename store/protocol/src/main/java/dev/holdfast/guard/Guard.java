@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// A protective rule on the change of one endpoint.
 public interface Guard {
@@ -25,92 +24,38 @@ public interface Guard {
 
   /// The way in which a change breaks a guard.
   ///
-  /// Refusals store these records, and the API shows their names and fields. Before format 6 the
-  /// store keeps [#limit] and [#figure] instead, so the wording of those must never change.
+  /// Refusals store these records, and the API shows their names and fields. `FixedTexts` has their
+  /// wording.
   sealed interface Violation {
 
     /// The name of the guard.
-    String rule();
-
-    /// What the guard allows, such as `at least 1 address`.
-    String limit();
-
-    /// What the change would do instead.
-    String figure();
+    default String rule() {
+ return switch (this) {
+case RunsOut _, Hidden _ -> NeverEmpty.RULE;
+case TooFewAddresses _ -> MinAddresses.RULE;
+case TooManyRemoved _ -> MaxRemoval.RULE;
+case RemovedTooFast _ -> Velocity.RULE;
+case TooManyChanged _, OverBudget _ -> MaxEndpointsChanged.RULE;
+case StageFull _, LargerThanStage _, RollOutAborted _ -> RollOutPolicy.RULE;
+case TtlOutOfRange _ -> TtlInRange.RULE;
+case OneFamily _ -> Families.RULE;
+case AddressNotAllowed _ -> AllowedNetworks.RULE;
+};
+}
 
     /// The endpoint has `live` of these things, and would have none.
     @Stored(1)
-    record RunsOut(Essential thing, int live) implements Violation {
-      @Override
-      public String rule() {
-        return NeverEmpty.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "at least 1 " + thing.words();
-      }
-
-      @Override
-      public String figure() {
-        return "0 would be left of " + live + " now live";
-      }
-    }
+    record RunsOut(Essential thing, int live) implements Violation {}
 
     /// A new delegation or DNAME at `by` would hide the endpoint.
     @Stored(2)
-    record Hidden(DomainName by) implements Violation {
-      @Override
-      public String rule() {
-        return NeverEmpty.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "no new delegation or DNAME that hides it";
-      }
-
-      @Override
-      public String figure() {
-        return "one at " + by;
-      }
-    }
+    record Hidden(DomainName by) implements Violation {}
 
     @Stored(3)
-    record TooFewAddresses(int least, int left, int live) implements Violation {
-      @Override
-      public String rule() {
-        return MinAddresses.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return MinAddresses.limit(least);
-      }
-
-      @Override
-      public String figure() {
-        return left + ", " + live + " now";
-      }
-    }
+    record TooFewAddresses(int least, int left, int live) implements Violation {}
 
     @Stored(4)
-    record TooManyRemoved(int percent, int removed, int live) implements Violation {
-      @Override
-      public String rule() {
-        return MaxRemoval.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "at most " + percent + " % of the addresses removed in one change";
-      }
-
-      @Override
-      public String figure() {
-        return removed + " of " + live;
-      }
-    }
+    record TooManyRemoved(int percent, int removed, int live) implements Violation {}
 
     /// Both `removed` and `total` include the addresses that were removed earlier in the window.
     @Stored(5)
@@ -120,43 +65,10 @@ public interface Guard {
       public boolean fitsLater() {
         return !Percent.exceeds(removed - removedEarlier, total - removedEarlier, percent);
       }
-
-      @Override
-      public String rule() {
-        return Velocity.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "at most "
-            + percent
-            + " % of the addresses removed within "
-            + DurationText.text(window);
-      }
-
-      @Override
-      public String figure() {
-        return removed + " of " + total + ", " + removedEarlier + " of them before this change";
-      }
     }
 
     @Stored(6)
-    record TooManyChanged(int percent, int endpoints, int answering) implements Violation {
-      @Override
-      public String rule() {
-        return MaxEndpointsChanged.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "at most " + percent + " % of the zone's endpoints changed at once";
-      }
-
-      @Override
-      public String figure() {
-        return endpoints + " of " + answering;
-      }
-    }
+    record TooManyChanged(int percent, int endpoints, int answering) implements Violation {}
 
     /// The zone's budget has no room for `endpoints` more changes before `fitsAt`.
     ///
@@ -164,140 +76,32 @@ public interface Guard {
     @Stored(10)
     record OverBudget(
         int percent, Duration window, int endpoints, int spent, int answering, Instant fitsAt)
-        implements Violation {
-      @Override
-      public String rule() {
-        return MaxEndpointsChanged.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "at most %d %% of the zone's endpoints changed within %s"
-            .formatted(percent, DurationText.text(window));
-      }
-
-      @Override
-      public String figure() {
-        return "%d of %d, %d of them before this change"
-            .formatted(spent + endpoints, answering, spent);
-      }
-    }
+        implements Violation {}
 
     /// The stage of the zone's roll-out has no room for the change until its gate passes.
     ///
     /// @param stage counted from 1
     /// @param changed the changes since the gate last passed
     @Stored(20)
-    record StageFull(int stage, int stages, int room, int changed) implements Violation {
-      @Override
-      public String rule() {
-        return RollOutPolicy.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "at most %d endpoints changed in stage %d of %d".formatted(room, stage, stages);
-      }
-
-      @Override
-      public String figure() {
-        return changed + " before this change";
-      }
-    }
+    record StageFull(int stage, int stages, int room, int changed) implements Violation {}
 
     /// An atomic change has more endpoints than fit into the stage.
     @Stored(21)
-    record LargerThanStage(int stage, int room, int endpoints) implements Violation {
-      @Override
-      public String rule() {
-        return RollOutPolicy.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "at most %d endpoints changed in stage %d".formatted(room, stage);
-      }
-
-      @Override
-      public String figure() {
-        return endpoints + " in one step";
-      }
-    }
+    record LargerThanStage(int stage, int room, int endpoints) implements Violation {}
 
     /// The zone holds all plans, because its last roll-out was aborted.
     @Stored(22)
-    record RollOutAborted(long rollout) implements Violation {
-      @Override
-      public String rule() {
-        return RollOutPolicy.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "no aborted roll-out";
-      }
-
-      @Override
-      public String figure() {
-        return "roll-out " + rollout;
-      }
-    }
+    record RollOutAborted(long rollout) implements Violation {}
 
     @Stored(7)
     record TtlOutOfRange(int minSeconds, int maxSeconds, RecordType type, int ttlSeconds)
-        implements Violation {
-      @Override
-      public String rule() {
-        return TtlInRange.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "TTLs of " + minSeconds + " to " + maxSeconds + " seconds";
-      }
-
-      @Override
-      public String figure() {
-        return type + " with " + ttlSeconds + " seconds";
-      }
-    }
+        implements Violation {}
 
     @Stored(8)
-    record OneFamily(RecordType type) implements Violation {
-      @Override
-      public String rule() {
-        return Families.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "both A and AAAA";
-      }
-
-      @Override
-      public String figure() {
-        return type + " alone";
-      }
-    }
+    record OneFamily(RecordType type) implements Violation {}
 
     @Stored(9)
-    record AddressNotAllowed(String address, List<Network> allowed) implements Violation {
-      @Override
-      public String rule() {
-        return AllowedNetworks.RULE;
-      }
-
-      @Override
-      public String limit() {
-        return "addresses in "
-            + allowed.stream().map(Network::toString).collect(Collectors.joining(", "));
-      }
-
-      @Override
-      public String figure() {
-        return address;
-      }
-    }
+    record AddressNotAllowed(String address, List<Network> allowed) implements Violation {}
   }
 
   /// The things that [NeverEmpty] does not let run out.

@@ -3,6 +3,7 @@ package dev.holdfast.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.protocol.state.FixedTexts;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
@@ -29,14 +30,14 @@ class GuardTest {
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, RecordSets.NONE, RecordSets.NONE))
         .isEmpty();
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, of(RecordType.NS, name()), a(1)))
-        .map(Guard.Violation::limit)
+        .map(FixedTexts::limit)
         .contains("at least 1 name server");
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, mail(), RecordSets.NONE))
-        .map(Guard.Violation::limit)
+        .map(FixedTexts::limit)
         .contains("at least 1 answer");
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, text(), RecordSets.NONE)).isEmpty();
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, mail(), text()))
-        .map(Guard.Violation::limit)
+        .map(FixedTexts::limit)
         .contains("at least 1 answer");
   }
 
@@ -44,10 +45,10 @@ class GuardTest {
   void neverEmptyCountsDnamesAndAddressesSeparately() {
     RecordSets dname = of(RecordType.DNAME, name());
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, dname, a(1)))
-        .map(Guard.Violation::limit)
+        .map(FixedTexts::limit)
         .contains("at least 1 DNAME");
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, a(1), dname))
-        .map(Guard.Violation::limit)
+        .map(FixedTexts::limit)
         .contains("at least 1 address");
   }
 

@@ -12,6 +12,7 @@ import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Velocity;
 import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.protocol.state.FixedTexts;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -167,16 +168,16 @@ final class TargetGuard {
             .formatted(
                 owner,
                 rule,
-                violation.limit(),
-                violation.figure(),
+                FixedTexts.limit(violation),
+                FixedTexts.figure(violation),
                 rule,
                 place,
                 isEnactor ? " --for-enactors" : "");
     return Refusal.newBuilder()
         .setRule(rule)
         .setSubject(owner.toString())
-        .setLimit(violation.limit())
-        .setFigure(violation.figure())
+        .setLimit(FixedTexts.limit(violation))
+        .setFigure(FixedTexts.figure(violation))
         .setMessage(message)
         .build();
   }
