@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /// orders plan files and retires their names.
 final class SourceBugs {
   private static final String SOURCES = PROTOCOL + "protocol/sources/";
+  private static final String LEGACY = PROTOCOL + "protocol/legacy/";
   private static final String PLANNER =
       "../store/agents/src/main/java/dev/holdfast/agents/planner/";
   private static final String ORDER = SOURCES + "VersionOrder.java";
@@ -105,7 +106,7 @@ final class SourceBugs {
         ScriptedBugs.of(
             "aSourceDoesNotRetireTheOrphansOfAnotherTeam",
             "retirement",
-            edit(SOURCES + "OldOrphanVotes.java", "owners(it).equals(owners(list))", "true")));
+            edit(LEGACY + "OldOrphanVotes.java", "owners(it).equals(owners(list))", "true")));
   }
 
   private static List<Mutation> ofOrder() {
@@ -292,7 +293,7 @@ final class SourceBugs {
         Mutation.of(
                 "a planner that a restored store has forgotten disputes the marks",
                 STUCK,
-                edit(SOURCES + "OldOrphanReports.java", "status.summary().knowsSources()", "false"))
+                edit(LEGACY + "OldOrphanReports.java", "status.summary().knowsSources()", "false"))
             .from(914),
         Mutation.of(
                 "an upgraded planner overwrites newer files of the earlier release",

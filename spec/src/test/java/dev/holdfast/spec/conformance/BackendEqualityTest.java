@@ -9,7 +9,7 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.reports.BackendHealth;
+import dev.holdfast.protocol.legacy.BackendHealth;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;

@@ -44,8 +44,7 @@ final class ModuleMutations {
             "every health plan taken for a fail-over",
             "Enact",
             edit(
-                "protocol/write/ChangeKind.java",
-                "&& name.pools().allows(live.contents(), next.contents())",
+                "protocol/legacy/OldPlanners.java", "&& name.pools().allows(name.wanted().contents(), next.contents())",
                 "")),
         Mutation.in(
             "ZoneGuard_pools",
@@ -53,7 +52,7 @@ final class ModuleMutations {
             "Enact",
             edit(
                 "protocol/write/ChangeKind.java",
-                "live.isEmpty() || !widens(name, edit.pools()) ? RESTATED : COUNTED;",
+                "live.isEmpty() || !OldPlanners.widens(name, edit.pools()) ? RESTATED : COUNTED;",
                 "RESTATED;")),
         Mutation.in(
             "ZoneGuard_budget",
@@ -84,7 +83,7 @@ final class ModuleMutations {
             "a spare that is given up counted as a removal",
             "FailOver",
             edit(
-                "endpoint/Pools.java",
+                "protocol/legacy/Pools.java",
                 "return rankedOnlyIn(live, next, false);",
                 "return List.of();")),
         Mutation.in(
@@ -92,7 +91,7 @@ final class ModuleMutations {
             "a return that takes no removal back",
             "FailOver",
             edit(
-                "endpoint/Pools.java",
+                "protocol/legacy/Pools.java",
                 "return rankedOnlyIn(next, live, true);",
                 "return List.of();")),
         Mutation.in(
@@ -108,7 +107,7 @@ final class ModuleMutations {
             "a drain that leaves only the address of an earlier drain",
             "Drain",
             edit(
-                "protocol/controls/DrainedNames.java",
+                "protocol/legacy/DrainedNames.java",
                 "address -> isDrained(name.owner(), address)",
                 "drain::holds")),
         Mutation.in(
@@ -116,7 +115,7 @@ final class ModuleMutations {
             "a drain that overtakes a sealed plan",
             "Drain",
             edit(
-                "protocol/controls/DrainedNames.java",
+                "protocol/legacy/DrainedNames.java",
                 "return !sealed.coveredAfter(name.generation(), name.owner());",
                 "return true;")));
   }

@@ -111,6 +111,6 @@ final class VerdictMutations {
             "Verdicts_upgrade",
             "an upgrade without verdicts",
             "Upgrade",
-            edit("protocol/Protocol.java", "next = Voting.begun(next);", "")));
+            edit("protocol/legacy/Upgrade.java", "next = Voting.begun(next);", "")));
   }
 }

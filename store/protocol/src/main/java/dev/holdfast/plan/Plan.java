@@ -1,9 +1,7 @@
 package dev.holdfast.plan;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.record.Digest;
-import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -99,24 +97,7 @@ public sealed interface Plan {
       return states(PlanOrigin.Source.HEALTH) && !statesDefinitions();
     }
 
-    /// The pools that an endpoint has once this plan is live there. A health plan cannot change
-    /// them, and only a planner's plan can remove them from a name that still answers.
-    public Pools poolsAfter(DomainName owner, Pools stored) {
-      if (isOfHealth()) {
-        return stored;
-      }
-      Pools own = contents.pools().get(owner);
-      if (own != null) {
-        return own;
-      }
-      boolean isKept =
-          !stored.isEmpty()
-              && !states(PlanOrigin.Source.FILES)
-              && !contents.endpoints().get(owner).isEmpty();
-      return isKept ? stored : Pools.NONE;
-    }
-
-    private boolean states(PlanOrigin.Source source) {
+    public boolean states(PlanOrigin.Source source) {
       return stated.filter(origin -> origin.source() == source).isPresent();
     }
 

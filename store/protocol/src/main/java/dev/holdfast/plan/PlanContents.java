@@ -1,7 +1,7 @@
 package dev.holdfast.plan;
 
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.controls.FreezeTransitions;
 import dev.holdfast.protocol.controls.GuardTransitions;
 import dev.holdfast.protocol.controls.OverrideTransitions;
 import dev.holdfast.protocol.controls.RollOutTransitions;
+import dev.holdfast.protocol.legacy.OldOrphanReports;
 import dev.holdfast.protocol.plans.CleanUpTransitions;
 import dev.holdfast.protocol.plans.Enactment;
 import dev.holdfast.protocol.plans.PlanTransitions;
@@ -16,7 +17,6 @@ import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.reports.BackendTransitions;
 import dev.holdfast.protocol.reports.PlannerTransitions;
 import dev.holdfast.protocol.sources.HeadMoves;
-import dev.holdfast.protocol.sources.OldOrphanReports;
 import dev.holdfast.protocol.sources.RetirementTransitions;
 import dev.holdfast.protocol.sources.SourceTransitions;
 import dev.holdfast.protocol.state.AuditEntry;
@@ -31,9 +31,7 @@ import dev.holdfast.protocol.zones.SigningTransitions;
 import dev.holdfast.protocol.zones.ZoneTransitions;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Offer;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The state machine's table of contents. For each command it has the method that carries it out,
@@ -112,13 +110,13 @@ final class CommandTable {
               enact.wantedOnly() ? "what is left of it" : scope(enact.scope()));
       case Command.RollBack back -> selection(back.selection());
       case Command.PutRecordSets put ->
-          few(put.puts(), one -> one.owner() + " " + one.recordSet().type());
+          AuditEntry.few(put.puts(), one -> one.owner() + " " + one.recordSet().type());
       case Command.DeleteRecordSets delete ->
-          few(
+          AuditEntry.few(
               delete.deletions(),
               one -> one.owner() + one.type().map(type -> " " + type).orElse(""));
       case Command.Transact transact ->
-          few(
+          AuditEntry.few(
               Stream.concat(transact.then().owners(), transact.otherwise().owners())
                   .distinct()
                   .toList(),
@@ -144,7 +142,7 @@ final class CommandTable {
               "source " + offer.source(),
               offer.checkout().text(offer.zones().stream().anyMatch(Offer.OfZone::isEdited)));
       case Command.AcceptVersions accept ->
-          few(
+          AuditEntry.few(
               accept.versions(),
               it ->
                   "source %s in zone %s at %s"
@@ -160,9 +158,9 @@ final class CommandTable {
       case Command.Unfreeze unfreeze -> held(unfreeze.held());
       case Command.Drain drain ->
           few(Stream.concat(drain.networks().stream(), drain.scopes().stream()).toArray());
-      case Command.Refresh refresh -> few(refresh.names(), DomainName::toString);
+      case Command.Refresh refresh -> AuditEntry.few(refresh.names(), DomainName::toString);
       case Command.GiveBack give ->
-          give.plan() > 0 ? few(plan(give.plan())) : few(give.names(), DomainName::toString);
+          give.plan() > 0 ? few(plan(give.plan())) : AuditEntry.few(give.names(), DomainName::toString);
       case Command.Undrain undrain -> few("drain " + undrain.drain());
       case Command.SetRollOutPolicy set -> few("zone " + set.zone());
       case Command.ReportGate report -> few("zone " + report.zone(), "step " + report.step());
@@ -172,7 +170,7 @@ final class CommandTable {
       case Command.SetGuards set ->
           few(set.endpoint().map(DomainName::toString).orElse("zone " + set.zone()));
       case Command.SetHistoryLimit set -> few("zone " + set.zone());
-      case Command.GrantOverride grant -> few(grant.endpoints(), DomainName::toString);
+      case Command.GrantOverride grant -> AuditEntry.few(grant.endpoints(), DomainName::toString);
       case Command.RevokeOverride revoke -> few("override " + revoke.override());
       case Command.CreateZone create -> few("zone " + create.zone());
       case Command.ImportZone load -> few("zone " + load.zone(), plan(load.generation()));
@@ -204,7 +202,7 @@ final class CommandTable {
 
   private static List<String> selection(Command.Selection selection) {
     return switch (selection) {
-      case Command.Selection.Endpoints(var endpoints) -> few(endpoints, DomainName::toString);
+      case Command.Selection.Endpoints(var endpoints) -> AuditEntry.few(endpoints, DomainName::toString);
       case Command.Selection.LiveFrom(long generation) ->
           few("all that is live from plan " + generation);
     };
@@ -214,24 +212,11 @@ final class CommandTable {
     return switch (held) {
       case Command.Held.WholeStore() -> few("the store");
       case Command.Held.WholeZone(DomainName zone) -> few("zone " + zone);
-      case Command.Held.Endpoints(var endpoints) -> few(endpoints, DomainName::toString);
+      case Command.Held.Endpoints(var endpoints) -> AuditEntry.few(endpoints, DomainName::toString);
     };
   }
 
   private static List<String> few(Object... all) {
-    return few(List.of(all), Object::toString);
-  }
-
-  /// Lists the first few of `all` as text, followed by the number of the others.
-  static <T> List<String> few(List<T> all, Function<T, String> words) {
-    int spelledOut = Math.min(all.size(), AuditEntry.SPELLED_OUT);
-    List<String> few = new ArrayList<>(spelledOut + 1);
-    for (T one : all.subList(0, spelledOut)) {
-      few.add(words.apply(one));
-    }
-    if (all.size() > spelledOut) {
-      few.add("and %d more".formatted(all.size() - spelledOut));
-    }
-    return few;
+    return AuditEntry.few(List.of(all), Object::toString);
   }
 }

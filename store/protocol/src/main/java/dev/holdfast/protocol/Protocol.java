@@ -5,6 +5,8 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.legacy.OldRefusalTexts;
+import dev.holdfast.protocol.legacy.Upgrade;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.sources.HeadLiveness;
 import dev.holdfast.protocol.state.AuditEntry;
@@ -20,9 +22,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.verdicts.Voting;
-import dev.holdfast.protocol.write.OldHandEdits;
 import dev.holdfast.protocol.write.PlanEffects;
-import dev.holdfast.protocol.write.Provenances;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.SourceFiles;
 import java.time.Instant;
@@ -38,23 +38,7 @@ public final class Protocol {
 
   /// The state once an entry of `format` is in the log.
   public static State reaching(State state, int format) {
-    if (format <= state.rules().format()) {
-      return state;
-    }
-    State marked =
-        Feature.ONE_UNDO.isIn(format) && !state.has(Feature.ONE_UNDO)
-            ? OldHandEdits.withDoubts(state)
-            : state;
-    State next =
-        (Feature.DEFINITIONS.isIn(format) ? Provenances.withStoredMarks(marked) : marked)
-            .reaching(format);
-    if (next.has(Feature.VERDICTS) && !state.has(Feature.VERDICTS)) {
-      next = Voting.begun(next);
-    }
-    if (next.has(Feature.FAIL_OVER_ROOM) && !state.has(Feature.FAIL_OVER_ROOM)) {
-      next = Refreshes.withTrimmedHistories(next);
-    }
-    return next;
+    return format <= state.rules().format() ? state : Upgrade.to(format, state);
   }
 
   /// Applies one request.
@@ -185,7 +169,7 @@ public final class Protocol {
             command.getClass().getSimpleName(),
             retired.isEmpty()
                 ? CommandTable.subjects(request.command())
-                : CommandTable.few(retired, DomainName::toString),
+                : AuditEntry.few(retired, DomainName::toString),
             !(outcome instanceof Outcome.Refused),
             outcome.summary(),
             after.has(Feature.REFUSAL_CAUSES)

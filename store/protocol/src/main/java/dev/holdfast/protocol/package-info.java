@@ -13,12 +13,15 @@
 /// - `verdicts` turns the reports of planners into verdicts on backends.
 /// - `selection` selects the answer of a name from its definition, the verdicts and the drains.
 /// - `write` makes contents live, behind the fence, the freezes and the guards.
+/// - `refresh` lets answers follow verdicts and drains.
 /// - `sources` orders plan files, and retires the names that leave them.
 /// - `plans` opens, enacts, previews and cleans up plans.
 /// - `controls` has freezes, guards, overrides, drains, roll-outs and access.
 /// - `undo` rolls back names and plans.
 /// - `zones` has zones, direct writes and signing.
 /// - `reports` has what planners report and read.
+///
+/// Beside them, `legacy` has what only earlier releases need.
 ///
 /// Invariants, kept by every step: live generations only grow; live contents are held by value; a
 /// refused command changes neither zones nor plans; the revision grows by one with each accepted

@@ -2,7 +2,7 @@ package dev.holdfast.rollout;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Definition;

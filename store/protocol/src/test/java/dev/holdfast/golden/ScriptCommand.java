@@ -2,9 +2,9 @@ package dev.holdfast.golden;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;

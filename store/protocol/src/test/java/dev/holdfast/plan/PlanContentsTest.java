@@ -3,7 +3,7 @@ package dev.holdfast.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.plans.ReviewDigest;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;

@@ -2,8 +2,8 @@ package dev.holdfast.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.format.NewFields;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.KeyChange;

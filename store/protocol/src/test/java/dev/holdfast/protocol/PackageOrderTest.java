@@ -20,6 +20,11 @@ import org.junit.jupiter.api.Test;
 class PackageOrderTest {
 
   private static final Path SOURCES = Path.of("src/main/java");
+  
+  /// An earlier rule is called from the package that has replaced it, and builds on that package.
+  /// `LegacyEntriesTest` lists each of those calls.
+  private static final String LEGACY = "dev.holdfast.protocol.legacy";
+
   private static final Pattern PACKAGE_OF_CLASS =
       Pattern.compile("(dev\\.holdfast[.a-z]*)\\.[A-Z]");
 
@@ -52,6 +57,7 @@ class PackageOrderTest {
         String code = Files.readString(file).replaceAll("//.*", "");
         PACKAGE_OF_CLASS.matcher(code).results().forEach(match -> used.add(match.group(1)));
         used.remove(own);
+        used.remove(LEGACY);
       }
     }
     return uses;

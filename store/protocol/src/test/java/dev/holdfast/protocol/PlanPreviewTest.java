@@ -2,9 +2,9 @@ package dev.holdfast.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.plans.PlanPreview.Verdict;
 import dev.holdfast.protocol.state.Command;

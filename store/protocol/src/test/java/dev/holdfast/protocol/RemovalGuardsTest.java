@@ -5,10 +5,10 @@ import static dev.holdfast.protocol.StoreFixture.cname;
 import static dev.holdfast.protocol.StoreFixture.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;

@@ -16,12 +16,13 @@ import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.controls.Permissions;
-import dev.holdfast.protocol.reports.BackendHealth;
+import dev.holdfast.protocol.legacy.BackendHealth;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.verdicts.VoterRoles;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;
@@ -120,8 +121,8 @@ class ScopedCallersTest {
         new Backend("db", "", List.of()));
     BackendHealth health = new BackendHealth(store.state(), store.now());
 
-    assertThat(health.isDown("web")).isEqualTo(down);
-    assertThat(health.isDisputed("web")).isEqualTo(disputed);
+    assertThat(health.votes("web").isDown()).isEqualTo(down);
+    assertThat(health.votes("web").isDisputed()).isEqualTo(disputed);
     assertThat(health.isReportedDown("web")).isTrue();
     assertThat(health.isReportedDown("db")).isFalse();
   }
@@ -139,11 +140,11 @@ class ScopedCallersTest {
 
   @Test
   void aNewRoleChangesTheVoters() {
-    BackendHealth.Voters before = BackendHealth.Voters.of(store.state());
+    VoterRoles before = VoterRoles.of(store.state());
 
     grant("eu", Role.PLANNER, Scope.STORE);
 
-    assertThat(BackendHealth.Voters.of(store.state())).isNotEqualTo(before);
+    assertThat(VoterRoles.of(store.state())).isNotEqualTo(before);
   }
 
   @Test

@@ -7,10 +7,10 @@ import static dev.holdfast.protocol.StoreFixture.only;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.PlanDigest;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.record.Clients;

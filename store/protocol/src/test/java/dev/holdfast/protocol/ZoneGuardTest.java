@@ -4,7 +4,6 @@ import static dev.holdfast.protocol.StoreFixture.a;
 import static dev.holdfast.protocol.StoreFixture.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxEndpointsChanged;
@@ -12,6 +11,7 @@ import dev.holdfast.guard.Spending;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;

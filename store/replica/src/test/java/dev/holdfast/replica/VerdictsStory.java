@@ -3,9 +3,9 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;

@@ -1,9 +1,9 @@
 package dev.holdfast.spec.conformance.machine;
 
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.plan.PlanOrigin.Source;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;

@@ -1,9 +1,9 @@
 package dev.holdfast.spec.conformance.machine;
 
-import dev.holdfast.endpoint.InheritedSets;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.legacy.InheritedSets;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;

@@ -1,10 +1,10 @@
 package dev.holdfast.spec.conformance.machine;
 
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.plan.PlanOrigin.Source;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;

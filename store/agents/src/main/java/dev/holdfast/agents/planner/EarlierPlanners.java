@@ -2,8 +2,8 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.HandEdits;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.source.Commit;

@@ -8,7 +8,7 @@ import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;

@@ -5,17 +5,19 @@ import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.Drains;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.legacy.DrainedNames;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
-import dev.holdfast.protocol.write.LiveWriter;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Drain and Undrain.
+/// Drain and Undrain. A drain is a stored fact, like the verdict on a backend. After each of these
+/// commands, `AnswerIndex` finds the names that have the addresses, and the leader proposes a
+/// [Command.Refresh] that selects their answers anew.
 public final class DrainTransitions {
 
   private DrainTransitions() {}
@@ -39,12 +41,8 @@ public final class DrainTransitions {
             until,
             change,
             command.isForced());
-    State stored = state.with(others.with(drain));
-    LiveWriter.Result written = DrainedNames.write(stored, drain, change);
-    Outcome outcome = new Outcome.Drained(drain.id(), until, written.enacted());
-    return written.enacted() == 0
-        ? Transition.of(stored, outcome)
-        : new Transition(written.state(), outcome, written.events());
+    Transition stored = Transition.of(state.with(others.with(drain)), new Outcome.Drained(drain.id(), until, 0));
+    return DrainedNames.rewrittenForOldPlanners(stored, drain);
   }
 
   private static Optional<Refusal> tooManyOf(String caller, State state, Drains others) {

@@ -5,6 +5,7 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Coverage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.Plans;
+import dev.holdfast.protocol.legacy.OldCleanUp;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Outcome;
@@ -134,7 +135,7 @@ public final class CleanUpTransitions {
       return need.or(() ->
           isWanted(names, coverage, plan) ? Optional.of(Outcome.Spared.WANTED) : Optional.empty());
     }
-    return OldPlanRules.neededFor(names, coverage, plan, need);
+    return OldCleanUp.neededFor(names, coverage, plan, need);
   }
 
   /// Whether enactors still have to make this plan live at some endpoint. Enactors write many
@@ -166,7 +167,7 @@ public final class CleanUpTransitions {
   }
 
   /// Whether an enactor still has to make this plan live at `owner`.
-  static boolean isWanted(Coverage coverage, Plan.Sealed plan, DomainName owner, long live) {
+  public static boolean isWanted(Coverage coverage, Plan.Sealed plan, DomainName owner, long live) {
     return live < plan.generation() && !coverage.coveredAfter(plan.generation(), owner);
   }
 

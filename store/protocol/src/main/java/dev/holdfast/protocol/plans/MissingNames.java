@@ -5,12 +5,10 @@ import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
-import dev.holdfast.format.Feature;
-import dev.holdfast.protocol.sources.OldOrphanVotes;
+import dev.holdfast.protocol.legacy.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
 import dev.holdfast.protocol.sources.OrphanSurvey.Reason;
-import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
@@ -45,7 +43,7 @@ public final class MissingNames {
   /// @param unlisted how many more there are, all of them after the last of `names`
   public record OfZone(
       DomainName zone, SortedSet<DomainName> names, long unlisted, boolean areFilesEmpty) {
-    private Orphans.Report report(List<DomainName> some, boolean hasMore) {
+    public Orphans.Report report(List<DomainName> some, boolean hasMore) {
       return new Orphans.Report(
           zone, some.stream().limit(Orphans.MOST_LISTED).toList(), hasMore ? 1 : 0, areFilesEmpty);
     }
@@ -140,20 +138,12 @@ public final class MissingNames {
 
   private SortedMap<DomainName, Fate> judge(State state, OfZone list) {
     Optional<SourceZone> stored = source.flatMap(it -> state.sources().find(it, list.zone()));
-    boolean isByVotes = stored.isEmpty() && hasOnlyEarlierPlanners(state, list.zone());
+    boolean isByVotes = stored.isEmpty() && OldOrphanVotes.decideIn(state, list.zone());
     SortedMap<DomainName, Fate> found = new TreeMap<>();
     if (stored.isPresent()) {
       found.putAll(bySource(state, stored.get(), list));
     } else if (isByVotes) {
-      // Such a planner finds the names that planners have written. It lists others only if they
-      // leave its files while it runs.
-      Predicate<NameState> isPlanned = OldOrphanVotes.foundByScan(state, list.zone());
-      List<DomainName> planned =
-          list.names().stream().filter(it -> isPlanned.test(state.zones().at(it))).toList();
-      found.putAll(
-          OldOrphanVotes.preview(
-              state,
-              list.report(planned, list.unlisted() > 0 && planned.size() >= Orphans.MOST_LISTED)));
+      found.putAll(OldOrphanVotes.preview(state, list));
     }
     for (DomainName owner : list.names()) {
       NameState name = state.zones().at(owner);
@@ -203,20 +193,6 @@ public final class MissingNames {
           (_, fate) -> fate instanceof Fate.Due ? new Fate.Waits(Reason.HEAD_NOT_LIVE) : fate);
     }
     return found;
-  }
-
-  /// A planner of a source lists no orphans, and so prevents every retirement by votes.
-  private static boolean hasOnlyEarlierPlanners(State state, DomainName zone) {
-    List<String> planners =
-        state.planners().byKey().entrySet().stream()
-            .filter(it ->
-                it.getValue().zones().containsKey(zone)
-                    && PlannerScope.of(state, it.getKey()).reachesFilesOf(zone))
-            .map(Map.Entry::getKey)
-            .toList();
-    return planners.isEmpty()
-        ? !state.has(Feature.SOURCES)
-        : planners.stream().allMatch(it -> state.sources().membershipOf(it).isEmpty());
   }
 
   /// The state with these contents, whatever the guards and freezes are.

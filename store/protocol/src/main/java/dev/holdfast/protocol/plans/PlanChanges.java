@@ -5,22 +5,17 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.legacy.OldRollBacks;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Wanted;
-import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
 
 /// The endpoints that a plan has changed, as far as their histories show it. A plan does not change
 /// an endpoint that it only restates, although the endpoint takes its generation.
@@ -35,8 +30,10 @@ public record PlanChanges(
 
   /// All lists are empty unless the plan of `generation` is sealed or cleaned.
   public static PlanChanges of(State state, long generation) {
+    if (!state.has(Feature.ONE_UNDO)) {
+      return OldRollBacks.changesOf(state, generation);
+    }
     PlanChanges found = new PlanChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    if (state.has(Feature.ONE_UNDO)) {
       state
           .plans()
           .find(generation)
@@ -48,27 +45,6 @@ public record PlanChanges(
                   .filter(name -> name.endpoint().isPresent())
                   .forEach(name -> found.add(state, edits, name)));
       return found;
-    }
-    state
-        .plans()
-        .find(generation)
-        .ifPresent(plan ->
-            visit(
-                state,
-                plan,
-                (owner, endpoint) -> {
-                  if (author(state, endpoint) == generation
-                      || state.has(Feature.DEFINITIONS)
-                          && (undone(endpoint, generation).isPresent()
-                              || isAsAddedBelowWildcard(state.zones().at(owner), generation))) {
-                    found.current.add(owner);
-                  } else if (wasChangedBy(endpoint, plan)) {
-                    found.replaced.add(owner);
-                  } else if (mayBeChangedBy(state, endpoint, plan)) {
-                    found.unknown.add(owner);
-                  }
-                }));
-    return found;
   }
 
   /// The endpoints that a roll-back may restore; none if its plan is not known.
@@ -78,7 +54,7 @@ public record PlanChanges(
       case Command.Selection.LiveFrom(long plan) ->
           state.has(Feature.ROLL_BACK_OF_CHANGES)
               ? of(state, plan).current()
-              : OldPlanRules.liveFrom(state, plan);
+              : OldRollBacks.liveFrom(state, plan);
     };
   }
 
@@ -91,7 +67,7 @@ public record PlanChanges(
         : Optional.empty();
   }
 
-  static boolean isKnownCleaned(State state, long generation) {
+  public static boolean isKnownCleaned(State state, long generation) {
     return state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)
         && state.plans().find(generation).orElse(null) instanceof Plan.Cleaned;
   }
@@ -128,30 +104,9 @@ public record PlanChanges(
         .orElse(0L);
   }
 
-  /// What the endpoint wants without the plan's change, at the record sets that no later edit has
-  /// changed. It is empty if there is no such record set, or if the history does not show the
-  /// change.
-  public static Optional<Wanted> undone(Endpoint endpoint, long generation) {
-    Set<RecordType> editedSince = new HashSet<>();
-    Live later = endpoint.live();
-    for (Live earlier : endpoint.history()) {
-      List<RecordType> types = later.wanted().differing(earlier.wanted());
-      if (later.change().generation() == generation) {
-        List<RecordType> untouched =
-            types.stream().filter(type -> !editedSince.contains(type)).toList();
-        return untouched.isEmpty()
-            ? Optional.empty()
-            : endpoint.live().wanted().taking(untouched, earlier.wanted());
-      }
-      editedSince.addAll(types);
-      later = earlier;
-    }
-    return Optional.empty();
-  }
-
   /// Whether the plan has brought the name's first records, and other record sets have only come
   /// and gone since.
-  private static boolean isAsAddedBelowWildcard(NameState name, long generation) {
+  public static boolean isAsAddedBelowWildcard(NameState name, long generation) {
     List<Live> history = name.endpoint().orElseThrow().history();
     if (history.isEmpty()
         || history.size() >= name.zone().orElseThrow().settings().historyLimit()) {
@@ -193,7 +148,7 @@ public record PlanChanges(
     };
   }
 
-  private static boolean wasChangedBy(Endpoint endpoint, Plan plan) {
+  public static boolean wasChangedBy(Endpoint endpoint, Plan plan) {
     return endpoint.history().stream()
         .anyMatch(past ->
             past.change().generation() > 0
@@ -202,36 +157,12 @@ public record PlanChanges(
   }
 
   /// Whether contents without a recorded generation came at a time when `plan` could bring them.
-  private static boolean mayBeChangedBy(State state, Endpoint endpoint, Plan plan) {
+  public static boolean mayBeChangedBy(State state, Endpoint endpoint, Plan plan) {
     Optional<Live> before = endpoint.previous();
     return author(state, endpoint) == 0
         && before.filter(past -> past.generation() < plan.generation()).isPresent()
         && endpoint.live().generation() > plan.generation()
         && state.plans().find(endpoint.live().generation()).isPresent()
         && isAfterSealing(endpoint.live().change(), plan);
-  }
-
-  /// Clean-up takes the contents of live plans too, so the zones have to be searched for those.
-  private static void visit(State state, Plan plan, BiConsumer<DomainName, Endpoint> visitor) {
-    switch (plan) {
-      case Plan.Open _ -> {}
-      case Plan.Sealed sealed -> {
-        NameLookup names = new NameLookup(state.zones());
-        for (DomainName owner : sealed.contents().endpoints().keySet()) {
-          names.at(owner).endpoint().ifPresent(endpoint -> visitor.accept(owner, endpoint));
-        }
-      }
-      case Plan.Cleaned _ -> {
-        for (Zone zone : state.zones().all()) {
-          zone.endpoints()
-              .forEach((owner, endpoint) -> {
-                if (endpoint.live().generation() >= plan.generation()
-                    && state.zones().enclosing(owner).orElseThrow() == zone) {
-                  visitor.accept(owner, endpoint);
-                }
-              });
-        }
-      }
-    }
   }
 }

@@ -1,10 +1,10 @@
 package dev.holdfast.protocol.plans;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.sources.HeadMoves;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;

@@ -2,7 +2,6 @@ package dev.holdfast.protocol.refresh;
 
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
@@ -18,15 +17,12 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Aliases;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameLookup;
-import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -148,24 +144,6 @@ public final class Refreshes {
     return events.stream()
         .filter(Event.EndpointChanged.class::isInstance)
         .map(Event.EndpointChanged.class::cast);
-  }
-
-  /// `state` with only the last fail-over in each history, which frees a store that they have
-  /// filled.
-  public static State withTrimmedHistories(State state) {
-    List<EndpointUpdate> trimmed = new ArrayList<>();
-    for (Zone zone : state.zones().all()) {
-      zone.endpoints()
-          .forEach((owner, endpoint) -> {
-            Endpoint rest = endpoint.keepingFailOvers(1);
-            if (rest != endpoint) {
-              trimmed.add(
-                  new EndpointUpdate(
-                      new NameState(owner, Optional.of(zone), Optional.of(endpoint)), rest));
-            }
-          });
-    }
-    return trimmed.isEmpty() ? state : state.with(state.zones().with(trimmed));
   }
 
   /// The state once these names have followed the facts of `state` as far as they may at `now`.

@@ -1,17 +1,11 @@
 package dev.holdfast.protocol.reports;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
-import dev.holdfast.endpoint.ReachableAddresses;
-import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.guard.MaxRemoval;
-import dev.holdfast.guard.Velocity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.plans.PlanPreview;
-import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.legacy.OldPlanners;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.ParentDs;
 import dev.holdfast.protocol.write.Provenances;
@@ -19,7 +13,6 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOut;
-import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Wanted;
@@ -110,10 +103,10 @@ public record EndpointStatus(
                   plan.contents().endpoints().get(owner),
                   plan.statesDefinitions()
                       ? Pools.of(plan.contents().intent(owner).definition())
-                      : plan.poolsAfter(owner, pools),
-                  !plan.statesDefinitions() && isHeld(state, plan, name, now),
+                      : OldPlanners.poolsAfter(plan, owner, pools),
+                  !plan.statesDefinitions() && OldPlanners.isHeld(state, plan, name, now),
                   plan.contents().intent(owner))),
-          name.endpoint().map(it -> removable(it, name.settings(), now)).orElse(0),
+          name.endpoint().map(it -> OldPlanners.removable(it, name.settings(), now)).orElse(0),
           name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),
           name.zone().filter(zone -> zone.name().equals(owner)).isPresent(),
           pools,
@@ -134,39 +127,6 @@ public record EndpointStatus(
               .map(Change::at)
               .orElse(Instant.EPOCH));
     };
-  }
-
-  private static boolean isHeld(State state, Plan.Sealed plan, NameState name, Instant now) {
-    boolean isJudgedWhole =
-        name.zone()
-            .filter(zone -> zone.settings().guards().maxEndpointsChangedPercent().isPresent())
-            .isPresent();
-    boolean isStaged = name.zone().filter(Zone::isStaged).isPresent();
-    if (plan.origin().source() == PlanOrigin.Source.HEALTH && !isStaged
-        || name.pools().isEmpty() && !isJudgedWhole) {
-      return false;
-    }
-    // Without a stored count, as for a plan from before format 6, each check would count the plan.
-    if (isJudgedWhole
-        && state.plans().effect(plan.generation(), name.zone().orElseThrow().name()).isEmpty()) {
-      return false;
-    }
-    List<Refusal> refusals =
-        PlanPreview.ofSlice(state, plan, List.of(name.owner()), now).at(name.owner()).refusals();
-    // A frozen name takes no fail-over either, so its plan is not worth replacing.
-    return refusals.stream().anyMatch(it -> !it.rule().equals(RollOutPolicy.RULE))
-        && refusals.stream().allMatch(Refusal.GuardBroken.class::isInstance);
-  }
-
-  private static int removable(Endpoint endpoint, GuardSettings guards, Instant now) {
-    int addresses = ReachableAddresses.direct(endpoint.live().contents()).size();
-    int allowed = addresses - guards.minAddresses().orElse(0);
-    int lately =
-        guards.velocity().map(limit -> endpoint.removals().within(limit.window(), now)).orElse(0);
-    return Math.clamp(
-        allowed,
-        0,
-        Math.min(MaxRemoval.room(guards, addresses), Velocity.room(guards, addresses, lately)));
   }
 
   private static List<RecordType> ownedByNodes(State state, Zone zone, NameState name) {

@@ -5,6 +5,9 @@ import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.legacy.OldOrphanReports;
+import dev.holdfast.protocol.legacy.OldOrphanVotes;
+import dev.holdfast.protocol.legacy.PlannersWithoutSource;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
@@ -296,12 +299,12 @@ public final class HeadMoves {
       extent = extent.atMost(Extent.PARTLY_PLANNED);
     }
     HeadProgress next = before.reaching(extent, change.at());
-    if (before.isMixed() && hasEarlierPlanner(stored.zone())) {
+    if (before.isMixed() && PlannersWithoutSource.reportOn(state, stored.zone())) {
       // That planner may be ahead although the zone is as the head says, by a commit and its
       // revert.
       next = next.mixed(true);
       if (state.sources().find(offer.source(), stored.zone()).isEmpty()
-          && mayHaveMissedEarlierPlanner()) {
+          && PlannersWithoutSource.mayHaveOvertaken(state, offer)) {
         next = next.doubted(change);
       }
     }
@@ -311,27 +314,6 @@ public final class HeadMoves {
       return next.doubted(change);
     }
     return planned.isEmpty() ? next : next.stopped(change.at());
-  }
-
-  /// Whether a planner of an earlier release may have sealed a plan after the files were compared.
-  /// A zone without a head has no record of that.
-  private boolean mayHaveMissedEarlierPlanner() {
-    return state.plans().all().stream()
-        .filter(plan -> plan.origin().isPlanner() && plan.origin().sourceFiles().isEmpty())
-        .anyMatch(plan ->
-            switch (plan) {
-              case Plan.Open _ -> false;
-              case Plan.Sealed it -> it.sealed().revision() > offer.base();
-              case Plan.Cleaned it -> it.cleaned().revision() > offer.base();
-            });
-  }
-
-  private boolean hasEarlierPlanner(DomainName zone) {
-    return state.planners().byKey().entrySet().stream()
-        .anyMatch(it ->
-            it.getValue().zones().containsKey(zone)
-                && !it.getValue().summary().knowsSources()
-                && state.sources().membershipOf(it.getKey()).isEmpty());
   }
 
   /// A name that is in any files loses its mark, whichever source has set it.

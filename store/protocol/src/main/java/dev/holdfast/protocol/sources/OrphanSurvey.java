@@ -3,7 +3,6 @@ package dev.holdfast.protocol.sources;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
@@ -81,7 +80,7 @@ public final class OrphanSurvey {
   private final SortedMap<DomainName, Fate> fates;
   private Optional<LiveWriter.Result> deletion = Optional.empty();
 
-  OrphanSurvey(SortedMap<DomainName, Fate> fates) {
+  public OrphanSurvey(SortedMap<DomainName, Fate> fates) {
     this.fates = fates;
   }
 
@@ -127,7 +126,7 @@ public final class OrphanSurvey {
         .afterDelay(after);
   }
 
-  SortedMap<DomainName, Fate> afterDelay(State state) {
+  public SortedMap<DomainName, Fate> afterDelay(State state) {
     State later = state.at(dueTimes().max(Comparator.naturalOrder()).orElse(state.clock()));
     return deleting(later, new Change("", "", later.clock(), later.revision() + 1)).fates;
   }
@@ -142,7 +141,7 @@ public final class OrphanSurvey {
         .map(it -> ((Fate.Due) it).at());
   }
 
-  Optional<LiveWriter.Result> deletion() {
+  public Optional<LiveWriter.Result> deletion() {
     return deletion;
   }
 
@@ -156,7 +155,7 @@ public final class OrphanSurvey {
 
   /// Deletes the due names together, so that an alias and its target can both go. A refused name is
   /// left out, and the others are tried again.
-  OrphanSurvey deleting(State when, Change change) {
+  public OrphanSurvey deleting(State when, Change change) {
     Set<DomainName> due = new TreeSet<>(fates.keySet());
     due.removeIf(
         owner -> !(fates.get(owner) instanceof Fate.Due(Instant at)) || at.isAfter(when.clock()));
@@ -175,7 +174,7 @@ public final class OrphanSurvey {
               OverrideUse.none(),
               change);
       due.forEach(
-          owner -> writer.write(drawn.zones().at(owner), new Edit(Wanted.NONE, Pools.NONE)));
+          owner -> writer.write(drawn.zones().at(owner), new Edit(Wanted.NONE)));
       LiveWriter.Result written = writer.conclude();
       if (!written.refused()) {
         deletion = Optional.of(written);

@@ -4,8 +4,10 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// One applied command.
 ///
@@ -39,6 +41,19 @@ public record AuditEntry(
   public AuditEntry {
     subjects = List.copyOf(subjects);
     refusals = List.copyOf(refusals);
+  }
+
+  /// Lists the first few of `all` as text, followed by the number of the others.
+  public static <T> List<String> few(List<T> all, Function<T, String> words) {
+    int spelledOut = Math.min(all.size(), SPELLED_OUT);
+    List<String> few = new ArrayList<>(spelledOut + 1);
+    for (T one : all.subList(0, spelledOut)) {
+      few.add(words.apply(one));
+    }
+    if (all.size() > spelledOut) {
+      few.add("and %d more".formatted(all.size() - spelledOut));
+    }
+    return few;
   }
 
   /// Whether `refusal`, as a reply stores it, is among the refusals that this entry lists.

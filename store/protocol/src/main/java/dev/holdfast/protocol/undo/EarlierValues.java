@@ -124,7 +124,7 @@ public final class EarlierValues {
         .ifPresent(it -> byName.put(name.owner(), it));
   }
 
-  static Refusal notInHistory(NameState name, Command.Destination destination) {
+  public static Refusal notInHistory(NameState name, Command.Destination destination) {
     List<Long> kept =
         name.endpoint().stream()
             .flatMap(found -> Stream.concat(Stream.of(found.live()), found.history().stream()))

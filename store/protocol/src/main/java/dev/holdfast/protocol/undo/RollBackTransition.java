@@ -3,6 +3,7 @@ package dev.holdfast.protocol.undo;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.protocol.legacy.OldRollBacks;
 import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -111,7 +112,7 @@ public final class RollBackTransition {
   }
 
   /// The reason of the freeze mentions the roll-back, for those whose plans it refuses.
-  static State frozen(State state, Collection<DomainName> endpoints, Change change) {
+  public static State frozen(State state, Collection<DomainName> endpoints, Change change) {
     String reason = change.reason().isEmpty() ? "rolled back" : "rolled back: " + change.reason();
     Change plain = new Change(change.author(), reason, change.at(), change.revision());
     Change by = state.has(Feature.ONE_UNDO) ? plain.asUndo() : plain;

@@ -2,11 +2,12 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.legacy.LiveDefinition;
+import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Wanted;
@@ -42,7 +43,7 @@ enum ChangeKind {
       case YES -> {
         Optional<Plan.Sealed> plan =
             writer instanceof Writer.OfPlan it ? Optional.of(it.plan()) : Optional.empty();
-        if (OldWriteRules.isFailOverWithoutPools(state, writer, update)) {
+        if (OldPlanners.isFailOverWithoutPools(state, writer, update)) {
           yield FAIL_OVER;
         }
         yield state.has(Feature.WHOLE_PLAN_GUARD)
@@ -61,13 +62,12 @@ enum ChangeKind {
     Wanted live = name.wanted();
     Wanted next = edit.wanted();
     if (live.isSameAs(next)) {
-      return live.isEmpty() || !widens(name, edit.pools()) ? RESTATED : COUNTED;
+      return live.isEmpty() || !OldPlanners.widens(name, edit.pools()) ? RESTATED : COUNTED;
     }
     if (next.definition().aliases().isEmpty() && isFirstDefinition(name, next)) {
       return RESTATED;
     }
-    if (plan.filter(Plan.Sealed::isOfHealth).isPresent()
-        && name.pools().allows(live.contents(), next.contents())) {
+    if (plan.isPresent() && OldPlanners.isFailOver(plan.get(), name, next)) {
       return FAIL_OVER;
     }
     if (plan.filter(it -> isReturn(it, name, next)).isPresent()) {
@@ -79,12 +79,6 @@ enum ChangeKind {
                 .isPresent()
         ? COUNTED
         : ADDED;
-  }
-
-  /// Wider pools count, because a later fail-over could otherwise publish values that no guard has
-  /// judged. Contents from before format 6 came without their pools, so those may follow freely.
-  private static boolean widens(NameState name, Pools pools) {
-    return !OldWriteRules.isFromBeforePools(name) && name.pools().widens(pools);
   }
 
   /// Whether `next` defines what the name answers, with no value that it could not have before.
@@ -99,7 +93,7 @@ enum ChangeKind {
         || !next.couldAnswer(name.contents())) {
       return false;
     }
-    return OldWriteRules.isFromBeforePools(name) || name.pools().equals(Pools.of(definition));
+    return OldPlanners.agreeWith(definition, name);
   }
 
   static boolean isReturn(Plan.Sealed plan, NameState name, Wanted next) {

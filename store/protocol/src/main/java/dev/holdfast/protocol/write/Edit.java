@@ -1,9 +1,10 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.HandEdits;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.legacy.OldPlanners;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Intent;
@@ -19,6 +20,10 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
   public Edit {
     pools = wanted.definition().pooled().isEmpty() ? pools : Pools.NONE;
   }
+
+  public Edit(Wanted wanted) {
+ this(wanted, Pools.NONE);
+}
 
   public Edit(Wanted wanted, Pools pools) {
     this(wanted, pools, Optional.empty());
@@ -36,7 +41,7 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
   public static Optional<Edit> of(
       Plan.Sealed plan, DomainName owner, RecordSets stated, NameState name) {
     if (!plan.statesDefinitions()) {
-      return Optional.of(OldWriteRules.edit(plan, owner, stated, name));
+      return Optional.of(OldPlanners.areInvolved(plan, name) ? OldPlanners.edit(plan, owner, stated, name) : of(name, name.wanted().overwrittenBy(stated)));
     }
     Intent intent = plan.contents().intent(owner);
     Wanted live = name.wanted();

@@ -12,6 +12,8 @@ import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Velocity;
+import dev.holdfast.protocol.legacy.OldPlanners;
+import dev.holdfast.protocol.legacy.OldWriteRules;
 import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.selection.Facts;
 import dev.holdfast.protocol.state.Refusal;
@@ -141,8 +143,7 @@ final class GuardCheck {
     for (EndpointUpdate change : changes) {
       NameState before = change.before();
       if (isFailOver(change)) {
-        all.back().addAll(before.pools().returned(before.contents(), change.contents()));
-        all.spares().addAll(before.pools().sparesGivenUp(before.contents(), change.contents()));
+        OldPlanners.addReturn(change, all.back(), all.spares());
       } else {
         addSpares(change, all.spares());
         if (RoutineWrites.applyTo(state, writer) && !before.charges().isEmpty()) {
@@ -309,17 +310,12 @@ final class GuardCheck {
         return overrides.liftByOwn(rule, owner);
       }
     }
-    boolean isReplacement =
-        state.has(Feature.EXEMPT_REMOVALS)
-            && !state.has(Feature.ROUTINE_WRITES)
-            && Guards.OF_REMOVALS.contains(rule)
-            && change.replacesOnlyAddress();
     boolean isLease =
         state.has(Feature.DHCP_LEASES)
             && change.live().has(RecordType.DHCID)
             && !(writer instanceof Writer.Direct && state.sources().have(state.zones().at(owner)));
     return !writer.rules().guarded().isBy(rule, state)
-        || isReplacement
+        || OldWriteRules.isFreeReplacement(state, rule, change)
         || overrides.lift(rule, owner, isLease);
   }
 

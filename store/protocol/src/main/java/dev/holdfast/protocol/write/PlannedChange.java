@@ -1,6 +1,5 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.selection.Answers;
 import dev.holdfast.protocol.state.Command;
@@ -68,7 +67,7 @@ public record PlannedChange(
 
   private static Edit edit(Plan.Sealed plan, DomainName owner, NameState name) {
     return Edit.of(plan, owner, plan.contents().endpoints().get(owner), name)
-        .orElseGet(() -> new Edit(plan.contents().wanted(owner), Pools.NONE));
+        .orElseGet(() -> new Edit(plan.contents().wanted(owner)));
   }
 
   /// Finds the checks for which an endpoint of a plan would wait, because they have no result yet.

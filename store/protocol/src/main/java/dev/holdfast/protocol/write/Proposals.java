@@ -5,6 +5,8 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.legacy.LiveDefinition;
+import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.selection.Answer;
 import dev.holdfast.protocol.selection.Answers;
@@ -52,7 +54,7 @@ final class Proposals {
     this.generation = generation;
     this.change = change;
     this.edit =
-        state.has(Feature.ROLL_BACK_OF_CHANGES) && !OldWriteRules.isFromBeforePools(state, writer)
+        state.has(Feature.ROLL_BACK_OF_CHANGES) && !OldPlanners.isFromBeforePools(state, writer)
             ? change.under(generation)
             : change;
     this.undo = state.has(Feature.DEFINITIONS) ? edit.asUndo() : edit;

@@ -2,20 +2,18 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
-import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.legacy.OldHandEdits;
+import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.wanted.Wanted;
-import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,48 +54,15 @@ public final class Provenances {
     return Optional.empty();
   }
 
-  /// The provenance that is stored. Before format 7, it may be only what history and plans show.
   public Provenance of(NameState name) {
-    if (name.endpoint().isEmpty()) {
-      return Provenance.UNKNOWN;
-    }
-    Endpoint endpoint = name.endpoint().get();
-    if (state.has(Feature.DEFINITIONS) || !(endpoint.provenance() instanceof Provenance.Unknown)) {
-      return endpoint.provenance();
-    }
-    long generation = endpoint.live().generation();
-    Optional<PlanOrigin> origin = state.plans().find(generation).map(Plan::origin);
-    if (origin.filter(PlanOrigin::isPlanner).isPresent()) {
-      return new Provenance.Planned(origin.get().files());
-    }
-    // A restored backup has given all endpoints the generation of the zone's floor.
-    boolean isRestored = generation <= name.zone().orElseThrow().floor();
-    if (isRestored || mayBeOfPlanner(generation)) {
-      return Provenance.UNKNOWN;
-    }
-    return endpoint.history().stream()
-        .filter(earlier -> mayBeOfPlanner(earlier.generation()))
-        .findFirst()
-        .map(Live::wanted)
-        .map(planned ->
-            Provenance.of(
-                FilesVersion.UNKNOWN, planned, planned.differing(name.wanted()), name.wanted()))
-        .orElse(Provenance.UNKNOWN);
-  }
-
-  boolean mayBeOfPlanner(long generation) {
-    return state
-        .plans()
-        .find(generation)
-        .map(plan -> plan.origin().isPlanner())
-        .orElseGet(() -> state.plans().mayHaveForgotten(generation));
+    return state.has(Feature.DEFINITIONS) ? name.provenance() : OldHandEdits.provenance(state, name);
   }
 
   /// The provenance of an endpoint after `writer` has given it these contents.
   Provenance after(NameState before, Wanted contents, Writer writer) {
     Provenance stored = before.endpoint().map(Endpoint::provenance).orElse(Provenance.UNKNOWN);
     if (writer instanceof Writer.PlannerPlan plan) {
-      if (OldWriteRules.isIgnored(plan.plan(), before)) {
+      if (OldPlanners.isIgnored(plan.plan(), before)) {
         return stored;
       }
       return plan.origin().keepsHandEdits() && of(before) instanceof Provenance.ByHand edit
@@ -194,27 +159,5 @@ public final class Provenances {
     return name.endpoint().isPresent()
         && (PlannerScope.reportsOn(state, name.zone().orElseThrow().name()).findAny().isPresent()
             || state.sources().over(name).stream().anyMatch(it -> it.hasOrHad(name.owner())));
-  }
-
-  /// Stores the marks that only history and plans show, before format 7 begins. Both expire.
-  public static State withStoredMarks(State state) {
-    if (state.has(Feature.DEFINITIONS)) {
-      return state;
-    }
-    Provenances provenances = new Provenances(state);
-    Map<Provenance, Provenance> shared = new HashMap<>();
-    List<EndpointUpdate> marked = new ArrayList<>();
-    for (Zone zone : state.zones().all()) {
-      zone.endpoints()
-          .forEach((owner, endpoint) -> {
-            NameState name = new NameState(owner, Optional.of(zone), Optional.of(endpoint));
-            Provenance found = provenances.of(name);
-            if (found != endpoint.provenance()) {
-              marked.add(
-                  new EndpointUpdate(name, endpoint.with(shared.computeIfAbsent(found, it -> it))));
-            }
-          });
-    }
-    return marked.isEmpty() ? state : state.with(state.zones().with(marked));
   }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.legacy.OldWriteRules;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.zone.EndpointUpdate;
@@ -92,7 +93,7 @@ final class WriteGuards {
   /// The zones of an accepted draft, with the removals, budgets and stages that it has used.
   Zones recordedIn(Draft draft, Change change) {
     Zones changed =
-        state.has(Feature.NET_REMOVALS) ? draft.zones() : OldWriteRules.withRemovals(state, draft);
+        state.has(Feature.NET_REMOVALS) ? draft.zones() : OldWriteRules.withRemovals(state, draft.zones(), draft.changed().all(), draft.changed()::put);
     Zones charged =
         limit.spent(removals.writtenTo(retirements.spent(changed.with(draft.restated()))));
     if (state.has(Feature.ROUTINE_WRITES)) {

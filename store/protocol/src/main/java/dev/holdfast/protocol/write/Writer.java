@@ -46,20 +46,20 @@ public sealed interface Writer {
   /// A roll-back. It only restores contents that the guards have let through before.
   record RollBack() implements Writer {}
 
-  /// A roll-back before format 8.
-  record OldRollBack() implements Writer {}
-
   /// The abort of a roll-out. A failing gate causes it, so nobody is there to grant an override.
   record Abort() implements Writer {}
-
-  /// A drain that removes addresses in the step that begins it.
-  record Drain() implements Writer {}
 
   /// The nodes, when answers follow the facts.
   record Refresh() implements Writer {}
 
   /// The nodes, when they keep the records of DNSSEC valid.
   record Signer() implements Writer {}
+
+  /// A roll-back before format 8. Only the package `legacy` uses it.
+  record OldRollBack() implements Writer {}
+
+  /// A drain at the names of release 0.2.0. Only the package `legacy` uses it.
+  record OldDrain() implements Writer {}
 
   static OfPlan of(Plan.Sealed plan) {
     PlanOrigin origin = plan.origin();
@@ -77,12 +77,12 @@ public sealed interface Writer {
       case Retiring _ -> new Row(Counted.NO, Staged.NO, Guarded.FULLY, ByHand.NO);
       case RollBack _ ->
           new Row(Counted.NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.WITH_REJECTED);
-      case OldRollBack _ ->
-          new Row(Counted.NO, Staged.NO, Guarded.EXCEPT_REMOVALS, ByHand.WHOLE_NAME);
       case Abort _ -> new Row(Counted.NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.NO);
-      case Drain _ -> new Row(Counted.AS_FAIL_OVER, Staged.NO, Guarded.FULLY, ByHand.NO);
       case Refresh _ -> new Row(Counted.AS_FAIL_OVER, Staged.NO, Guarded.AS_ANSWER, ByHand.NO);
       case Signer _ -> new Row(Counted.NO, Staged.NO, Guarded.FULLY, ByHand.NO);
+      case OldRollBack _ ->
+          new Row(Counted.NO, Staged.NO, Guarded.EXCEPT_REMOVALS, ByHand.WHOLE_NAME);
+      case OldDrain _ -> new Row(Counted.AS_FAIL_OVER, Staged.NO, Guarded.FULLY, ByHand.NO);
     };
   }
 

@@ -1,7 +1,6 @@
 package dev.holdfast.replica.checkup;
 
-import dev.holdfast.endpoint.Change;
-import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
@@ -61,10 +60,10 @@ public final class AlarmGate {
     boolean isAdmitted =
         switch (command) {
           // Staging has counted the contents, and clean-up deletes them only once they are live.
-          case Command.SealPlan _, Command.EnactPlan _ -> isFailOver(request, state);
+          case Command.SealPlan _, Command.EnactPlan _ -> OldPlanners.isForHealthPlan(request, state);
           case Command.ClaimEnactment _, Command.ReportEnactment _ -> takeFromReserve(octets);
           case Command.OpenPlan _, Command.StageRecordSets _ ->
-              isFailOver(request, state) && takeFromReserve(octets);
+              OldPlanners.isForHealthPlan(request, state) && takeFromReserve(octets);
           case Command.RollBack _,
               Command.PutRecordSets _,
               Command.DeleteRecordSets _,
@@ -101,45 +100,5 @@ public final class AlarmGate {
           alarm.orElseThrow());
     }
     return false;
-  }
-
-  /// Whether `request` opens, stages, seals or enacts a plan that follows health checks.
-  public static boolean isFailOver(Request request, State state) {
-    return switch (request.command()) {
-      case Command.OpenPlan open ->
-          isHealth(
-              PlanOrigin.of(
-                  open.stated(),
-                  new Change(request.caller(), request.reason(), state.clock(), state.revision())));
-      case Command.StageRecordSets stage -> isFailOver(stage.generation(), state);
-      case Command.SealPlan seal -> isFailOver(seal.generation(), state);
-      case Command.EnactPlan enact -> isFailOver(enact.generation(), state);
-      case Command.RollBack _,
-          Command.PutRecordSets _,
-          Command.DeleteRecordSets _,
-          Command.Transact _,
-          Command.CleanUp _,
-          Command.AbandonPlan _,
-          Command.Drain _,
-          Command.Refresh _,
-          Command.ReportOrphans _,
-          Command.Retire _,
-          Command.ReportGate _,
-          Command.AbortRollOut _,
-          Command.CreateZone _,
-          Command.ImportZone _,
-          Command.DeleteZone _,
-          Command.ChangeKeys _,
-          Command.Bookkeeping _ ->
-          false;
-    };
-  }
-
-  private static boolean isFailOver(long generation, State state) {
-    return state.plans().find(generation).filter(plan -> isHealth(plan.origin())).isPresent();
-  }
-
-  private static boolean isHealth(PlanOrigin origin) {
-    return origin.source() == PlanOrigin.Source.HEALTH;
   }
 }

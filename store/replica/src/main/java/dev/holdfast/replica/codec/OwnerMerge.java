@@ -1,9 +1,9 @@
 package dev.holdfast.replica.codec;
 
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;

@@ -1,11 +1,10 @@
 package dev.holdfast.replica.heap;
 
-import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.legacy.DrainedNames;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
-import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.GateAnswer;
@@ -58,7 +57,7 @@ record HeapNeed(long now, long later, int endpoints) {
             case Command.Selection.Endpoints(var endpoints) -> writing(endpoints.size(), octets);
           };
       case Command.Drain drain ->
-          new HeapNeed(simple(octets) + DRAINED * drainable(drain, state), 0, 0);
+          new HeapNeed(simple(octets) + DRAINED * DrainedNames.mostChangedBy(drain, state), 0, 0);
       case Command.ReportOrphans orphans ->
           new HeapNeed(simple(octets) + DRAINED * orphans.report().names().size(), 0, 0);
       case Command.Retire retire ->
@@ -124,17 +123,6 @@ record HeapNeed(long now, long later, int endpoints) {
   /// The endpoints that lose the signatures of another signer when the nodes begin to sign.
   private static int signedElsewhere(DomainName apex, State state) {
     return state.zones().find(apex).filter(Signatures::areIn).map(Zone::answering).orElse(0);
-  }
-
-  private static long drainable(Command.Drain drain, State state) {
-    long endpoints =
-        state.zones().all().stream()
-            .filter(zone ->
-                PlannerScope.reportsOn(state, zone.name()).findAny().isPresent()
-                    && Drain.reaches(drain.scopes(), zone.name()))
-            .mapToLong(Zone::answering)
-            .sum();
-    return Math.min(endpoints, Drain.MOST_NAMES_AT_ONCE);
   }
 
   private static int namesForHeads(Command.SealPlan seal, State state) {

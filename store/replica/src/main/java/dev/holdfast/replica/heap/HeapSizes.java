@@ -5,7 +5,7 @@ import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Vote;
 import dev.holdfast.endpoint.Charges;
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;

@@ -3,7 +3,7 @@ package dev.holdfast.replica.heap;
 import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Definition;

@@ -1,7 +1,9 @@
 package dev.holdfast.replica.node;
 
+import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.replica.AlarmException;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Committed;
@@ -21,7 +23,6 @@ import dev.holdfast.replica.apply.Applier;
 import dev.holdfast.replica.apply.DurableIndex;
 import dev.holdfast.replica.apply.EntryAttempts;
 import dev.holdfast.replica.checkup.Alarm;
-import dev.holdfast.replica.checkup.AlarmGate;
 import dev.holdfast.replica.checkup.Checkup;
 import dev.holdfast.replica.checkup.MemoryUse;
 import dev.holdfast.replica.checkup.OwnAlarms;
@@ -186,7 +187,7 @@ public final class RatisReplica implements Replica {
       return write(request, encoded);
     }
     boolean isRepair =
-        !request.command().addsData() || AlarmGate.isFailOver(request, applied().state());
+        !request.command().addsData() || OldPlanners.isForHealthPlan(request, applied().state());
     return switch (heap.admit(request, encoded.size(), isRepair)) {
       case HeapBudget.Room.Lacking lacking -> refuse(request, lacking);
       case HeapBudget.Room.Taken taken -> {

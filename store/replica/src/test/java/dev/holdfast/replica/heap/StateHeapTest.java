@@ -2,7 +2,7 @@ package dev.holdfast.replica.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;

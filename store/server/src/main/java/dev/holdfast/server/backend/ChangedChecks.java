@@ -5,8 +5,8 @@ import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Verdicts;
 import dev.holdfast.backend.Votes;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.verdicts.VoterRoles;
 import dev.holdfast.server.translation.BackendVerdicts;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.v1.AgreedBackend;
@@ -97,7 +97,7 @@ final class ChangedChecks {
   /// Whether the set of callers whose votes count has changed. That does not matter if all planners
   /// have one caller, because the votes of a planner's own caller always count.
   private static boolean hasOtherVoters(State before, State after) {
-    return !BackendHealth.Voters.of(before).equals(BackendHealth.Voters.of(after))
+    return !VoterRoles.of(before).equals(VoterRoles.of(after))
         && after.backends().byPlanner().keySet().stream()
                 .map(key -> Reporter.of(key).caller())
                 .distinct()

@@ -4,7 +4,7 @@ import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.Drains;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.refresh.Conditions;
 import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.state.State;

@@ -9,7 +9,7 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.sources.OldOrphanVotes;
+import dev.holdfast.protocol.legacy.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;

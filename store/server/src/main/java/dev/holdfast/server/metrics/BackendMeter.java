@@ -4,8 +4,8 @@ import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.Verdicts;
 import dev.holdfast.backend.Voter;
-import dev.holdfast.protocol.reports.BackendHealth.Voters;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.verdicts.VoterRoles;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.BackendVerdicts;
 import io.micrometer.core.instrument.Gauge;
@@ -29,7 +29,7 @@ public final class BackendMeter {
   private final Set<String> old = new HashSet<>();
   private Verdicts verdicts = Verdicts.NONE;
   private BackendReports reports = BackendReports.NONE;
-  private Voters voters = Voters.of(State.EMPTY);
+  private VoterRoles voters = VoterRoles.of(State.EMPTY);
   private int backends;
 
   private BackendMeter(Replica replica) {
@@ -108,7 +108,7 @@ public final class BackendMeter {
           check,
           !ballots.isEmpty() && ballots.stream().allMatch(it -> it.isOld(check, next, now)));
     }
-    Voters nextVoters = Voters.of(state);
+    VoterRoles nextVoters = VoterRoles.of(state);
     if (!nextVoters.equals(voters)) {
       changed.addAll(downAnywhere);
     }

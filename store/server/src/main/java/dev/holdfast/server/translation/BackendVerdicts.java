@@ -8,7 +8,7 @@ import dev.holdfast.backend.Verdict;
 import dev.holdfast.backend.Vote;
 import dev.holdfast.backend.Votes;
 import dev.holdfast.format.Feature;
-import dev.holdfast.protocol.reports.BackendHealth;
+import dev.holdfast.protocol.legacy.BackendHealth;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;

@@ -1,7 +1,7 @@
 package dev.holdfast.server.translation;
 
 import com.google.protobuf.ByteString;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;

@@ -2,7 +2,7 @@ package dev.holdfast.agents.planfile.contents;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;

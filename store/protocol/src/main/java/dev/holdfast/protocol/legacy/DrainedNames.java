@@ -1,15 +1,15 @@
-package dev.holdfast.protocol.controls;
+package dev.holdfast.protocol.legacy;
 
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.PlannerStatus;
-import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Coverage;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
 import dev.holdfast.protocol.write.Writer;
@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 ///
 /// Planners drain all other names, and only they bring addresses back. So a name is changed here
 /// only if a planner runs for its zone, and has it exactly as it wants it.
-final class DrainedNames {
+public final class DrainedNames {
   private final State state;
   private final Drain drain;
 
@@ -42,7 +42,7 @@ final class DrainedNames {
 
   private int proposed;
 
-  private DrainedNames(State state, Drain drain, Change change) {
+  private DrainedNames(State state, Drain drain) {
     State drawn = state.drawingGeneration();
     this.state = state;
     this.drain = drain;
@@ -51,25 +51,39 @@ final class DrainedNames {
     this.writer =
         new LiveWriter(
             drawn,
-            new Writer.Drain(),
+            new Writer.OldDrain(),
             drawn.lastGeneration(),
             Command.Mode.INDEPENDENT,
-            OverrideUse.none(),
-            change);
+            OverrideUse.none(), drain.by());
   }
 
   /// Changes the names under one new generation. Freezes and guards apply to each name as they do
   /// in a fail-over, and a name that they refuse is left to the planners.
   ///
-  /// @param state has the drain already, and none that has expired
-  static LiveWriter.Result write(State state, Drain drain, Change change) {
-    DrainedNames names = new DrainedNames(state, drain, change);
+  /// @param stored has stored the drain. It is the result if no name of such a planner changes
+  public static Transition rewrittenForOldPlanners(Transition stored, Drain drain) {
+    State state = stored.state();
+    DrainedNames names = new DrainedNames(state, drain);
     for (Zone zone : state.zones().all()) {
       if (Drain.reaches(drain.scopes(), zone.name())) {
         names.proposeIn(zone);
       }
     }
-    return names.writer.conclude();
+    LiveWriter.Result written = names.writer.conclude();
+    Outcome outcome = new Outcome.Drained(drain.id(), drain.until(), written.enacted());
+    return written.enacted() == 0 ? stored : new Transition(written.state(), outcome, written.events());
+  }
+
+  /// The most names that the start of this drain can change.
+  public static long mostChangedBy(Command.Drain drain, State state) {
+    long endpoints =
+        state.zones().all().stream()
+            .filter(zone ->
+                PlannerScope.reportsOn(state, zone.name()).findAny().isPresent()
+                    && Drain.reaches(drain.scopes(), zone.name()))
+            .mapToLong(Zone::answering)
+            .sum();
+    return Math.min(endpoints, Drain.MOST_NAMES_AT_ONCE);
   }
 
   private void proposeIn(Zone zone) {

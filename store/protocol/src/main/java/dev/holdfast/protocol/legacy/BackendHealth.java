@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.reports;
+package dev.holdfast.protocol.legacy;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
@@ -18,7 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// What the reports of planners mean for a backend.
+/// What the present reports of planners mean for a backend. Formats before 8 store no verdicts and
+/// use this instead, and so do planners of release 0.2.0, which select answers themselves.
 ///
 /// A report counts for the names at which its caller plans. So a planner of one zone cannot take
 /// the backends of another one down. The names are those of the pools, which begin with them:
@@ -32,20 +33,17 @@ public final class BackendHealth {
   /// Whether callers plan in the whole store, which spares a look at each name.
   private final Map<String, Boolean> planEverywhere = new HashMap<>();
 
-  /// What decides, beside the reports, whose votes count: the roles, and the zones that they are
-  /// over. One command never both creates and deletes a zone.
-  public record Voters(Map<?, ?> grants, int zones) {
-    public static Voters of(State state) {
-      return state.access().enabled()
-          ? new Voters(state.access().grants(), state.zones().byName().size())
-          : new Voters(Map.of(), -1);
-    }
-  }
-
   public BackendHealth(State state, Instant now) {
     this.state = state;
     this.now = now;
     this.reports = state.backends().withoutExpired(now);
+  }
+
+  /// The votes that count at a name where the callers `strangers` may not plan.
+  public static Votes votesWithout(List<String> strangers, String check, State state) {
+    SortedMap<String, CheckResult> results = state.backends().results(check, state.clock());
+    results.keySet().removeIf(key -> strangers.contains(Reporter.of(key).caller()));
+    return new Votes(results);
   }
 
   /// The votes that count for the planner with this key, about one backend that it checks.
@@ -85,16 +83,6 @@ public final class BackendHealth {
         .findFirst()
         .or(() -> views.stream().findFirst())
         .orElseGet(() -> new Votes(new TreeMap<>()));
-  }
-
-  /// As [#votes(String)] decides. Most backends are up for all planners, which needs no roles.
-  public boolean isDown(String check) {
-    return isReportedDown(check) && votes(check).isDown();
-  }
-
-  /// Whether some of the planners that count report the backend down and others up.
-  public boolean isDisputed(String check) {
-    return isReportedDown(check) && votes(check).isDisputed();
   }
 
   /// Whether any planner reports the backend down, even one whose vote does not count.

@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.sources;
+package dev.holdfast.protocol.legacy;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Orphans;
@@ -6,7 +6,10 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Retirement;
+import dev.holdfast.protocol.plans.MissingNames;
+import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
 import dev.holdfast.protocol.sources.OrphanSurvey.Reason;
 import dev.holdfast.protocol.state.PlannerScope;
@@ -65,11 +68,34 @@ public final class OldOrphanVotes {
     return new OrphanSurvey(votes.fates).afterDelay(state);
   }
 
+  /// The fates of the names that previewed files lack. Such a planner finds the names that planners
+  /// have written. It lists others only if they leave its files while it runs.
+  public static SortedMap<DomainName, Fate> preview(State state, MissingNames.OfZone list) {
+    Predicate<NameState> isPlanned = foundByScan(state, list.zone());
+    List<DomainName> planned =
+        list.names().stream().filter(it -> isPlanned.test(state.zones().at(it))).toList();
+    return preview(state, list.report(planned, list.unlisted() > 0 && planned.size() >= Orphans.MOST_LISTED));
+  }
+
+  /// A planner of a source lists no orphans, and so prevents every retirement by votes.
+  public static boolean decideIn(State state, DomainName zone) {
+    List<String> planners =
+        state.planners().byKey().entrySet().stream()
+            .filter(it ->
+                it.getValue().zones().containsKey(zone)
+                    && PlannerScope.of(state, it.getKey()).reachesFilesOf(zone))
+            .map(Map.Entry::getKey)
+            .toList();
+    return planners.isEmpty()
+        ? !state.has(Feature.SOURCES)
+        : planners.stream().allMatch(it -> state.sources().membershipOf(it).isEmpty());
+  }
+
   /// The first marks of an upgraded planner's source: the names that all planners have listed.
   ///
   /// With different lists or another source, the zone may have several teams. It gets no marks
   /// then, because a name must not be retired by the head of a team that never had it.
-  static SortedTable<DomainName, SourceZone.Mark> agreedMarks(
+  public static SortedTable<DomainName, SourceZone.Mark> agreedMarks(
       State state, String planner, DomainName zone) {
     OldOrphanVotes votes = new OldOrphanVotes(state);
     SortedMap<DomainName, SourceZone.Mark> marks = new TreeMap<>();

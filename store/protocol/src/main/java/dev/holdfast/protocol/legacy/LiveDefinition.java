@@ -1,14 +1,14 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.legacy;
 
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.InheritedSets;
 import dev.holdfast.endpoint.Live;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.selection.Facts;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.Edit;
+import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
@@ -46,7 +46,7 @@ public final class LiveDefinition {
     this(state, new Facts(state));
   }
 
-  LiveDefinition(State state, Facts facts) {
+  public LiveDefinition(State state, Facts facts) {
     this.state = state;
     this.facts = facts;
   }
@@ -62,7 +62,7 @@ public final class LiveDefinition {
   }
 
   /// Whether the name has pools whose check the store does not know.
-  boolean isMissing(NameState name) {
+  public boolean isMissing(NameState name) {
     return !missingTypes(name).isEmpty();
   }
 
@@ -104,7 +104,7 @@ public final class LiveDefinition {
   }
 
   /// What a refresh gives the name; empty if it has to stay as it is.
-  Optional<Definition> next(NameState name) {
+  public Optional<Definition> next(NameState name) {
     List<RecordType> types = missingTypes(name);
     // A planner of release 0.2.0 keeps its names until a later planner has planned them.
     Optional<Definition> files = types.isEmpty() ? Optional.empty() : ofFiles(name);
@@ -128,7 +128,7 @@ public final class LiveDefinition {
   }
 
   /// Lets an abort or a roll-back keep the name's check, if it restores records of release 0.2.0.
-  Edit ofUndo(NameState name, Edit undo) {
+  public Edit ofUndo(NameState name, Edit undo) {
     Wanted wanted = undo.wanted();
     for (PooledSet model : name.definition().pooled()) {
       RecordType type = model.type();
@@ -150,13 +150,13 @@ public final class LiveDefinition {
   }
 
   /// The stored pools that a name needs beside `definition`, for a later refresh.
-  static Pools poolsBeside(NameState name, Definition definition) {
+  public static Pools poolsBeside(NameState name, Definition definition) {
     return name.pools().only(type -> !definition.has(type));
   }
 
   /// Whether `next` only puts the record sets of the files in the place of inherited ones with the
   /// same values. That happens when the files take the waiting edit back.
-  static boolean isConfirmedBy(NameState name, Wanted next) {
+  public static boolean isConfirmedBy(NameState name, Wanted next) {
     if (name.definition().pooled().stream().noneMatch(InheritedSets::isInherited)) {
       return false;
     }

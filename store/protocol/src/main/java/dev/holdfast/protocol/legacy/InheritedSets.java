@@ -1,4 +1,4 @@
-package dev.holdfast.endpoint;
+package dev.holdfast.protocol.legacy;
 
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.Rdata;

@@ -1,4 +1,4 @@
-package dev.holdfast.endpoint;
+package dev.holdfast.protocol.legacy;
 
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -132,12 +132,12 @@ public record Pools(List<Pool> inOrder) {
   }
 
   /// The addresses that the change removes in favour of an earlier pool.
-  public List<Rdata> sparesGivenUp(RecordSets live, RecordSets next) {
+  List<Rdata> sparesGivenUp(RecordSets live, RecordSets next) {
     return rankedOnlyIn(live, next, false);
   }
 
   /// The addresses that the change adds from the best pool in use, or from a better one.
-  public List<Rdata> returned(RecordSets live, RecordSets next) {
+  List<Rdata> returned(RecordSets live, RecordSets next) {
     return rankedOnlyIn(next, live, true);
   }
 

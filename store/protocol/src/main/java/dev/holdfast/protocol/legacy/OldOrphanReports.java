@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.sources;
+package dev.holdfast.protocol.legacy;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Orphans;
@@ -6,6 +6,7 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.PlannerStatus.ZoneFiles;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
@@ -103,7 +104,7 @@ public final class OldOrphanReports {
   }
 
   /// A planner that has a head no longer keeps its list up to date.
-  static Planners withoutList(Planners planners, String planner, DomainName zone) {
+  public static Planners withoutList(Planners planners, String planner, DomainName zone) {
     PlannerStatus status = planners.byKey().get(planner);
     boolean hasList =
         status != null

@@ -1,6 +1,7 @@
-package dev.holdfast.protocol;
+package dev.holdfast.protocol.legacy;
 
 import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -8,16 +9,16 @@ import java.util.List;
 
 /// Refusals as logs before [Feature#REFUSAL_CAUSES] store them. Members of different releases
 /// compare checksums that include these texts, so they must never change.
-final class OldRefusalTexts {
+public final class OldRefusalTexts {
 
   private OldRefusalTexts() {}
 
-  static Outcome inReply(Outcome outcome, State state) {
+  public static Outcome inReply(Outcome outcome, State state) {
     return outcome.withRefusals(refusal -> storedText(refusal, state));
   }
 
-  static List<String> inAuditEntry(Outcome outcome, State state) {
-    return CommandTable.few(outcome.refusals(), refusal -> storedText(refusal, state).message());
+  public static List<String> inAuditEntry(Outcome outcome, State state) {
+    return AuditEntry.few(outcome.refusals(), refusal -> storedText(refusal, state).message());
   }
 
   private static Refusal.Text storedText(Refusal refusal, State state) {

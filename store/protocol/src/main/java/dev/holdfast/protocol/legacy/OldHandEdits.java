@@ -1,12 +1,15 @@
-package dev.holdfast.protocol.write;
+package dev.holdfast.protocol.legacy;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.Provenances;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
@@ -20,7 +23,7 @@ import java.util.stream.Stream;
 
 /// Finds the names that may have been changed by hand before format 6, which stored no marks.
 ///
-/// [Provenances#withStoredMarks] needs the planner's version in a name's history, and its plan. The
+/// [#withStoredMarks] needs the planner's version in a name's history, and its plan. The
 /// store forgets both, and a planner would then undo the change. Such a name is marked as
 /// [Provenance.InDoubt] instead.
 public final class OldHandEdits {
@@ -33,9 +36,9 @@ public final class OldHandEdits {
     this.provenances = new Provenances(state);
   }
 
-  /// Marks the names when format 8 begins. This must precede [Provenances#withStoredMarks], which
+  /// Marks the names when format 8 begins. This must precede [#withStoredMarks], which
   /// takes any write from the time of forgotten plans for a planner's.
-  public static State withDoubts(State state) {
+  static State withDoubts(State state) {
     OldHandEdits edits = new OldHandEdits(state);
     Map<Provenance, Provenance> shared = new HashMap<>();
     List<EndpointUpdate> marked = new ArrayList<>();
@@ -87,7 +90,7 @@ public final class OldHandEdits {
             && isByHand(zone, endpoint.live());
     boolean isShownByHistory =
         versions(endpoint).anyMatch(this::isOfKnownPlanner)
-            && !(provenances.of(name) instanceof Provenance.Unknown);
+            && !(provenance(state, name) instanceof Provenance.Unknown);
     boolean hasLaterEditOfFiles =
         provenances
             .waiting(name)
@@ -109,7 +112,7 @@ public final class OldHandEdits {
   /// A restored backup has given all endpoints the generation of the zone's floor.
   private boolean isByHand(Zone zone, Live version) {
     return version.generation() != zone.floor()
-        && !provenances.mayBeOfPlanner(version.generation());
+        && !mayBeOfPlanner(state, version.generation());
   }
 
   private boolean isOfKnownPlanner(Live version) {
@@ -122,5 +125,63 @@ public final class OldHandEdits {
 
   private static Stream<Live> versions(Endpoint endpoint) {
     return Stream.concat(Stream.of(endpoint.live()), endpoint.history().stream());
+  }
+
+  /// Stores the marks that only history and plans show, before format 7 begins. Both expire.
+  static State withStoredMarks(State state) {
+    if (state.has(Feature.DEFINITIONS)) {
+      return state;
+    }
+    Map<Provenance, Provenance> shared = new HashMap<>();
+    List<EndpointUpdate> marked = new ArrayList<>();
+    for (Zone zone : state.zones().all()) {
+      zone.endpoints()
+          .forEach((owner, endpoint) -> {
+            NameState name = new NameState(owner, Optional.of(zone), Optional.of(endpoint));
+            Provenance found = provenance(state, name);
+            if (found != endpoint.provenance()) {
+              marked.add(
+                  new EndpointUpdate(name, endpoint.with(shared.computeIfAbsent(found, it -> it))));
+            }
+          });
+    }
+    return marked.isEmpty() ? state : state.with(state.zones().with(marked));
+  }
+
+  /// The provenance that is stored. Before format 7, it may be only what history and plans show.
+  public static Provenance provenance(State state, NameState name) {
+    if (name.endpoint().isEmpty()) {
+      return Provenance.UNKNOWN;
+    }
+    Endpoint endpoint = name.endpoint().get();
+    if (state.has(Feature.DEFINITIONS) || !(endpoint.provenance() instanceof Provenance.Unknown)) {
+      return endpoint.provenance();
+    }
+    long generation = endpoint.live().generation();
+    Optional<PlanOrigin> origin = state.plans().find(generation).map(Plan::origin);
+    if (origin.filter(PlanOrigin::isPlanner).isPresent()) {
+      return new Provenance.Planned(origin.get().files());
+    }
+    // A restored backup has given all endpoints the generation of the zone's floor.
+    boolean isRestored = generation <= name.zone().orElseThrow().floor();
+    if (isRestored || mayBeOfPlanner(state, generation)) {
+      return Provenance.UNKNOWN;
+    }
+    return endpoint.history().stream()
+        .filter(earlier -> mayBeOfPlanner(state, earlier.generation()))
+        .findFirst()
+        .map(Live::wanted)
+        .map(planned ->
+            Provenance.of(
+                FilesVersion.UNKNOWN, planned, planned.differing(name.wanted()), name.wanted()))
+        .orElse(Provenance.UNKNOWN);
+  }
+
+  private static boolean mayBeOfPlanner(State state, long generation) {
+    return state
+        .plans()
+        .find(generation)
+        .map(plan -> plan.origin().isPlanner())
+        .orElseGet(() -> state.plans().mayHaveForgotten(generation));
   }
 }

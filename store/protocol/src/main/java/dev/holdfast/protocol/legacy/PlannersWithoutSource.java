@@ -1,0 +1,34 @@
+package dev.holdfast.protocol.legacy;
+
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Offer;
+
+/// Finds planners of release 0.3.0 and earlier. They move no head, so their plans may come from
+/// newer files than the head of a zone.
+public final class PlannersWithoutSource {
+
+  private PlannersWithoutSource() {}
+
+  /// Whether a planner of an earlier release may have sealed a plan after the files were compared.
+  /// A zone without a head has no record of that.
+  public static boolean mayHaveOvertaken(State state, Offer offer) {
+    return state.plans().all().stream()
+        .filter(plan -> plan.origin().isPlanner() && plan.origin().sourceFiles().isEmpty())
+        .anyMatch(plan ->
+            switch (plan) {
+              case Plan.Open _ -> false;
+              case Plan.Sealed it -> it.sealed().revision() > offer.base();
+              case Plan.Cleaned it -> it.cleaned().revision() > offer.base();
+            });
+  }
+
+  public static boolean reportOn(State state, DomainName zone) {
+    return state.planners().byKey().entrySet().stream()
+        .anyMatch(it ->
+            it.getValue().zones().containsKey(zone)
+                && !it.getValue().summary().knowsSources()
+                && state.sources().membershipOf(it.getKey()).isEmpty());
+  }
+}
