@@ -89,24 +89,7 @@ public final class HistoryText {
                     new RequestedChange.Enact(
                         enact.generation(), endpoints.stream().map(DomainName::toString).toList());
               });
-      case Command.OpenPlan _,
-          Command.StageRecordSets _,
-          Command.SealPlan _,
-          Command.RollBack _,
-          Command.Transact _,
-          Command.CleanUp _,
-          Command.AbandonPlan _,
-          Command.Drain _,
-          Command.Refresh _,
-          Command.ReportOrphans _,
-          Command.Retire _,
-          Command.ReportGate _,
-          Command.AbortRollOut _,
-          Command.CreateZone _,
-          Command.ImportZone _,
-          Command.DeleteZone _,
-          Command.ChangeKeys _,
-          Command.Bookkeeping _ ->
+      case Command _ ->
           List.of();
     };
   }

@@ -99,7 +99,7 @@ final class ModuleMutations {
             "a drain allowed by a role over only one of its scopes",
             "Drain",
             edit(
-                "protocol/controls/NeededRoles.java",
+                "protocol/traits/Traits.java",
                 "drain.scopes().stream().map(Area.All::new)",
                 "drain.scopes().stream().limit(1).map(Area.All::new)")),
         Mutation.in(

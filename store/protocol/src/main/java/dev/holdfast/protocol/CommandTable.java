@@ -19,9 +19,7 @@ import dev.holdfast.protocol.reports.PlannerTransitions;
 import dev.holdfast.protocol.sources.HeadMoves;
 import dev.holdfast.protocol.sources.RetirementTransitions;
 import dev.holdfast.protocol.sources.SourceTransitions;
-import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.undo.GiveBackTransition;
@@ -29,13 +27,9 @@ import dev.holdfast.protocol.undo.RollBackTransition;
 import dev.holdfast.protocol.zones.DirectWrites;
 import dev.holdfast.protocol.zones.SigningTransitions;
 import dev.holdfast.protocol.zones.ZoneTransitions;
-import dev.holdfast.record.DomainName;
-import dev.holdfast.source.Offer;
-import java.util.List;
-import java.util.stream.Stream;
 
-/// The state machine's table of contents. For each command it has the method that carries it out,
-/// and its subjects for the audit log.
+/// The state machine's table of contents. For each command it has the method that carries it out.
+/// `Traits` has all else that differs from command to command.
 final class CommandTable {
 
   private CommandTable() {}
@@ -96,127 +90,5 @@ final class CommandTable {
       case Command.ReportBackup(var backup) -> BackupTransitions.reportBackup(state, backup);
       case Command.NoteMembers note -> AccessTransitions.noteMembers(state, note);
     };
-  }
-
-  /// What a command is about, for the audit log.
-  static List<String> subjects(Command command) {
-    return switch (command) {
-      case Command.OpenPlan _ -> few();
-      case Command.StageRecordSets stage -> few(plan(stage.generation()), "chunk " + stage.chunk());
-      case Command.SealPlan seal -> few(plan(seal.generation()));
-      case Command.EnactPlan enact ->
-          few(
-              plan(enact.generation()),
-              enact.wantedOnly() ? "what is left of it" : scope(enact.scope()));
-      case Command.RollBack back -> selection(back.selection());
-      case Command.PutRecordSets put ->
-          AuditEntry.few(put.puts(), one -> one.owner() + " " + one.recordSet().type());
-      case Command.DeleteRecordSets delete ->
-          AuditEntry.few(
-              delete.deletions(),
-              one -> one.owner() + one.type().map(type -> " " + type).orElse(""));
-      case Command.Transact transact ->
-          AuditEntry.few(
-              Stream.concat(transact.then().owners(), transact.otherwise().owners())
-                  .distinct()
-                  .toList(),
-              DomainName::toString);
-      case Command.CleanUp cleanUp -> few("all but the newest " + cleanUp.keepNewest());
-      case Command.AbandonPlan abandon -> few(plan(abandon.generation()));
-      case Command.ClaimEnactment claim ->
-          few("target " + claim.target(), plan(claim.generation()));
-      case Command.ReportEnactment report ->
-          few(
-              "target " + report.target(),
-              plan(report.generation()),
-              report.endpoints().size() + " endpoints");
-      case Command.ForgetTarget forget -> few("target " + forget.target());
-      case Command.ReportBackends report -> few("planner " + report.planner());
-      case Command.ReportPlanner report -> few("planner " + report.planner());
-      case Command.ForgetPlanner forget -> few("planner " + forget.planner());
-      case Command.ReportOrphans report -> few("planner " + report.planner());
-      case Command.JoinSource join ->
-          join.planner().isEmpty() ? few() : few("planner " + join.planner());
-      case Command.OfferVersions(var offer) ->
-          few(
-              "source " + offer.source(),
-              offer.checkout().text(offer.zones().stream().anyMatch(Offer.OfZone::isEdited)));
-      case Command.AcceptVersions accept ->
-          AuditEntry.few(
-              accept.versions(),
-              it ->
-                  "source %s in zone %s at %s"
-                      .formatted(accept.source(), it.zone(), it.version().text()));
-      case Command.ForgetSource forget ->
-          few(
-              "source "
-                  + forget.source()
-                  + forget.zone().map(zone -> " in zone " + zone).orElse(""));
-      case Command.Retire retire -> few("zone " + retire.zone());
-      case Command.SetRetirement set -> few(set.suffix());
-      case Command.Freeze freeze -> held(freeze.held());
-      case Command.Unfreeze unfreeze -> held(unfreeze.held());
-      case Command.Drain drain ->
-          few(Stream.concat(drain.networks().stream(), drain.scopes().stream()).toArray());
-      case Command.Refresh refresh -> AuditEntry.few(refresh.names(), DomainName::toString);
-      case Command.GiveBack give ->
-          give.plan() > 0 ? few(plan(give.plan())) : AuditEntry.few(give.names(), DomainName::toString);
-      case Command.Undrain undrain -> few("drain " + undrain.drain());
-      case Command.SetRollOutPolicy set -> few("zone " + set.zone());
-      case Command.ReportGate report -> few("zone " + report.zone(), "step " + report.step());
-      case Command.ApproveStage approve -> few("zone " + approve.zone(), "step " + approve.step());
-      case Command.AbortRollOut abort -> few("zone " + abort.zone());
-      case Command.ResumeRollOut resume -> few("zone " + resume.zone());
-      case Command.SetGuards set ->
-          few(set.endpoint().map(DomainName::toString).orElse("zone " + set.zone()));
-      case Command.SetHistoryLimit set -> few("zone " + set.zone());
-      case Command.GrantOverride grant -> AuditEntry.few(grant.endpoints(), DomainName::toString);
-      case Command.RevokeOverride revoke -> few("override " + revoke.override());
-      case Command.CreateZone create -> few("zone " + create.zone());
-      case Command.ImportZone load -> few("zone " + load.zone(), plan(load.generation()));
-      case Command.DeleteZone delete -> few("zone " + delete.zone());
-      case Command.ChangeKeys(var keys) ->
-          keys instanceof KeyChange.EncryptToken encrypt
-              ? few("token " + encrypt.token())
-              : few("zone " + ((KeyChange.OfZone) keys).zone());
-      case Command.EnableAccess _, Command.DisableAccess _ -> few();
-      case Command.GrantRole(var grant) -> few(grant.principal(), grant);
-      case Command.RevokeRole(var grant) -> few(grant.principal(), grant);
-      case Command.AddToken add -> few("token " + add.token(), add.principal());
-      case Command.RevokeToken revoke -> few("token " + revoke.token());
-      case Command.ReportBackup(var backup) -> few("backup of revision " + backup.revision());
-      case Command.NoteMembers note -> few(note.change());
-    };
-  }
-
-  private static String plan(long generation) {
-    return "plan " + generation;
-  }
-
-  private static String scope(Command.Scope scope) {
-    return switch (scope) {
-      case Command.Scope.All() -> "all its endpoints";
-      case Command.Scope.Named(var endpoints) -> endpoints.size() + " endpoints";
-    };
-  }
-
-  private static List<String> selection(Command.Selection selection) {
-    return switch (selection) {
-      case Command.Selection.Endpoints(var endpoints) -> AuditEntry.few(endpoints, DomainName::toString);
-      case Command.Selection.LiveFrom(long generation) ->
-          few("all that is live from plan " + generation);
-    };
-  }
-
-  private static List<String> held(Command.Held held) {
-    return switch (held) {
-      case Command.Held.WholeStore() -> few("the store");
-      case Command.Held.WholeZone(DomainName zone) -> few("zone " + zone);
-      case Command.Held.Endpoints(var endpoints) -> AuditEntry.few(endpoints, DomainName::toString);
-    };
-  }
-
-  private static List<String> few(Object... all) {
-    return AuditEntry.few(List.of(all), Object::toString);
   }
 }

@@ -21,6 +21,7 @@ import dev.holdfast.protocol.state.Routine;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.traits.Traits;
 import dev.holdfast.protocol.verdicts.Voting;
 import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.record.DomainName;
@@ -168,7 +169,7 @@ public final class Protocol {
             reason(after, request),
             command.getClass().getSimpleName(),
             retired.isEmpty()
-                ? CommandTable.subjects(request.command())
+                ? Traits.of(request.command(), after).subjects().get()
                 : AuditEntry.few(retired, DomainName::toString),
             !(outcome instanceof Outcome.Refused),
             outcome.summary(),

@@ -16,6 +16,7 @@
 /// - `refresh` lets answers follow verdicts and drains.
 /// - `sources` orders plan files, and retires the names that leave them.
 /// - `plans` opens, enacts, previews and cleans up plans.
+/// - `traits` has the roles, the priority and the other traits of each command.
 /// - `controls` has freezes, guards, overrides, drains, roll-outs and access.
 /// - `undo` rolls back names and plans.
 /// - `zones` has zones, direct writes and signing.

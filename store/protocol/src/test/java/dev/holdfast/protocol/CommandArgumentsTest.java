@@ -1,6 +1,5 @@
 package dev.holdfast.protocol;
 
-import static dev.holdfast.protocol.StoreFixture.a;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -132,25 +131,6 @@ class CommandArgumentsTest {
   }
 
   @Test
-  void aTransactionAddsDataOnlyIfOneOfItsBranchesPuts() {
-    var puts = new Command.Branch(List.of(new Command.Put(ZONE, a(1))), List.of());
-    var deletes =
-        new Command.Branch(List.of(), List.of(new Command.Deletion(ZONE, Optional.empty())));
-
-    assertThat(
-            List.of(transaction(puts, deletes), transaction(deletes, puts), new Command.OpenPlan()))
-        .allMatch(Command::addsData);
-    assertThat(List.of(transaction(deletes, deletes), new Command.AbandonPlan(1)))
-        .noneMatch(Command::addsData);
-  }
-
-  @Test
-  void aFailOverIsUrgentAndAPlanIsNot() {
-    assertThat(new Command.Refresh(List.of()).isUrgent()).isTrue();
-    assertThat(new Command.OpenPlan().isUrgent()).isFalse();
-  }
-
-  @Test
   void theTimesOfAnSoaMayBeZeroButNotNegative() {
     assertThatNoException().isThrownBy(() -> new Soa(0, ZONE, ZONE, 0, 0, 0, 0));
     assertThatExceptionOfType(InvalidRecordException.class)
@@ -176,10 +156,6 @@ class CommandArgumentsTest {
 
   private static Backend found(int count, Rdata value) {
     return new Backend("lookup", "", 0, List.of(), Optional.of(Collections.nCopies(count, value)));
-  }
-
-  private static Command transaction(Command.Branch then, Command.Branch otherwise) {
-    return new Command.Transact(List.of(), then, otherwise, List.of());
   }
 
   private static SigningPolicy signing(

@@ -3,6 +3,7 @@ package dev.holdfast.chaos.simulation.cluster;
 import dev.holdfast.chaos.simulation.disk.LogRecord;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.Traits;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.heap.HeapBudget;
 import dev.holdfast.replica.heap.StateHeap;
@@ -39,7 +40,7 @@ final class Heap {
     if (most.isEmpty()) {
       return Optional.of(caller);
     }
-    boolean inNeed = !request.command().addsData();
+    boolean inNeed = !Traits.of(request.command(), member.state()).admission().addsData();
     return switch (budget.admit(request, encoded.size(), inNeed)) {
       case HeapBudget.Room.Lacking _ -> Optional.empty();
       case HeapBudget.Room.Taken taken ->

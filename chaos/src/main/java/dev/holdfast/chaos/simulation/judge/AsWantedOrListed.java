@@ -152,26 +152,7 @@ public final class AsWantedOrListed implements CommandListener {
         tally.count(CoverageGoal.PROPOSAL_REFUSED);
       }
       case Command.OpenPlan _ -> plansOpened++;
-      case Command.StageRecordSets _,
-          Command.SealPlan _,
-          Command.EnactPlan _,
-          Command.RollBack _,
-          Command.PutRecordSets _,
-          Command.DeleteRecordSets _,
-          Command.Transact _,
-          Command.CleanUp _,
-          Command.AbandonPlan _,
-          Command.Drain _,
-          Command.Refresh _,
-          Command.ReportOrphans _,
-          Command.Retire _,
-          Command.ReportGate _,
-          Command.AbortRollOut _,
-          Command.CreateZone _,
-          Command.ImportZone _,
-          Command.DeleteZone _,
-          Command.ChangeKeys _,
-          Command.Bookkeeping _ -> {}
+      case Command _ -> {}
     }
   }
 

@@ -2,14 +2,14 @@ package dev.holdfast.chaos.simulation.judge;
 
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.Plans;
-import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
+import dev.holdfast.protocol.traits.Traits;
+import dev.holdfast.protocol.traits.Work;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
-import java.util.List;
 
 /// No command exceeds a limit of the store.
 final class LimitsHold implements Promise {
@@ -20,8 +20,8 @@ final class LimitsHold implements Promise {
     if (before.plans() != after.plans()) {
       judge(after, after.plans());
     }
-    if (before.zones() != after.zones()) {
-      puts(request.command()).forEach(put -> judge(after, put.owner()));
+    if (before.zones() != after.zones() && Traits.of(request.command(), before).work() instanceof Work.Direct direct) {
+ direct.then().puts().forEach(put -> judge(after, put.owner()));
     }
   }
 
@@ -35,33 +35,6 @@ final class LimitsHold implements Promise {
           "limits hold", "%d plans are open or sealed".formatted(mayBeSealed));
     }
     judge(state, Limit.STAGED_OCTETS, plans.totals().octets(), "the store");
-  }
-
-  private static List<Command.Put> puts(Command command) {
-    return switch (command) {
-      case Command.PutRecordSets put -> put.puts();
-      case Command.Transact transact -> transact.then().puts();
-      case Command.OpenPlan _,
-          Command.StageRecordSets _,
-          Command.SealPlan _,
-          Command.EnactPlan _,
-          Command.RollBack _,
-          Command.DeleteRecordSets _,
-          Command.CleanUp _,
-          Command.AbandonPlan _,
-          Command.Drain _,
-          Command.Refresh _,
-          Command.ReportOrphans _,
-          Command.Retire _,
-          Command.ReportGate _,
-          Command.AbortRollOut _,
-          Command.CreateZone _,
-          Command.ImportZone _,
-          Command.DeleteZone _,
-          Command.ChangeKeys _,
-          Command.Bookkeeping _ ->
-          List.of();
-    };
   }
 
   private static void judge(State state, DomainName owner) {

@@ -84,21 +84,7 @@ public final class NeverEmpty implements Promise {
       case Command.PutRecordSets put -> brings(before, after, put.overrides(), GUARD, name);
       case Command.Transact transact -> brings(before, after, transact.overrides(), GUARD, name);
       case Command.RollBack back -> brings(before, after, back.overrides(), GUARD, name);
-      case Command.OpenPlan _,
-          Command.StageRecordSets _,
-          Command.SealPlan _,
-          Command.CleanUp _,
-          Command.AbandonPlan _,
-          Command.Drain _,
-          Command.Refresh _,
-          Command.ReportOrphans _,
-          Command.Retire _,
-          Command.ReportGate _,
-          Command.AbortRollOut _,
-          Command.CreateZone _,
-          Command.ImportZone _,
-          Command.ChangeKeys _,
-          Command.Bookkeeping _ ->
+      case Command _ ->
           false;
     };
   }

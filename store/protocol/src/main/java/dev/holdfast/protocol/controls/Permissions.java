@@ -11,12 +11,14 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.NeededRoles;
+import dev.holdfast.protocol.traits.Traits;
 import dev.holdfast.record.DomainName;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Checks callers against the roles that [NeededRoles] lists.
+/// Checks callers against the roles that [Traits] lists.
 ///
 /// `Protocol#apply` checks permissions in the step that would carry a command out. Nodes also check
 /// before they append a command to the log, so that strangers cannot fill it; that earlier check
@@ -36,7 +38,7 @@ public final class Permissions {
     if (command instanceof Command.AbandonPlan abandon && isOpener(state, caller, abandon)) {
       return Optional.empty();
     }
-    for (NeededRoles.Need need : NeededRoles.of(state, command)) {
+    for (NeededRoles.Need need : Traits.of(command, state).roles().get().all()) {
       Optional<Area> forbidden = forbidden(state, caller, need);
       if (forbidden.isPresent()) {
         return forbidden.map(area -> refusal(state, caller, need.role(), area));
@@ -97,7 +99,7 @@ public final class Permissions {
   /// `refusal` as the caller of `command` may read it: see [#disclosed(Refusal, Stream)].
   public static Refusal disclosed(Refusal refusal, Command command) {
     return disclosed(
-        refusal, NeededRoles.of(State.EMPTY, command).stream().flatMap(NeededRoles.Need::areas));
+        refusal, Traits.of(command, State.EMPTY).roles().get().all().stream().flatMap(NeededRoles.Need::areas));
   }
 
   /// A refusal for lack of a role names the area only if the request did, and not, for example, a

@@ -42,39 +42,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Everything that can change the store. The commands stand in the order of the actions of
-/// `Store.tla` and `Access.tla`. `CommandTable` names the method that carries each of them out, and
-/// [Outcome] has their results.
+/// `Store.tla` and `Access.tla`. `CommandTable` names the method that carries each of them out,
+/// `Traits` has their roles and priorities, and [Outcome] has their results.
 ///
 /// The caller and the reason are in the [Request] around the command. Lists keep the order that the
 /// caller gave them, so that the caller can match the outcome with its request.
 public sealed interface Command {
 
-  /// Whether the leader puts this command into the log ahead of the commands that are waiting. A
-  /// roll-back, for example, must not wait behind the chunks of a large plan.
-  default boolean isUrgent() {
-    return this instanceof Urgent;
-  }
-
-  /// Whether this command adds data to the store. Commands that add none are accepted even while a
-  /// node is short of disk space or memory, or the quota is used up.
-  default boolean addsData() {
-    return !(this instanceof AddsNothing);
-  }
-
   /// The generation of the plan that this command makes live, or 0 if it enacts no plan.
   default long enactedPlan() {
     return 0;
   }
-
-  /// Marks a command that changes neither a plan nor an endpoint. A switch over commands can handle
-  /// all of these in one case, and still has to name every other command.
-  interface Bookkeeping {}
-
-  /// Marks a command that only changes settings or removes data.
-  interface AddsNothing {}
-
-  /// Marks a command with which an operator stops or repairs damage.
-  interface Urgent extends AddsNothing {}
 
   /// Opens an empty plan and draws its generation. A planner does this before it reads its sources,
   /// so a plan that takes long has an old generation and cannot overwrite a newer one.
@@ -168,7 +146,7 @@ public sealed interface Command {
       List<Long> overrides,
       boolean freeze,
       @Since(Feature.ONE_UNDO) Optional<RecordType> type)
-      implements Command, Urgent {
+      implements Command {
 
     public RollBack(
         Selection selection, Destination destination, List<Long> overrides, boolean freeze) {
@@ -190,19 +168,14 @@ public sealed interface Command {
   @Stored(7)
   record DeleteRecordSets(
       List<Deletion> deletions, List<Expectation> expectations, List<Long> overrides)
-      implements Command, AddsNothing {}
+      implements Command {}
 
   /// Carries out the branch `then` if all comparisons hold, and the branch `otherwise` if not. The
   /// branch makes one revision, and the guards check its changes together.
   @Stored(27)
   @Since(Feature.TRANSACTIONS)
   record Transact(List<Comparison> comparisons, Branch then, Branch otherwise, List<Long> overrides)
-      implements Command {
-    @Override
-    public boolean addsData() {
-      return !then.puts().isEmpty() || !otherwise.puts().isEmpty();
-    }
-  }
+      implements Command {}
 
   /// Deletes sealed plans that are no longer needed, and open plans that were never finished.
   ///
@@ -216,7 +189,7 @@ public sealed interface Command {
       int keepNewest,
       Duration openOlderThan,
       @Since(Feature.FORGETTING_DELETED_NAMES) Optional<Duration> deletedOlderThan)
-      implements Command, AddsNothing {
+      implements Command {
 
     public CleanUp(int keepNewest, Duration openOlderThan) {
       this(keepNewest, openOlderThan, Optional.empty());
@@ -236,7 +209,7 @@ public sealed interface Command {
   /// enactors have not made live yet.
   @Stored(28)
   @Since(Feature.ABANDONING_PLANS)
-  record AbandonPlan(long generation) implements Command, AddsNothing {}
+  record AbandonPlan(long generation) implements Command {}
 
   /// Keeps a plan from clean-up while an enactor pushes it to an outside target.
   ///
@@ -244,7 +217,7 @@ public sealed interface Command {
   ///   claim of the same plan renews it
   @Stored(14)
   record ClaimEnactment(String target, long generation, Duration validFor)
-      implements Command, Bookkeeping {
+      implements Command {
     public ClaimEnactment {
       Limits.checkTargetName(target);
       Limits.checkClaim(validFor);
@@ -254,7 +227,7 @@ public sealed interface Command {
   /// Records that an outside target holds a plan's contents at some endpoints.
   @Stored(15)
   record ReportEnactment(String target, long generation, List<DomainName> endpoints)
-      implements Command, Bookkeeping {
+      implements Command {
     public ReportEnactment {
       Limits.checkTargetName(target);
     }
@@ -262,7 +235,7 @@ public sealed interface Command {
 
   /// Removes an outside target that no longer exists.
   @Stored(16)
-  record ForgetTarget(String target) implements Command, Bookkeeping, AddsNothing {
+  record ForgetTarget(String target) implements Command {
     public ForgetTarget {
       Limits.checkTargetName(target);
     }
@@ -282,7 +255,7 @@ public sealed interface Command {
       boolean unchanged,
       @Since(Feature.BACKEND_REPORTS_IN_PARTS) boolean isPart,
       @Since(Feature.BACKEND_REPORTS_IN_PARTS) List<String> removed)
-      implements Command, Bookkeeping, AddsNothing {
+      implements Command {
     public ReportBackends(String planner, List<Backend> backends) {
       this(planner, backends, false);
     }
@@ -314,7 +287,7 @@ public sealed interface Command {
       List<DomainName> zonesGone,
       List<ReportedDrift> drifts,
       List<DomainName> resolved)
-      implements Command, Bookkeeping, AddsNothing {
+      implements Command {
 
     public ReportPlanner {
       Limits.checkText("the name of a planner", planner, 1, Limits.PLANNER_NAME);
@@ -324,7 +297,7 @@ public sealed interface Command {
   /// Removes the report of a planner that has stopped for good.
   @Stored(32)
   @Since(Feature.PLANNER_REPORTS)
-  record ForgetPlanner(String planner) implements Command, Bookkeeping, AddsNothing {
+  record ForgetPlanner(String planner) implements Command {
 
     public ForgetPlanner {
       Limits.checkText("the name of a planner", planner, 1, Limits.PLANNER_NAME);
@@ -338,7 +311,7 @@ public sealed interface Command {
   @Stored(44)
   @Since(Feature.SOURCES)
   record JoinSource(String planner, String source, FilesSample files)
-      implements Command, Bookkeeping {
+      implements Command {
     public JoinSource {
       Limits.checkText("the name of a planner", planner, 0, Limits.PLANNER_NAME);
       if (!source.isEmpty()) {
@@ -350,37 +323,32 @@ public sealed interface Command {
   /// Moves the heads of zones that need no plan, and reports the versions that cannot become heads.
   @Stored(45)
   @Since(Feature.SOURCES)
-  record OfferVersions(Offer offer) implements Command, Bookkeeping {
-    @Override
-    public boolean addsData() {
-      return offer.zones().stream().anyMatch(it -> it.move().isPresent());
-    }
-  }
+  record OfferVersions(Offer offer) implements Command {}
 
   /// Lets versions become the next heads although they are not newer.
   @Stored(46)
   @Since(Feature.SOURCES)
   record AcceptVersions(String source, List<ZoneVersion> versions)
-      implements Command, Bookkeeping, Urgent {}
+      implements Command {}
 
   /// Removes a source, or one of its heads. No record changes, and its names belong to no source
   /// afterwards.
   @Stored(47)
   @Since(Feature.SOURCES)
   record ForgetSource(String source, Optional<DomainName> zone)
-      implements Command, Bookkeeping, AddsNothing {}
+      implements Command {}
 
   /// If a head is wholly live, starts the delay of its marked names, and deletes those that are
   /// due. Only the leader proposes it.
   @Stored(48)
   @Since(Feature.SOURCES)
-  record Retire(String source, DomainName zone) implements Command, AddsNothing {}
+  record Retire(String source, DomainName zone) implements Command {}
 
   /// Replaces a planner's list of the names that have left its files of one zone, and retires those
   /// that are due. Only planners of release 0.3.0 send it.
   @Stored(42)
   @Since(Feature.RETIREMENT)
-  record ReportOrphans(String planner, Orphans.Report report) implements Command, AddsNothing {}
+  record ReportOrphans(String planner, Orphans.Report report) implements Command {}
 
   /// Gives the standing permission to delete the names of one zone at and below `suffix`.
   ///
@@ -388,7 +356,7 @@ public sealed interface Command {
   @Stored(43)
   @Since(Feature.RETIREMENT)
   record SetRetirement(DomainName suffix, Optional<Retirement.Terms> terms)
-      implements Command, Bookkeeping, Urgent {}
+      implements Command {}
 
   /// Refuses all changes to the store, a zone or endpoints until they are unfrozen. A zone or an
   /// endpoint can be frozen before it exists.
@@ -399,14 +367,14 @@ public sealed interface Command {
       Held held,
       @Since(value = Feature.FREEZE_PURPOSES, dispensable = true)
           Optional<ZoneFreeze.Purpose> purpose)
-      implements Command, Bookkeeping, Urgent {
+      implements Command {
     public Freeze(Held held) {
       this(held, Optional.empty());
     }
   }
 
   @Stored(18)
-  record Unfreeze(Held held) implements Command, Bookkeeping, Urgent {}
+  record Unfreeze(Held held) implements Command {}
 
   /// Takes the addresses of networks out of the pools of the names in `scopes`.
   ///
@@ -418,7 +386,7 @@ public sealed interface Command {
       List<dev.holdfast.access.Scope> scopes,
       Optional<Duration> validFor,
       @Since(Feature.DEFINITIONS) boolean isForced)
-      implements Command, Urgent {
+      implements Command {
     public Drain(
         List<Network> networks,
         List<dev.holdfast.access.Scope> scopes,
@@ -434,7 +402,7 @@ public sealed interface Command {
   /// Ends a drain.
   @Stored(34)
   @Since(Feature.DRAINS)
-  record Undrain(long drain) implements Command, Bookkeeping, Urgent {}
+  record Undrain(long drain) implements Command {}
 
   /// Selects the answers of names anew, from the facts of this step. Only the leader proposes it.
   ///
@@ -444,7 +412,7 @@ public sealed interface Command {
   @Stored(40)
   @Since(Feature.DEFINITIONS)
   record Refresh(List<DomainName> names, @Since(Feature.VERDICTS) List<String> unusedChecks)
-      implements Command, Urgent {
+      implements Command {
     public Refresh(List<DomainName> names) {
       this(names, List.of());
     }
@@ -457,7 +425,7 @@ public sealed interface Command {
   @Stored(41)
   @Since(Feature.DEFINITIONS)
   record GiveBack(List<DomainName> names, @Since(Feature.ONE_UNDO) long plan)
-      implements Command, Bookkeeping, AddsNothing {
+      implements Command {
 
     public GiveBack(List<DomainName> names) {
       this(names, 0);
@@ -470,7 +438,7 @@ public sealed interface Command {
   @Stored(35)
   @Since(Feature.ROLL_OUTS)
   record SetRollOutPolicy(DomainName zone, Optional<RollOutPolicy> policy)
-      implements Command, Bookkeeping, AddsNothing {}
+      implements Command {}
 
   /// Reports what the gate of a running roll-out has answered. A pass after the waiting time opens
   /// the next stage, and a failure aborts the roll-out.
@@ -479,7 +447,7 @@ public sealed interface Command {
   ///   roll-out
   @Stored(36)
   @Since(Feature.ROLL_OUTS)
-  record ReportGate(DomainName zone, long step, GateAnswer answer) implements Command, Urgent {}
+  record ReportGate(DomainName zone, long step, GateAnswer answer) implements Command {}
 
   /// Passes the stage of a roll-out whose gate is an operator's approval. With an override, it
   /// passes any stage at once.
@@ -488,24 +456,24 @@ public sealed interface Command {
   @Stored(37)
   @Since(Feature.ROLL_OUTS)
   record ApproveStage(DomainName zone, long step, List<Long> overrides)
-      implements Command, Bookkeeping, Urgent {}
+      implements Command {}
 
   /// Restores what a roll-out has changed, and holds the zone's plans.
   @Stored(38)
   @Since(Feature.ROLL_OUTS)
-  record AbortRollOut(DomainName zone, long rollOut) implements Command, Urgent {}
+  record AbortRollOut(DomainName zone, long rollOut) implements Command {}
 
   /// Lets plans change the zone again after an abort, beginning with the first stage.
   @Stored(39)
   @Since(Feature.ROLL_OUTS)
-  record ResumeRollOut(DomainName zone, long rollOut) implements Command, Bookkeeping, Urgent {}
+  record ResumeRollOut(DomainName zone, long rollOut) implements Command {}
 
   /// Replaces the guards set at a zone or at one of its endpoints.
   ///
   /// @param endpoint the endpoint whose guards are set; absent for the guards of the whole zone
   @Stored(19)
   record SetGuards(DomainName zone, Optional<DomainName> endpoint, GuardSettings settings)
-      implements Command, Bookkeeping, AddsNothing {
+      implements Command {
     public SetGuards {
       endpoint.ifPresent(_ -> settings.checkForEndpoint());
     }
@@ -515,7 +483,7 @@ public sealed interface Command {
   /// length when its endpoint changes next.
   @Stored(20)
   record SetHistoryLimit(DomainName zone, int contents)
-      implements Command, Bookkeeping, AddsNothing {
+      implements Command {
     public SetHistoryLimit {
       ZoneSettings.checkHistory(contents);
     }
@@ -533,7 +501,7 @@ public sealed interface Command {
       Duration validFor,
       int uses,
       @Since(Feature.OVERRIDES_FOR_ENACTORS) boolean forEnactors)
-      implements Command, Bookkeeping, Urgent {
+      implements Command {
 
     /// An override that only a change that names it can use.
     public GrantOverride(
@@ -547,7 +515,7 @@ public sealed interface Command {
   }
 
   @Stored(10)
-  record RevokeOverride(long override) implements Command, Bookkeeping, Urgent {}
+  record RevokeOverride(long override) implements Command {}
 
   /// Creates a zone that holds its apex only.
   ///
@@ -572,33 +540,33 @@ public sealed interface Command {
   /// Deletes a zone with all its endpoints. If any of them still answers, the command needs an
   /// override of [Rule#ZONE_NOT_EMPTY].
   @Stored(13)
-  record DeleteZone(DomainName zone, List<Long> overrides) implements Command, AddsNothing {}
+  record DeleteZone(DomainName zone, List<Long> overrides) implements Command {}
 
   /// Changes the DNSSEC keys of a zone, or how a key is encrypted.
   @Stored(30)
   @Since(Feature.SIGNING)
-  record ChangeKeys(KeyChange change) implements Command, AddsNothing {}
+  record ChangeKeys(KeyChange change) implements Command {}
 
   /// Switches access control on, so that every later command needs a role. It is refused unless the
   /// caller has the role that is needed to switch access control off again.
   @Stored(21)
   @Since(Feature.ACCESS_CONTROL)
-  record EnableAccess() implements Command, Bookkeeping, Urgent {}
+  record EnableAccess() implements Command {}
 
   /// Switches access control off, so that every caller may do everything. Roles and tokens are
   /// kept.
   @Stored(22)
   @Since(Feature.ACCESS_CONTROL)
-  record DisableAccess() implements Command, Bookkeeping, Urgent {}
+  record DisableAccess() implements Command {}
 
   @Stored(23)
   @Since(Feature.ACCESS_CONTROL)
-  record GrantRole(Grant grant) implements Command, Bookkeeping, Urgent {}
+  record GrantRole(Grant grant) implements Command {}
 
   /// Revokes one grant. Other roles of the principal stay, even if their scopes overlap this one.
   @Stored(24)
   @Since(Feature.ACCESS_CONTROL)
-  record RevokeRole(Grant grant) implements Command, Bookkeeping, Urgent {}
+  record RevokeRole(Grant grant) implements Command {}
 
   /// Adds a bearer token or a TSIG key; see [Token] for `hash`, `tsig`, `key` and `secret`.
   ///
@@ -614,7 +582,7 @@ public sealed interface Command {
       @Since(Feature.ENCRYPTED_TSIG_KEYS) Optional<Encrypted> key,
       @Since(Feature.IMPORTED_KEYS) Optional<TsigSecret> secret,
       @Since(Feature.LIMITED_KEYS) Optional<KeyLimit> limit)
-      implements Command, Bookkeeping, Urgent {
+      implements Command {
     public AddToken {
       Token.checkId(token, tsig.isPresent());
       validFor.ifPresent(time -> Limits.checkValidity("a token", time));
@@ -648,7 +616,7 @@ public sealed interface Command {
 
   @Stored(26)
   @Since(Feature.ACCESS_CONTROL)
-  record RevokeToken(String token) implements Command, Bookkeeping, Urgent {
+  record RevokeToken(String token) implements Command {
     public RevokeToken {
       Token.checkId(token, true);
     }
@@ -657,13 +625,13 @@ public sealed interface Command {
   /// Records that a backup has been saved.
   @Stored(52)
   @Since(Feature.BACKUPS)
-  record ReportBackup(SavedBackup backup) implements Command, Bookkeeping, AddsNothing {}
+  record ReportBackup(SavedBackup backup) implements Command {}
 
   /// Adds a request to change the members, or its result, to the audit log. Raft changes the
   /// members with entries of its own, which have no caller. Only the leader proposes this command.
   @Stored(49)
   @Since(Feature.ONE_UNDO)
-  record NoteMembers(String change, String result) implements Command, Bookkeeping, Urgent {}
+  record NoteMembers(String change, String result) implements Command {}
 
   /// The complete contents that a plan gives an endpoint. Empty contents retire the endpoint.
   ///

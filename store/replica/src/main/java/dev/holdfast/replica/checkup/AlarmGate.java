@@ -4,6 +4,7 @@ import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.Traits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,36 +55,21 @@ public final class AlarmGate {
   /// @param octets of the request in the log
   public synchronized Optional<Alarm> refusal(Request request, int octets, State state) {
     Command command = request.command();
-    if (alarm.isEmpty() || !command.addsData()) {
+    if (alarm.isEmpty()) {
       return Optional.empty();
     }
     boolean isAdmitted =
-        switch (command) {
-          // Staging has counted the contents, and clean-up deletes them only once they are live.
-          case Command.SealPlan _, Command.EnactPlan _ -> OldPlanners.isForHealthPlan(request, state);
-          case Command.ClaimEnactment _, Command.ReportEnactment _ -> takeFromReserve(octets);
-          case Command.OpenPlan _, Command.StageRecordSets _ ->
-              OldPlanners.isForHealthPlan(request, state) && takeFromReserve(octets);
-          case Command.RollBack _,
-              Command.PutRecordSets _,
-              Command.DeleteRecordSets _,
-              Command.Transact _,
-              Command.CleanUp _,
-              Command.AbandonPlan _,
-              Command.Drain _,
-              Command.Refresh _,
-              Command.ReportOrphans _,
-              Command.Retire _,
-              Command.ReportGate _,
-              Command.AbortRollOut _,
-              Command.CreateZone _,
-              Command.ImportZone _,
-              Command.DeleteZone _,
-              Command.ChangeKeys _,
-              Command.Bookkeeping _ ->
-              false;
+        switch (Traits.of(command, state).admission()) {
+          case ALWAYS, DURING_ALARMS -> true;
+          case FROM_RESERVE -> takeFromReserve(octets);
+          case WITHOUT_ALARM -> OldPlanners.isForHealthPlan(request, state) && (isStaged(command) || takeFromReserve(octets));
         };
     return isAdmitted ? Optional.empty() : alarm;
+  }
+
+  /// Staging has counted the contents, and clean-up deletes them only once they are live.
+  private static boolean isStaged(Command command) {
+    return command instanceof Command.SealPlan || command instanceof Command.EnactPlan;
   }
 
   private boolean takeFromReserve(int octets) {

@@ -3,11 +3,11 @@ package dev.holdfast.replica.heap;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.Work;
 import dev.holdfast.protocol.undo.EarlierValues;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Wanted;
@@ -34,39 +34,19 @@ record Edits(Collection<DomainName> names, Function<DomainName, List<Wanted>> lo
 
   /// @param unapplied the chunks that are on their way into `state`. A client sends the command
   ///   that seals or imports a plan without waiting for them
-  static Edits of(Command command, State state, List<Command.StageRecordSets> unapplied) {
-    return switch (command) {
-      case Command.SealPlan seal -> ofPlan(seal.generation(), state, unapplied);
-      case Command.ImportZone file -> ofPlan(file.generation(), state, unapplied);
-      case Command.EnactPlan enact -> {
+  static Edits of(Work work, State state, List<Command.StageRecordSets> unapplied) {
+    return switch (work) {
+      case Work.Sealing(var seal) -> ofPlan(seal.generation(), state, unapplied);
+      case Work.Enacting enact -> {
         Edits all = ofPlan(enact.generation(), state, unapplied);
         yield all != NONE && enact.scope() instanceof Command.Scope.Named(var names)
             ? new Edits(names, all.lookup)
             : all;
       }
-      case Command.PutRecordSets put -> ofPuts(put.puts().stream(), state);
-      case Command.Transact it ->
-          ofPuts(Stream.concat(it.then().puts().stream(), it.otherwise().puts().stream()), state);
-      case Command.RollBack back -> ofRollBack(back, state);
-      case Command.AbortRollOut abort -> ofAbort(abort.zone(), state);
-      case Command.ReportGate report ->
-          report.answer().verdict() == GateAnswer.Verdict.FAILED
-              ? ofAbort(report.zone(), state)
-              : NONE;
-      case Command.OpenPlan _,
-          Command.StageRecordSets _,
-          Command.DeleteRecordSets _,
-          Command.CleanUp _,
-          Command.AbandonPlan _,
-          Command.Drain _,
-          Command.Refresh _,
-          Command.ReportOrphans _,
-          Command.Retire _,
-          Command.CreateZone _,
-          Command.DeleteZone _,
-          Command.ChangeKeys _,
-          Command.Bookkeeping _ ->
-          NONE;
+      case Work.Direct direct -> ofPuts(direct.puts(), state);
+      case Work.RollingBack(var back) -> ofRollBack(back, state);
+      case Work.Aborting(var zone) -> ofAbort(zone, state);
+      case Work.Little _, Work.Staging _, Work.Rewriting _, Work.Signing _, Work.DeletingZone _ -> NONE;
     };
   }
 

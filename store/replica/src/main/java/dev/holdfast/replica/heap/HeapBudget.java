@@ -5,6 +5,8 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.Admission;
+import dev.holdfast.protocol.traits.Traits;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +20,7 @@ import java.util.function.Supplier;
 /// Admits only requests that every voter's heap can hold. The budget is the smallest configured
 /// maximum heap of all voters, not the memory that happens to be free at the leader.
 ///
-/// The state counts with its [FailOverRoom], so a fail-over is [AlwaysAdmitted].
+/// The state counts with its [FailOverRoom], so a fail-over is admitted [Admission#ALWAYS].
 ///
 /// Each admitted request counts with the most it may need until the state is measured again. That
 /// happens in the background, every [#MEASURE_EVERY] and whenever such requests have reserved half
@@ -194,10 +196,9 @@ public final class HeapBudget {
       // A new result also brings a vote and a verdict, of about its own size.
       return new Demand(octets, room.needsRoom(), 2 * room.octets(), Optional.of(room));
     }
-    return new Demand(
-        octets,
-        !AlwaysAdmitted.includes(command, now),
-        FailOverRoom.growth(now.zones(), Edits.of(command, now, unapplied)),
+    Traits traits = Traits.of(command, now);
+ return new Demand(octets, traits.admission() != Admission.ALWAYS,
+        FailOverRoom.growth(now.zones(), Edits.of(traits.work(), now, unapplied)),
         Optional.empty());
   }
 

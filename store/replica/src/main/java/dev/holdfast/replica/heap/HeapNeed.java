@@ -1,13 +1,11 @@
 package dev.holdfast.replica.heap;
 
-import dev.holdfast.drift.Orphans;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.legacy.DrainedNames;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.Traits;
+import dev.holdfast.protocol.traits.Work;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import java.util.List;
@@ -42,61 +40,25 @@ record HeapNeed(long now, long later, int endpoints) {
 
   /// @param octets of the request in the log
   static HeapNeed of(Command command, int octets, State state) {
-    return switch (command) {
-      case Command.StageRecordSets chunk -> staging(chunk, octets, state);
-      case Command.ImportZone file -> writing(planned(file.generation(), state), octets);
-      case Command.EnactPlan plan ->
+    return switch (Traits.of(command, state).work()) {
+      case Work.Little _, Work.Direct _ -> new HeapNeed(simple(octets), 0, 0);
+      case Work.Staging(var chunk) -> staging(chunk, octets, state);
+      case Work.Sealing(var seal) -> new HeapNeed(simple(octets) + IN_HEAD * namesForHeads(seal, state), 0, 0);
+      case Work.Enacting plan ->
           switch (plan.scope()) {
             case Command.Scope.All() -> writing(planned(plan.generation(), state), octets);
             case Command.Scope.Named(var endpoints) -> writing(endpoints.size(), octets);
           };
-      case Command.RollBack back ->
+      case Work.RollingBack(var back) ->
           switch (back.selection()) {
             case Command.Selection.LiveFrom(long generation) ->
                 writing(planned(generation, state), octets);
             case Command.Selection.Endpoints(var endpoints) -> writing(endpoints.size(), octets);
           };
-      case Command.Drain drain ->
-          new HeapNeed(simple(octets) + DRAINED * DrainedNames.mostChangedBy(drain, state), 0, 0);
-      case Command.ReportOrphans orphans ->
-          new HeapNeed(simple(octets) + DRAINED * orphans.report().names().size(), 0, 0);
-      case Command.Retire retire ->
-          new HeapNeed(
-              simple(octets)
-                  + DRAINED
-                      * Math.min(
-                          Orphans.MOST_LISTED,
-                          state
-                              .sources()
-                              .find(retire.source(), retire.zone())
-                              .map(it -> it.marks().size())
-                              .orElse(0)),
-              0,
-              0);
-      case Command.Refresh refresh ->
-          new HeapNeed(simple(octets) + DRAINED * refresh.names().size(), 0, 0);
-      case Command.AbortRollOut abort -> writing(restorable(abort.zone(), state), octets);
-      case Command.ReportGate report -> {
-        boolean aborts = report.answer().verdict() == GateAnswer.Verdict.FAILED;
-        yield writing(aborts ? restorable(report.zone(), state) : 0, octets);
-      }
-      case Command.ChangeKeys(var keys) ->
-          writing(
-              keys instanceof KeyChange.SignZone sign ? signedElsewhere(sign.zone(), state) : 0,
-              octets);
-      case Command.DeleteZone gone ->
-          new HeapNeed(simple(octets) + GONE * endpoints(gone.zone(), state), 0, 0);
-      case Command.SealPlan seal ->
-          new HeapNeed(simple(octets) + IN_HEAD * namesForHeads(seal, state), 0, 0);
-      case Command.OpenPlan _,
-          Command.PutRecordSets _,
-          Command.DeleteRecordSets _,
-          Command.Transact _,
-          Command.CleanUp _,
-          Command.AbandonPlan _,
-          Command.CreateZone _,
-          Command.Bookkeeping _ ->
-          new HeapNeed(simple(octets), 0, 0);
+      case Work.Aborting(var zone) -> writing(restorable(zone, state), octets);
+      case Work.Rewriting(var names) -> new HeapNeed(simple(octets) + DRAINED * names.getAsLong(), 0, 0);
+      case Work.Signing(var zone) -> writing(signedElsewhere(zone, state), octets);
+      case Work.DeletingZone(var zone) -> new HeapNeed(simple(octets) + GONE * endpoints(zone, state), 0, 0);
     };
   }
 

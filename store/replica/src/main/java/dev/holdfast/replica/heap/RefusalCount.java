@@ -3,6 +3,8 @@ package dev.holdfast.replica.heap;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.Traits;
+import dev.holdfast.protocol.traits.Work;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.NameState;
@@ -20,33 +22,12 @@ final class RefusalCount {
   /// How many of a whole plan's endpoints are outside the zone, frozen, newer already, or give up
   /// something that a guard may protect.
   static long count(Command command, State state) {
-    return switch (command) {
-      case Command.ImportZone file -> count(file.generation(), file.zone(), state);
-      case Command.EnactPlan plan ->
-          switch (plan.scope()) {
-            case Command.Scope.All() -> count(plan.generation(), DomainName.ROOT, state);
-            case Command.Scope.Named(var named) -> named.size();
-          };
-      case Command.OpenPlan _,
-          Command.StageRecordSets _,
-          Command.SealPlan _,
-          Command.RollBack _,
-          Command.PutRecordSets _,
-          Command.DeleteRecordSets _,
-          Command.Transact _,
-          Command.CleanUp _,
-          Command.AbandonPlan _,
-          Command.Drain _,
-          Command.Refresh _,
-          Command.ReportOrphans _,
-          Command.Retire _,
-          Command.ReportGate _,
-          Command.AbortRollOut _,
-          Command.CreateZone _,
-          Command.DeleteZone _,
-          Command.ChangeKeys _,
-          Command.Bookkeeping _ ->
-          0;
+    if (!(Traits.of(command, state).work() instanceof Work.Enacting plan)) {
+      return 0;
+    }
+    return switch (plan.scope()) {
+      case Command.Scope.All() -> count(plan.generation(), plan.within(), state);
+      case Command.Scope.Named(var named) -> named.size();
     };
   }
 

@@ -4,6 +4,7 @@ import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Step;
+import dev.holdfast.protocol.traits.Traits;
 import dev.holdfast.replica.AlarmException;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Committed;
@@ -39,7 +40,6 @@ import dev.holdfast.replica.port.NodeChannels;
 import dev.holdfast.replica.port.PeerChannels;
 import dev.holdfast.replica.queue.LogBatcher;
 import dev.holdfast.replica.queue.PendingRequest;
-import dev.holdfast.replica.queue.Priority;
 import dev.holdfast.replica.queue.ProposalQueue;
 import dev.holdfast.replica.ratis.EmbeddedRaft;
 import dev.holdfast.replica.ratis.LeaderContact;
@@ -187,7 +187,7 @@ public final class RatisReplica implements Replica {
       return write(request, encoded);
     }
     boolean isRepair =
-        !request.command().addsData() || OldPlanners.isForHealthPlan(request, applied().state());
+        !traits(request).admission().addsData() || OldPlanners.isForHealthPlan(request, applied().state());
     return switch (heap.admit(request, encoded.size(), isRepair)) {
       case HeapBudget.Room.Lacking lacking -> refuse(request, lacking);
       case HeapBudget.Room.Taken taken -> {
@@ -197,6 +197,10 @@ public final class RatisReplica implements Replica {
         yield written;
       }
     };
+  }
+
+  private Traits traits(Request request) {
+    return Traits.of(request.command(), applied().state());
   }
 
   /// A planner sends new and known checks together. The results of the known ones are written
@@ -215,7 +219,7 @@ public final class RatisReplica implements Replica {
 
   private CompletableFuture<Committed> write(Request request, EncodedRequest encoded) {
     PendingRequest pending =
-        new PendingRequest(encoded, Priority.of(request.command()), config.timing().submit());
+        new PendingRequest(encoded, traits(request).priority(), config.timing().submit());
     if (division.getInfo().isLeaderReady()) {
       batcher.add(pending);
     } else {

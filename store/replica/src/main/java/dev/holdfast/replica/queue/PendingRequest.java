@@ -1,5 +1,6 @@
 package dev.holdfast.replica.queue;
 
+import dev.holdfast.protocol.traits.Priority;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.OutcomeUnknownException;

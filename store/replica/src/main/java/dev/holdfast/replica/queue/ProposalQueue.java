@@ -1,5 +1,6 @@
 package dev.holdfast.replica.queue;
 
+import dev.holdfast.protocol.traits.Priority;
 import dev.holdfast.replica.OverloadedException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,8 +45,17 @@ public final class ProposalQueue {
 
   ProposalQueue() {
     for (Priority priority : Priority.values()) {
-      queues.put(priority, new Queue(priority.octets()));
+      queues.put(priority, new Queue(capacityOctets(priority)));
     }
+  }
+
+  /// The total size of the requests that may wait with one priority.
+  private static long capacityOctets(Priority priority) {
+    return switch (priority) {
+      case FAST, REFRESH -> 8L << 20;
+      case REPORT -> 32L << 20;
+      case BULK, LARGE -> 64L << 20;
+    };
   }
 
   synchronized void add(PendingRequest request) {

@@ -82,19 +82,7 @@ final class CommandJson {
         json.name("token").value(add.token());
         json.name("principal").value(add.principal().name());
       }
-      case Command.OpenPlan _,
-          Command.CleanUp _,
-          Command.AbandonPlan _,
-          Command.Drain _,
-          Command.Refresh _,
-          Command.ReportOrphans _,
-          Command.ReportGate _,
-          Command.AbortRollOut _,
-          Command.CreateZone _,
-          Command.ImportZone _,
-          Command.DeleteZone _,
-          Command.ChangeKeys _,
-          Command.Bookkeeping _ ->
+      case Command _ ->
           plainArguments();
     }
   }
@@ -261,19 +249,7 @@ final class CommandJson {
       case Command.GrantRole _, Command.RevokeRole _ -> access();
       case Command.AddToken _, Command.RevokeToken _ -> access();
       case Command.ForgetSource _, Command.Retire _ -> {}
-      case Command.PutRecordSets _,
-          Command.DeleteRecordSets _,
-          Command.Transact _,
-          Command.Drain _,
-          Command.Refresh _,
-          Command.ReportOrphans _,
-          Command.ReportGate _,
-          Command.AbortRollOut _,
-          Command.CreateZone _,
-          Command.ImportZone _,
-          Command.DeleteZone _,
-          Command.ChangeKeys _,
-          Command.Bookkeeping _ ->
+      case Command _ ->
           zoneOfCommand();
     }
   }

@@ -18,6 +18,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.Traits;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -59,7 +60,7 @@ class FailOverRoomTest {
   }
 
   private Room admit(long heap, Command command) {
-    return budget(heap).admit(Request.of("test", command), 100, !command.addsData());
+    return budget(heap).admit(Request.of("test", command), 100, !Traits.of(command, store.state()).admission().addsData());
   }
 
   private static List<Command.Desired> aliasesOf(DomainName target, int count) {

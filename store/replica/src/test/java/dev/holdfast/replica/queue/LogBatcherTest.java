@@ -9,6 +9,8 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.traits.Priority;
+import dev.holdfast.protocol.traits.Traits;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.OverloadedException;
@@ -94,7 +96,7 @@ class LogBatcherTest {
   }
 
   private CompletableFuture<Committed> submit(Command command) {
-    return submit(EncodedRequest.of(Story.request(command)), Priority.of(command));
+    return submit(EncodedRequest.of(Story.request(command)), Traits.of(command, State.EMPTY).priority());
   }
 
   private CompletableFuture<Committed> submit(EncodedRequest request, Priority lane) {
@@ -107,12 +109,12 @@ class LogBatcherTest {
   private List<CompletableFuture<Committed>> saturate() {
     List<CompletableFuture<Committed>> chunks = new ArrayList<>();
     do {
-      chunks.add(submit(ENCODED_CHUNK, Priority.of(CHUNK.command())));
+      chunks.add(submit(ENCODED_CHUNK, Traits.of(CHUNK.command(), State.EMPTY).priority()));
     } while (!chunks.getLast().isCompletedExceptionally());
     await().atMost(TestTimeouts.WAIT).until(() -> log.size() == CHUNKS_UNDER_WAY);
     // The queue has room again for those that have gone into the log.
     do {
-      chunks.add(submit(ENCODED_CHUNK, Priority.of(CHUNK.command())));
+      chunks.add(submit(ENCODED_CHUNK, Traits.of(CHUNK.command(), State.EMPTY).priority()));
     } while (!chunks.getLast().isCompletedExceptionally());
     return chunks;
   }
@@ -162,7 +164,7 @@ class LogBatcherTest {
     assertThat(
             List.of(
                 new Command.Refresh(List.of()), new Command.ReportBackends("planner", List.of())))
-        .map(it -> submit(ENCODED_CHUNK, Priority.of(it)))
+        .map(it -> submit(ENCODED_CHUNK, Traits.of(it, State.EMPTY).priority()))
         .noneMatch(CompletableFuture::isDone);
   }
 

@@ -9,6 +9,8 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
+import dev.holdfast.protocol.traits.Traits;
+import dev.holdfast.protocol.traits.Work;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
@@ -40,13 +42,10 @@ public record Act(State before, State after, String caller, Command command, Out
   }
 
   private Command.Branch branch() {
-    return switch (command) {
-      case Command.PutRecordSets put -> new Command.Branch(put.puts(), List.of());
-      case Command.DeleteRecordSets delete -> new Command.Branch(List.of(), delete.deletions());
-      case Command.Transact transact ->
-          hasFailedComparison() ? transact.otherwise() : transact.then();
-      case Command _ -> new Command.Branch(List.of(), List.of());
-    };
+    if (Traits.of(command, before).work() instanceof Work.Direct direct) {
+      return hasFailedComparison() ? direct.otherwise() : direct.then();
+    }
+    return new Command.Branch(List.of(), List.of());
   }
 
   boolean hasFailedComparison() {
