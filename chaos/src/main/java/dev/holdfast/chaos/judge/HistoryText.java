@@ -89,8 +89,7 @@ public final class HistoryText {
                     new RequestedChange.Enact(
                         enact.generation(), endpoints.stream().map(DomainName::toString).toList());
               });
-      case Command _ ->
-          List.of();
+      case Command _ -> List.of();
     };
   }
 

@@ -138,6 +138,8 @@ final class AccessComparison {
               Digest.ofContent(arguments.getFirst().getBytes(StandardCharsets.US_ASCII)),
               Optional.empty(),
               Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
               Optional.empty());
       case "RevokeToken" -> new Command.RevokeToken(arguments.getFirst());
       case "Write" -> write(arguments.getFirst().equals("inside") ? INSIDE : OUTSIDE);

@@ -44,7 +44,8 @@ final class ModuleMutations {
             "every health plan taken for a fail-over",
             "Enact",
             edit(
-                "protocol/legacy/OldPlanners.java", "&& name.pools().allows(name.wanted().contents(), next.contents())",
+                "protocol/legacy/OldPlanners.java",
+                "&& name.pools().allows(name.wanted().contents(), next.contents())",
                 "")),
         Mutation.in(
             "ZoneGuard_pools",

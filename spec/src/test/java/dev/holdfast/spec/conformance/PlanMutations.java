@@ -23,8 +23,7 @@ final class PlanMutations {
                 "return (Plan.Sealed) state",
                 """
                 if (state.plans().find(command.generation()).get() instanceof Plan.Open open) {
-                  return new Plan.Sealed(
-                      open.generation(), open.opened(), open.opened(), open.contents());
+                  return new Plan.Sealed(open.generation(), open.opened(), open.opened(), open.contents(), Optional.empty());
                 }
                 return (Plan.Sealed) state\
                 """)),
@@ -42,8 +41,7 @@ final class PlanMutations {
                         instanceof Plan.Sealed sealed) {
                       return stage(
                           state,
-                          new Plan.Open(
-                              sealed.generation(), sealed.opened(), command.chunk(), sealed.contents()),
+                          new Plan.Open(sealed.generation(), sealed.opened(), command.chunk(), sealed.opened().at(), sealed.contents(), Optional.empty()),
                           command,
                           change);
                     }

@@ -179,7 +179,12 @@ class SigningEqualityTest {
             APEX, POLICY, next, zsk, false, List.of(), node.now(), List.of());
       }
       case "SetSigning" ->
-          new KeyChange.SetSigning(APEX, node.signing().orElseThrow().policy(), Optional.empty());
+          new KeyChange.SetSigning(
+              APEX,
+              node.signing().orElseThrow().policy(),
+              Optional.empty(),
+              List.of(),
+              Optional.empty());
       case "SetValidity" ->
           new KeyChange.SetSigning(
               APEX,
@@ -189,9 +194,9 @@ class SigningEqualityTest {
               Optional.of(node.now()));
       case "RollKey" ->
           new KeyChange.RollKey(
-              APEX, truth(action, "ksk") ? next : key(Dnskey.ZSK, node.made() + 1));
-      case "UnsignZone" -> new KeyChange.UnsignZone(APEX, false);
-      case "UnsignAtOnce" -> new KeyChange.UnsignZone(APEX, true);
+              APEX, truth(action, "ksk") ? next : key(Dnskey.ZSK, node.made() + 1), false);
+      case "UnsignZone" -> new KeyChange.UnsignZone(APEX, false, Optional.empty(), List.of());
+      case "UnsignAtOnce" -> new KeyChange.UnsignZone(APEX, true, Optional.empty(), List.of());
       case "Hurry" ->
           new KeyChange.RollKey(APEX, oneKey ? next : key(Dnskey.ZSK, node.made() + 1), true);
       case "RollAlgorithm" ->

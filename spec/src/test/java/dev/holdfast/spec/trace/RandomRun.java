@@ -428,7 +428,8 @@ final class RandomRun {
       case 15 ->
           new Command.DeleteRecordSets(
               List.of(new Command.Deletion(name(), Optional.empty())), List.of(), overrides());
-      case 16 -> new Command.CleanUp(1 + random.nextInt(3), Duration.ofMinutes(20));
+      case 16 ->
+          new Command.CleanUp(1 + random.nextInt(3), Duration.ofMinutes(20), Optional.empty());
       case 17 -> override();
       case 18, 19 -> operate();
       case 20 -> new Command.AbandonPlan(generation());

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,7 +79,7 @@ class SampleTest {
             new Command.Destination.Previous(),
             List.of(),
             true));
-    apply(recorder, new Command.CleanUp(1, Duration.ofDays(1)));
+    apply(recorder, new Command.CleanUp(1, Duration.ofDays(1), Optional.empty()));
   }
 
   private static Command.Put put(int address) {

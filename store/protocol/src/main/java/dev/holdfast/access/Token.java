@@ -46,26 +46,6 @@ public record Token(
     checkId(id, tsig.isPresent());
   }
 
-  /// A token, or a TSIG key that is not encrypted.
-  public Token(
-      String id,
-      Principal principal,
-      Digest hash,
-      Optional<TsigAlgorithm> tsig,
-      Optional<Instant> expiresAt,
-      Change by) {
-    this(
-        id,
-        principal,
-        hash,
-        tsig,
-        expiresAt,
-        by,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
-  }
-
   /// The id of the TSIG key with this name. DNS ignores the case and the final dot of a name.
   ///
   /// @throws IllegalArgumentException if no key can have the name

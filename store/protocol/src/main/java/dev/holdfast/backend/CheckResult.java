@@ -14,9 +14,6 @@ import java.util.Optional;
 /// @param found the addresses of a name that the planner has looked up
 public record CheckResult(
     String problem, int weight, List<String> pools, Instant since, Optional<List<Rdata>> found) {
-  public CheckResult(String problem, int weight, List<String> pools, Instant since) {
-    this(problem, weight, pools, since, Optional.empty());
-  }
 
   public CheckResult {
     pools = List.copyOf(pools);

@@ -40,11 +40,6 @@ public record Drain(
     scopes = scopes.stream().sorted().distinct().toList();
   }
 
-  public Drain(
-      long id, List<Network> networks, List<Scope> scopes, Optional<Instant> until, Change by) {
-    this(id, networks, scopes, until, by, false);
-  }
-
   /// @throws IllegalArgumentException if no drain can have these values
   public static void check(List<Network> networks, List<Scope> scopes, Optional<Duration> time) {
     if (networks.isEmpty() || networks.size() > MAX_NETWORKS) {

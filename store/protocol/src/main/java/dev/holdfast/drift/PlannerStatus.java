@@ -49,10 +49,6 @@ public record PlannerStatus(
   public record ZoneFiles(
       String problem, Instant since, @Since(Feature.RETIREMENT) Optional<Orphans> orphans) {
 
-    public ZoneFiles(String problem, Instant since) {
-      this(problem, since, Optional.empty());
-    }
-
     public Orphans listed() {
       return orphans.orElse(Orphans.NONE);
     }

@@ -70,10 +70,6 @@ public sealed interface Provenance {
       types = types.stream().distinct().sorted().toList();
     }
 
-    public ByHand(FilesVersion files, RecordSets planned, List<RecordType> types) {
-      this(files, planned, types, Definition.NONE);
-    }
-
     /// What planners had last asked for.
     public Wanted wanted() {
       return new Wanted(planned, definition);

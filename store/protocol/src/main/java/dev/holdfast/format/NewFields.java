@@ -79,10 +79,7 @@ public final class NewFields {
 
   /// `value` without the fields and records whose marks `isLeftOut` selects. The result is empty if
   /// `value` is such a record itself, or has one in a field that cannot be absent.
-  public static <T> Optional<T> without(T value, Predicate<Since> isLeftOut) {
-    return without(value, isLeftOut, UnaryOperator.identity());
-  }
-
+  ///
   /// @param older converts each part first, for new values in old fields
   @SuppressWarnings("unchecked")
   public static <T> Optional<T> without(

@@ -30,18 +30,18 @@ public interface Guard {
 
     /// The name of the guard.
     default String rule() {
- return switch (this) {
-case RunsOut _, Hidden _ -> NeverEmpty.RULE;
-case TooFewAddresses _ -> MinAddresses.RULE;
-case TooManyRemoved _ -> MaxRemoval.RULE;
-case RemovedTooFast _ -> Velocity.RULE;
-case TooManyChanged _, OverBudget _ -> MaxEndpointsChanged.RULE;
-case StageFull _, LargerThanStage _, RollOutAborted _ -> RollOutPolicy.RULE;
-case TtlOutOfRange _ -> TtlInRange.RULE;
-case OneFamily _ -> Families.RULE;
-case AddressNotAllowed _ -> AllowedNetworks.RULE;
-};
-}
+      return switch (this) {
+        case RunsOut _, Hidden _ -> NeverEmpty.RULE;
+        case TooFewAddresses _ -> MinAddresses.RULE;
+        case TooManyRemoved _ -> MaxRemoval.RULE;
+        case RemovedTooFast _ -> Velocity.RULE;
+        case TooManyChanged _, OverBudget _ -> MaxEndpointsChanged.RULE;
+        case StageFull _, LargerThanStage _, RollOutAborted _ -> RollOutPolicy.RULE;
+        case TtlOutOfRange _ -> TtlInRange.RULE;
+        case OneFamily _ -> Families.RULE;
+        case AddressNotAllowed _ -> AllowedNetworks.RULE;
+      };
+    }
 
     /// The endpoint has `live` of these things, and would have none.
     @Stored(1)

@@ -44,17 +44,6 @@ public record GuardOverride(
     plans = List.copyOf(plans);
   }
 
-  /// An override that only the changes use that name it.
-  public GuardOverride(
-      long id,
-      List<String> rules,
-      List<DomainName> endpoints,
-      Instant expiresAt,
-      int usesLeft,
-      Change granted) {
-    this(id, rules, endpoints, expiresAt, usesLeft, granted, false, List.of());
-  }
-
   public boolean lifts(String rule, DomainName endpoint) {
     return hasEnd() && rules.contains(rule) && names(endpoint);
   }

@@ -47,11 +47,6 @@ public sealed interface Plan {
       Optional<PlanOrigin> stated)
       implements Plan {
 
-    /// A plan to which nothing was added after it was opened.
-    public Open(long generation, Change opened, int chunks, PlanContents contents) {
-      this(generation, opened, chunks, opened.at(), contents, Optional.empty());
-    }
-
     /// Whether nothing was added for at least `time`.
     public boolean isIdle(Instant now, Duration time) {
       return !stagedAt.plus(time).isAfter(now);
@@ -76,11 +71,6 @@ public sealed interface Plan {
       PlanContents contents,
       Optional<PlanOrigin> stated)
       implements Plan {
-
-    /// A plan that states no origin.
-    public Sealed(long generation, Change opened, Change sealed, PlanContents contents) {
-      this(generation, opened, sealed, contents, Optional.empty());
-    }
 
     public boolean statesDefinitions() {
       return stated.isPresent() && stated.get().statesDefinitions();
@@ -123,11 +113,6 @@ public sealed interface Plan {
       Digest digest,
       Optional<PlanOrigin> stated)
       implements Plan {
-
-    /// A plan of which nobody knows whether it was sealed.
-    public Cleaned(long generation, Change opened, Change cleaned, Digest digest) {
-      this(generation, opened, cleaned, Optional.empty(), digest, Optional.empty());
-    }
 
     @Override
     public long octets() {

@@ -40,18 +40,6 @@ public final class Digest {
     return new Digest(sha256().digest(content));
   }
 
-  /// The digest written in `text` as 64 hexadecimal digits.
-  ///
-  /// @throws InvalidRecordException if it is not
-  public static Digest parse(String text) {
-    try {
-      return of(HexFormat.of().parseHex(text));
-    } catch (IllegalArgumentException notHex) {
-      throw new InvalidRecordException(
-          "'%s' is no digest; it has 64 hexadecimal digits".formatted(Excerpt.of(text)));
-    }
-  }
-
   /// A fresh SHA-256, which every Java platform has.
   public static MessageDigest sha256() {
     try {

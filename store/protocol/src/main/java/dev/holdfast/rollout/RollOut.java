@@ -34,9 +34,6 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
 
   /// What an endpoint wanted, with the answer that it had then.
   public record Copy(RecordSets contents, Pools pools, Definition definition) {
-    public Copy(RecordSets contents, Pools pools) {
-      this(contents, pools, Definition.NONE);
-    }
 
     public Wanted wanted() {
       return new Wanted(contents, definition);

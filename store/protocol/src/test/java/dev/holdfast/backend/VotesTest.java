@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,8 @@ class VotesTest {
       for (char result : callers[caller].toCharArray()) {
         results.put(
             new Reporter("planner-" + results.size(), "caller-" + caller).key(),
-            new CheckResult(result == 'D' ? "timeout" : "", 0, List.of(), Instant.EPOCH));
+            new CheckResult(
+                result == 'D' ? "timeout" : "", 0, List.of(), Instant.EPOCH, Optional.empty()));
       }
     }
     Votes votes = new Votes(results);

@@ -23,7 +23,9 @@ class DrainLookupTest {
       Network network = Network.around(address(random), random.nextInt(33));
       drains =
           drains
-              .with(new Drain(id, List.of(network), List.of(Scope.STORE), Optional.empty(), by))
+              .with(
+                  new Drain(
+                      id, List.of(network), List.of(Scope.STORE), Optional.empty(), by, false))
               .without(random.nextLong(2 * id));
       Rdata address = address(random);
 

@@ -39,6 +39,8 @@ final class ScriptAccess {
         words.size() > 4
             ? Optional.of(Duration.parse("PT" + words.get(4).toUpperCase(Locale.ROOT)))
             : Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -82,7 +82,7 @@ final class ScriptCommand {
       case "put" -> put();
       case "delete" -> delete();
       case "transact" -> ScriptTransaction.parse(words, List.copyOf(overrides));
-      case "clean-up" -> new Command.CleanUp(number(1), duration(3));
+      case "clean-up" -> new Command.CleanUp(number(1), duration(3), Optional.empty());
       case "abandon" -> new Command.AbandonPlan(number(0));
       case "claim" -> new Command.ClaimEnactment(words.get(0), number(1), duration(3));
       case "report" -> new Command.ReportEnactment(words.get(0), number(1), names(words.get(2)));
@@ -190,7 +190,7 @@ final class ScriptCommand {
           Stream.of(contentsAndPools)
               .skip(1)
               .map(pool -> recordSet(List.of(pool.split(" "))))
-              .map(set -> new Pools.Pool(set.type(), set.ttlSeconds(), set.rdata()))
+              .map(set -> new Pools.Pool(set.type(), set.ttlSeconds(), set.rdata(), 0))
               .toList();
       String[] parts = contentsAndPools[0].split(" ", 2);
       RecordSets contents =

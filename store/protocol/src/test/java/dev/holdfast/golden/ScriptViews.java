@@ -15,6 +15,7 @@ import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,7 +28,8 @@ final class ScriptViews {
   static List<String> diff(State state, String files) {
     SortedMap<DomainName, Command.Desired> entries = new TreeMap<>();
     ScriptFiles.parse(files).forEach(entry -> entries.put(entry.owner(), entry));
-    FilesPreview preview = FilesPreview.of(state, entries, state.clock());
+    FilesPreview preview =
+        FilesPreview.of(state, entries, Optional.empty(), FilesPreview.NEW_DIGEST, state.clock());
     List<String> lines = new ArrayList<>();
     lines.add(preview.plan().origin().isPlanner() ? "as a planner's plan" : "as a person's plan");
     lines.addAll(preview(preview.state(), preview.command()));

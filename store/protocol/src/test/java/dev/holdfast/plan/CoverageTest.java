@@ -7,6 +7,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -63,9 +64,11 @@ final class CoverageTest {
   private static Plan plan(long generation, Random random) {
     PlanContents contents = contents(random);
     return switch (random.nextInt(6)) {
-      case 0 -> new Plan.Open(generation, CHANGE, 1, contents);
-      case 1 -> new Plan.Cleaned(generation, CHANGE, CHANGE, contents.digest());
-      default -> new Plan.Sealed(generation, CHANGE, CHANGE, contents);
+      case 0 -> new Plan.Open(generation, CHANGE, 1, CHANGE.at(), contents, Optional.empty());
+      case 1 ->
+          new Plan.Cleaned(
+              generation, CHANGE, CHANGE, Optional.empty(), contents.digest(), Optional.empty());
+      default -> new Plan.Sealed(generation, CHANGE, CHANGE, contents, Optional.empty());
     };
   }
 

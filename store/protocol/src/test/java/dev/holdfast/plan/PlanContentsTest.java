@@ -67,7 +67,7 @@ class PlanContentsTest {
   @Test
   void variantsPoolsAndIntentsAddToTheSize() {
     int size = 3 + 2 * (10 + 8 + 4) + 2 * 24;
-    Pools pools = new Pools(List.of(new Pools.Pool(RecordType.A, 60, WEIGHTED.rdata())));
+    Pools pools = new Pools(List.of(new Pools.Pool(RecordType.A, 60, WEIGHTED.rdata(), 0)));
     Intent intent = new Intent(Definition.NONE, List.of(RecordType.TXT), false);
 
     assertThat(contents.octets()).isEqualTo(size);

@@ -47,7 +47,7 @@ class AuditingTest {
                 true,
                 "1 endpoints written as generation 2",
                 List.of(),
-                Optional.of(new AuditEntry.Facts(List.of(), 0, true, 0))));
+                Optional.of(new AuditEntry.Facts(List.of(), 0, true, 0, List.of()))));
   }
 
   @Test
@@ -103,7 +103,7 @@ class AuditingTest {
         back(new Command.Selection.LiveFrom(plan), false),
         "RollBack [all that is live from plan 2]: refused");
     assertLogged(
-        new Command.CleanUp(1, Duration.ZERO),
+        new Command.CleanUp(1, Duration.ZERO, Optional.empty()),
         "CleanUp [all but the newest 1]: 0 plans cleaned, 0 spared");
     assertLogged(
         new Command.ClaimEnactment("bind", plan, Duration.ofMinutes(1)),

@@ -18,6 +18,7 @@ import dev.holdfast.record.RecordType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Goal: everything callers can accumulate is limited, and the refusal names the limit.
@@ -46,7 +47,7 @@ class BoundsTest {
     }
     assertThat(store.refusals(new Command.OpenPlan()))
         .containsExactly("too-many-open-plans the store");
-    store.apply(new Command.CleanUp(1, Duration.ZERO));
+    store.apply(new Command.CleanUp(1, Duration.ZERO, Optional.empty()));
     assertThat(store.refusals(new Command.OpenPlan())).isEmpty();
   }
 
@@ -58,7 +59,7 @@ class BoundsTest {
       store.plan("api.example.", only(a(1)));
     }
     assertThat(store.refusals(new Command.OpenPlan())).containsExactly("too-many-plans the store");
-    store.apply(new Command.CleanUp(1, Duration.ofHours(1)));
+    store.apply(new Command.CleanUp(1, Duration.ofHours(1), Optional.empty()));
     assertThat(store.refusals(new Command.OpenPlan())).isEmpty();
   }
 
@@ -99,7 +100,7 @@ class BoundsTest {
     store.plan("api.example.", only(a(1)));
     store.plan("api.example.", only(a(2)));
     store.apply(new Command.OpenPlan());
-    store.apply(new Command.CleanUp(1, Duration.ofHours(1)));
+    store.apply(new Command.CleanUp(1, Duration.ofHours(1), Optional.empty()));
     Plans plans = store.state().plans();
     assertThat(Plans.of(plans.byGeneration())).isEqualTo(plans);
     assertThat(plans.totals().open()).isEqualTo(1);

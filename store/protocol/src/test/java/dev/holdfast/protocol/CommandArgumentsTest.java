@@ -90,7 +90,10 @@ class CommandArgumentsTest {
         new Range("window of a budget", 1, 7 * 86_400, n -> budget(1, n)),
         new Range("principal", 1, 255, n -> new Principal(text(n))),
         new Range(
-            "age of plans", 0, YEAR_SECONDS, n -> new Command.CleanUp(1, Duration.ofSeconds(n))),
+            "age of plans",
+            0,
+            YEAR_SECONDS,
+            n -> new Command.CleanUp(1, Duration.ofSeconds(n), Optional.empty())),
         new Range(
             "age of deleted names",
             0,
@@ -176,6 +179,8 @@ class CommandArgumentsTest {
         Digest.ofContent(new byte[0]),
         Optional.empty(),
         Optional.of(Duration.ofSeconds(seconds)),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

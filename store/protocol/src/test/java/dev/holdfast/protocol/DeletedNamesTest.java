@@ -149,7 +149,7 @@ class DeletedNamesTest {
     assertThat(zone().deleted()).isEqualTo(21_000);
 
     store.pass(DeletedNames.FOR_TARGETS.plusSeconds(1));
-    store.apply(new Command.CleanUp(10, Duration.ofDays(1)));
+    store.apply(new Command.CleanUp(10, Duration.ofDays(1), Optional.empty()));
     assertThat(zone().deleted()).isEqualTo(DeletedNames.KEPT);
   }
 
@@ -207,7 +207,7 @@ class DeletedNamesTest {
   @Test
   void anOrdinaryCleanUpForgetsManyNamesAfterAWeek() {
     createAndDelete(batch(0, DeletedNames.MANY));
-    Command cleanUp = new Command.CleanUp(10, Duration.ofDays(1));
+    Command cleanUp = new Command.CleanUp(10, Duration.ofDays(1), Optional.empty());
 
     store.pass(DeletedNames.KEPT_FOR.minusDays(2));
     store.apply(cleanUp);

@@ -157,7 +157,7 @@ class DrainsTest {
 
   /// Makes a planner's plan live that has these names, each with a pool of three addresses.
   private void publish(RecordSet set, String... labels) {
-    Pools pools = new Pools(List.of(new Pools.Pool(RecordType.A, 60, a(1, 2, 3).rdata())));
+    Pools pools = new Pools(List.of(new Pools.Pool(RecordType.A, 60, a(1, 2, 3).rdata(), 0)));
     long plan =
         store.plan(
             PlanOrigin.Source.FILES,

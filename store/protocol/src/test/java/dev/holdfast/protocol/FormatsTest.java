@@ -47,7 +47,8 @@ class FormatsTest {
     Command old = new Command.OpenPlan();
     List<Command> commands = List.of(old, new Command.ChangeKeys(new KeyChange.ExportKeys(APEX)));
 
-    assertThat(NewFields.without(commands, since -> !since.value().isIn(5))).contains(List.of(old));
+    assertThat(NewFields.without(commands, since -> !since.value().isIn(5), it -> it))
+        .contains(List.of(old));
   }
 
   @Test
@@ -67,7 +68,7 @@ class FormatsTest {
   }
 
   private static Pools pools() {
-    return new Pools(List.of(new Pools.Pool(RecordType.A, 60, StoreFixture.a(1, 2).rdata())));
+    return new Pools(List.of(new Pools.Pool(RecordType.A, 60, StoreFixture.a(1, 2).rdata(), 0)));
   }
 
   private static Command chunk(Pools pools) {

@@ -12,6 +12,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +66,7 @@ class IdlePlansTest {
     openAll("other", 2);
     store.pass(Duration.ofHours(2));
 
-    store.apply(new Command.CleanUp(1, Duration.ofDays(1)));
+    store.apply(new Command.CleanUp(1, Duration.ofDays(1), Optional.empty()));
     open("other");
 
     assertThat(openPlans()).isEqualTo(4);
@@ -79,7 +80,7 @@ class IdlePlansTest {
     store(last, 0);
     store.pass(Duration.ofMinutes(6));
 
-    store.apply(new Command.CleanUp(1, Duration.ofDays(1)));
+    store.apply(new Command.CleanUp(1, Duration.ofDays(1), Optional.empty()));
 
     assertThat(store.state().plans().open()).extracting(Plan::generation).containsExactly(last);
   }

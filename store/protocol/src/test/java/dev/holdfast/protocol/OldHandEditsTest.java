@@ -265,7 +265,7 @@ class OldHandEditsTest {
     long last = store.state().lastGeneration();
     for (int i = 0; i <= Plans.CLEANED_LIMIT; i++) {
       enact(store.plan("other.example.", RecordSets.of(a(1))));
-      accept(new Command.CleanUp(1, Duration.ofHours(1)));
+      accept(new Command.CleanUp(1, Duration.ofHours(1), Optional.empty()));
     }
     assertThat(store.state().plans().mayHaveForgotten(last)).isTrue();
   }

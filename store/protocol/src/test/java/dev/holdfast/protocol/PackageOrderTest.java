@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class PackageOrderTest {
 
   private static final Path SOURCES = Path.of("src/main/java");
-  
+
   /// An earlier rule is called from the package that has replaced it, and builds on that package.
   /// `LegacyEntriesTest` lists each of those calls.
   private static final String LEGACY = "dev.holdfast.protocol.legacy";

@@ -73,7 +73,7 @@ class PlanPreviewTest {
     DomainName www = DomainName.of("www.example.");
     store.apply(store.put("www.example.", StoreFixture.a(1)));
     Pools pools =
-        new Pools(List.of(new Pools.Pool(RecordType.A, 60, StoreFixture.a(1, 2).rdata())));
+        new Pools(List.of(new Pools.Pool(RecordType.A, 60, StoreFixture.a(1, 2).rdata(), 0)));
     store.plan(
         PlanOrigin.Source.FILES,
         List.of(new Command.Desired(www, store.contents("www.example."), pools)));

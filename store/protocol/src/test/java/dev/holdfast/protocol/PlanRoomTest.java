@@ -11,6 +11,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -82,14 +83,15 @@ class PlanRoomTest {
     Outcome.SparedPlan past = new Outcome.SparedPlan(live("a.example."), Outcome.Spared.IN_HISTORY);
     Outcome.SparedPlan live = new Outcome.SparedPlan(live("a.example."), Outcome.Spared.LIVE);
     store.plan("b.example.", only(a(1)));
-    Command cleanUp = new Command.CleanUp(1, Duration.ofHours(1));
+    Command cleanUp = new Command.CleanUp(1, Duration.ofHours(1), Optional.empty());
 
     store.format(2);
     assertThat(store.apply(cleanUp))
-        .isEqualTo(new Outcome.CleanedUp(List.of(), List.of(past, live)));
+        .isEqualTo(new Outcome.CleanedUp(List.of(), List.of(past, live), 0));
     store.format(3);
     assertThat(store.apply(cleanUp))
-        .isEqualTo(new Outcome.CleanedUp(List.of(past.generation(), live.generation()), List.of()));
+        .isEqualTo(
+            new Outcome.CleanedUp(List.of(past.generation(), live.generation()), List.of(), 0));
   }
 
   @Test
@@ -97,7 +99,7 @@ class PlanRoomTest {
     live("a.example.");
     long plan = live("a.example.");
     store.plan("b.example.", only(a(1)));
-    store.apply(new Command.CleanUp(1, Duration.ofHours(1)));
+    store.apply(new Command.CleanUp(1, Duration.ofHours(1), Optional.empty()));
     Command back =
         new Command.RollBack(
             new Command.Selection.LiveFrom(plan),

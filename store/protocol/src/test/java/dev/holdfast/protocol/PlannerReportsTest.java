@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,7 @@ class PlannerReportsTest {
     assertThat(status().names()).containsOnlyKeys(API);
     assertThat(status().names().get(API).since()).isEqualTo(first);
     assertThat(status().zones().get(EU))
-        .isEqualTo(new PlannerStatus.ZoneFiles("another bad file", first));
+        .isEqualTo(new PlannerStatus.ZoneFiles("another bad file", first, Optional.empty()));
   }
 
   @Test

@@ -221,7 +221,7 @@ final class PromisesTest {
   /// Promise 4: after any history, a new plan can be sealed and enacted everywhere.
   private static void recovers(State reached, Instant now) {
     State state = unfrozen(reached, now);
-    state = apply(state, new Command.CleanUp(1, Duration.ZERO), now).state();
+    state = apply(state, new Command.CleanUp(1, Duration.ZERO, Optional.empty()), now).state();
     Step opened = apply(state, new Command.OpenPlan(), now);
     long generation = ((Outcome.PlanOpened) opened.reply().outcome()).generation();
     RecordSet address = RecordSet.of(RecordType.A, 60, Rdata.of(new byte[] {10, 0, 0, 1}));

@@ -17,6 +17,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Definition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -162,7 +163,7 @@ class ProvenancesTest {
 
   private void forgetAllPlans() {
     store.plan("other.example.", only(a(9)));
-    store.apply(new Command.CleanUp(1, Duration.ZERO));
+    store.apply(new Command.CleanUp(1, Duration.ZERO, Optional.empty()));
     for (int i = 0; i < Plans.CLEANED_LIMIT; i++) {
       long generation = ((Outcome.PlanOpened) store.apply(new Command.OpenPlan())).generation();
       store.apply(new Command.AbandonPlan(generation));
@@ -179,6 +180,6 @@ class ProvenancesTest {
   }
 
   private static Provenance byHand(FilesVersion files, RecordSets planned, RecordType... types) {
-    return new Provenance.ByHand(files, planned, List.of(types));
+    return new Provenance.ByHand(files, planned, List.of(types), Definition.NONE);
   }
 }

@@ -78,7 +78,8 @@ final class RandomCommands {
               List.of(new Command.Deletion(name(), Optional.empty())),
               expectations(state),
               overrides(state));
-      case 13 -> new Command.CleanUp(1 + random.nextInt(3), Duration.ofMinutes(30));
+      case 13 ->
+          new Command.CleanUp(1 + random.nextInt(3), Duration.ofMinutes(30), Optional.empty());
       case 14 ->
           new Command.GrantOverride(
               List.of("never-empty", "zone-not-empty"),

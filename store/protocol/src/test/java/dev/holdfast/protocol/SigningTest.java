@@ -94,7 +94,7 @@ class SigningTest {
   void aLateReportCountsForNoLaterStep() {
     signAndWait();
     long earlier = signing().version();
-    change(new KeyChange.RollKey(APEX, key(Dnskey.ZSK, 3)));
+    change(rollKey(APEX, key(Dnskey.ZSK, 3)));
 
     advance(earlier);
 
@@ -131,7 +131,7 @@ class SigningTest {
   void unsigningTakesTheDsFirstAndMustPrecedeDeletion() {
     signAndWait();
 
-    change(new KeyChange.UnsignZone(APEX, false));
+    change(unsignZone(APEX, false));
 
     assertThat(ds()).isEmpty();
     assertThat(signing().stage().kind()).isEqualTo(Stage.Kind.ENDING);
@@ -193,9 +193,9 @@ class SigningTest {
     pass(Duration.ofDays(100));
     advance();
     assertThat(signing().recordSets(APEX)).singleElement().matches(set -> set.rdata().size() == 3);
-    assertThat(change(new KeyChange.RollKey(APEX, key(Dnskey.ZSK, 3)))).hasSize(1);
+    assertThat(change(rollKey(APEX, key(Dnskey.ZSK, 3)))).hasSize(1);
 
-    change(new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(List.of())));
+    change(setSigning(APEX, SigningPolicy.DEFAULT, Optional.of(List.of())));
     advance();
     assertThat(signing().stage().otherKeys()).containsExactly(other);
     pass(FIRST_WAIT);
@@ -224,7 +224,7 @@ class SigningTest {
 
     change(validity(Duration.ofDays(2)));
     change(validity(Duration.ofDays(1)));
-    change(new KeyChange.SetSigning(APEX, validity(Duration.ofDays(1)).policy(), Optional.empty()));
+    change(setSigning(APEX, validity(Duration.ofDays(1)).policy(), Optional.empty()));
 
     assertThat(signing().policy().recordsCachedSeconds()).isEqualTo(Duration.ofDays(7).toSeconds());
   }
@@ -234,7 +234,7 @@ class SigningTest {
     sign();
     SigningPolicy shorter = validity(Duration.ofDays(1)).policy();
 
-    assertThat(change(new KeyChange.SetSigning(APEX, shorter, Optional.empty())))
+    assertThat(change(setSigning(APEX, shorter, Optional.empty())))
         .containsExactly("keys-in-use " + CHILD);
   }
 
@@ -314,7 +314,7 @@ class SigningTest {
   @Test
   void aLeaderThatHasJustStartedLosesAtMostAPeriodOfAWait() {
     signAndWait();
-    change(new KeyChange.RollKey(APEX, key(Dnskey.ZSK, 3)));
+    change(rollKey(APEX, key(Dnskey.ZSK, 3)));
     advance();
     pass(FIRST_WAIT);
     advance();
@@ -336,7 +336,7 @@ class SigningTest {
   @Test
   void aDsWhoseTtlNobodySawIsWaitedForTwoDaysUnlessItIsStated() {
     signWithParentElsewhere();
-    change(new KeyChange.UnsignZone(APEX, false));
+    change(unsignZone(APEX, false));
     advance(NO_DS);
     pass(Duration.ofHours(47));
     advance(NO_DS);
@@ -352,7 +352,7 @@ class SigningTest {
   void formatFiveKeepsItsShortWaitAndUnsignsUnchecked() {
     store.format(5);
     signWithParentElsewhere();
-    change(new KeyChange.UnsignZone(APEX, false));
+    change(unsignZone(APEX, false));
     advance(NO_DS);
     pass(FIRST_WAIT);
     advance(NO_DS);
@@ -360,7 +360,7 @@ class SigningTest {
 
     signAndWait();
 
-    assertThat(change(new KeyChange.UnsignZone(APEX, true))).isEmpty();
+    assertThat(change(unsignZone(APEX, true))).isEmpty();
     assertThat(store.refusals(store.put(CHILD, dsOf(KSK)))).isEmpty();
   }
 
@@ -373,8 +373,7 @@ class SigningTest {
     assertThat(Formats.of(signing(rsa, rsa, false))).isEqualTo(6);
     assertThat(
             List.of(
-                new KeyChange.SetSigning(
-                    APEX, SigningPolicy.DEFAULT.stating(ttl), Optional.empty()),
+                setSigning(APEX, SigningPolicy.DEFAULT.stating(ttl), Optional.empty()),
                 validity(Duration.ofDays(1)),
                 new KeyChange.RollKey(APEX, ZSK, true),
                 new KeyChange.UnsignZone(APEX, true, Optional.empty(), List.of(1L)),
@@ -390,7 +389,7 @@ class SigningTest {
   void noChangeOfASignedParentGivesAnUnsignedChildADs() {
     signParent();
     signAndWait();
-    change(new KeyChange.UnsignZone(APEX, false));
+    change(unsignZone(APEX, false));
     advance(NO_DS);
     pass(FIRST_WAIT);
     advance(NO_DS);
@@ -454,7 +453,7 @@ class SigningTest {
   @Test
   void unsigningAtOnceRespectsFreezesAndEveryDsThatCachesMayHave() {
     signAndWait();
-    KeyChange.UnsignZone now = new KeyChange.UnsignZone(APEX, true);
+    KeyChange.UnsignZone now = unsignZone(APEX, true);
     KeyChange overriding =
         new KeyChange.UnsignZone(
             APEX, true, Optional.empty(), List.of(store.grant(1, "signed-zone", CHILD)));
@@ -465,7 +464,7 @@ class SigningTest {
       store.apply(new Command.Unfreeze(held));
     }
     assertThat(change(now)).containsExactly(BOGUS);
-    change(new KeyChange.UnsignZone(APEX, false));
+    change(unsignZone(APEX, false));
     assertThat(ds()).isEmpty();
 
     assertThat(change(now)).containsExactly(BOGUS);
@@ -478,11 +477,9 @@ class SigningTest {
     SigningKey next = key(Dnskey.KSK, 7);
     signParent();
     signAndWait();
-    change(
-        new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(List.of(next.dnskey()))));
+    change(setSigning(APEX, SigningPolicy.DEFAULT, Optional.of(List.of(next.dnskey()))));
     store.apply(store.put(CHILD, dsOf(KSK, next)));
-    assertThat(change(new KeyChange.UnsignZone(APEX, false)))
-        .containsExactly("keys-in-use " + CHILD);
+    assertThat(change(unsignZone(APEX, false))).containsExactly("keys-in-use " + CHILD);
 
     long override = store.grant(1, "signed-zone", CHILD);
     assertThat(change(new KeyChange.UnsignZone(APEX, true, Optional.empty(), List.of(override))))
@@ -504,7 +501,7 @@ class SigningTest {
     advance(viewOf(other));
 
     assertThat(cds()).isEqualTo(dsOf(KSK, other).rdata());
-    KeyChange alone = new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(List.of()));
+    KeyChange alone = setSigning(APEX, SigningPolicy.DEFAULT, Optional.of(List.of()));
     assertThat(change(alone)).containsExactly(BOGUS);
     advance(viewOf(other, KSK));
     assertThat(change(alone)).isEmpty();
@@ -541,9 +538,8 @@ class SigningTest {
                     APEX, SigningPolicy.DEFAULT, KSK, ZSK, true, others, store.now(), List.of())))
         .hasSize(1);
     signAndWait();
-    assertThat(change(new KeyChange.RollKey(APEX, twin))).hasSize(1);
-    assertThat(change(new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(others))))
-        .hasSize(1);
+    assertThat(change(rollKey(APEX, twin))).hasSize(1);
+    assertThat(change(setSigning(APEX, SigningPolicy.DEFAULT, Optional.of(others)))).hasSize(1);
   }
 
   @Test
@@ -579,10 +575,10 @@ class SigningTest {
     assertThat(change(gone)).containsExactly("keys-in-use " + CHILD);
     assertThat(change(new KeyChange.ConfirmDs(APEX, OptionalInt.of(ZSK.dnskey().tag()), ttl)))
         .hasSize(1);
-    change(new KeyChange.UnsignZone(APEX, false));
+    change(unsignZone(APEX, false));
     change(gone);
-    change(new KeyChange.SetSigning(APEX, signing().policy(), Optional.empty()));
-    change(new KeyChange.UnsignZone(APEX, false));
+    change(setSigning(APEX, signing().policy(), Optional.empty()));
+    change(unsignZone(APEX, false));
     waitOnce();
     assertThat(isSigned()).isTrue();
 
@@ -611,7 +607,7 @@ class SigningTest {
     SigningKey next = key(Dnskey.KSK, 3);
     signAndWait();
     assertThat(change(new KeyChange.CancelRollover(APEX, true))).hasSize(1);
-    change(new KeyChange.RollKey(APEX, next));
+    change(rollKey(APEX, next));
     waitOnce();
     assertThat(ds()).isEqualTo(dsOf(next).rdata());
 
@@ -675,7 +671,7 @@ class SigningTest {
         new Command.DeleteZone(
             DomainName.of("example."), List.of(store.grant(1, "zone-not-empty", "example."))));
     signWithParentElsewhere();
-    change(new KeyChange.RollKey(APEX, NEXT_KSK));
+    change(rollKey(APEX, NEXT_KSK));
     advance(viewOf(NEXT_KSK));
 
     assertThat(change(new KeyChange.CancelRollover(APEX, true))).containsExactly(BOGUS);
@@ -711,12 +707,12 @@ class SigningTest {
     assertThat(signing().twin()).isEmpty();
     assertThat(steps().nextRollover(false)).isEmpty();
 
-    change(new KeyChange.RollKey(APEX, NEXT_KSK));
+    change(rollKey(APEX, NEXT_KSK));
 
     assertThat(signing().twin()).contains(key(Dnskey.ZSK, 1).dnskey());
     assertThat(signing().zsk().keys()).containsExactly(KSK, NEXT_KSK);
     assertThat(signing().ksk().keys()).containsExactly(KSK, NEXT_KSK);
-    assertThat(change(new KeyChange.RollKey(APEX, key(Dnskey.KSK, 9)))).hasSize(1);
+    assertThat(change(rollKey(APEX, key(Dnskey.KSK, 9)))).hasSize(1);
     assertThat(change(new KeyChange.RollKey(APEX, key(Dnskey.KSK, 9), true))).isEmpty();
     assertThat(signing().zsk().rollover().orElseThrow().recordTtl()).isPresent();
     change(new KeyChange.CancelRollover(APEX, false));
@@ -728,8 +724,8 @@ class SigningTest {
   void eachOfTwoKeysIsHurriedAndCancelledByItself(boolean ksk) {
     signAndWait();
     SigningKey third = key(ksk ? Dnskey.KSK : Dnskey.ZSK, 9);
-    change(new KeyChange.RollKey(APEX, ksk ? NEXT_KSK : NEXT_ZSK));
-    assertThat(change(new KeyChange.RollKey(APEX, third))).hasSize(1);
+    change(rollKey(APEX, ksk ? NEXT_KSK : NEXT_ZSK));
+    assertThat(change(rollKey(APEX, third))).hasSize(1);
     assertThat(change(new KeyChange.RollKey(APEX, third, true))).isEmpty();
     assertThat(change(new KeyChange.RollKey(APEX, ksk ? NEXT_ZSK : NEXT_KSK, true))).isEmpty();
 
@@ -741,7 +737,7 @@ class SigningTest {
   @Test
   void aConfirmedDsEndsARollOverAlthoughTheParentCannotBeAsked() {
     signWithParentElsewhere();
-    change(new KeyChange.RollKey(APEX, NEXT_KSK));
+    change(rollKey(APEX, NEXT_KSK));
     waitOnce();
     assertThat(steps().assumesDsTtl()).isTrue();
     assertThat(steps().needsParent()).isTrue();
@@ -797,20 +793,20 @@ class SigningTest {
             DomainName.of("example."), List.of(store.grant(1, "zone-not-empty", "example."))));
     signWithParentElsewhere();
     advance(NO_DS);
-    assertThat(change(new KeyChange.UnsignZone(APEX, true))).isEmpty();
+    assertThat(change(unsignZone(APEX, true))).isEmpty();
 
     signWithParentElsewhere();
     advance(viewOf(KSK));
     advance(NO_DS);
 
-    assertThat(change(new KeyChange.UnsignZone(APEX, true))).containsExactly(BOGUS);
+    assertThat(change(unsignZone(APEX, true))).containsExactly(BOGUS);
   }
 
   @Test
   void theOutcomeOfAStepNamesTheKeys() {
     signAndWait();
 
-    assertThat(store.apply(new Command.ChangeKeys(new KeyChange.RollKey(APEX, NEXT_ZSK))))
+    assertThat(store.apply(new Command.ChangeKeys(rollKey(APEX, NEXT_ZSK))))
         .isEqualTo(
             new Outcome.KeysChanged(
                 "signed; keys [1296, 1551, 2319]; 1551 signs the records, 1296 is for the parent"));
@@ -819,16 +815,16 @@ class SigningTest {
   @Test
   void eachRefusedChangeOfKeysHasItsOwnCause() {
     signAndWait();
-    change(new KeyChange.RollKey(APEX, NEXT_ZSK));
+    change(rollKey(APEX, NEXT_ZSK));
     List<Dnskey> rsa = List.of(Dnskey.of(Dnskey.KSK, Dnskey.RSASHA256, new byte[1]));
     List<Dnskey> many = IntStream.range(10, 19).mapToObj(i -> key(Dnskey.ZSK, i).dnskey()).toList();
 
     assertThat(
             Stream.of(
-                    new KeyChange.RollKey(APEX, key(Dnskey.ZSK, 9)),
+                    rollKey(APEX, key(Dnskey.ZSK, 9)),
                     new KeyChange.CancelRollover(APEX, true),
-                    new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(rsa)),
-                    new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(many)),
+                    setSigning(APEX, SigningPolicy.DEFAULT, Optional.of(rsa)),
+                    setSigning(APEX, SigningPolicy.DEFAULT, Optional.of(many)),
                     new KeyChange.ExportKeys(DomainName.of("other.")))
                 .map(it -> store.apply(new Command.ChangeKeys(it)).refusals().getFirst()))
         .hasExactlyElementsOfTypes(
@@ -842,7 +838,7 @@ class SigningTest {
   @Test
   void theWaitForUnsigningBeginsWhenTheDsIsGoneAndAllServersHaveTheStep() {
     signWithParentElsewhere();
-    change(new KeyChange.UnsignZone(APEX, false));
+    change(unsignZone(APEX, false));
     advance(viewOf(KSK));
     assertThat(steps().stageEnd()).isEmpty();
     assertThat(
@@ -997,5 +993,18 @@ class SigningTest {
     ByteBuffer octets = ByteBuffer.allocate(20);
     octets.putShort(0, (short) covered.code()).putShort(16, (short) key.dnskey().tag());
     return RecordSet.of(RecordType.RRSIG, 60, Rdata.of(octets.array()));
+  }
+
+  private static KeyChange unsignZone(DomainName zone, boolean atOnce) {
+    return new KeyChange.UnsignZone(zone, atOnce, Optional.empty(), List.of());
+  }
+
+  private static KeyChange rollKey(DomainName zone, SigningKey next) {
+    return new KeyChange.RollKey(zone, next, false);
+  }
+
+  private static KeyChange setSigning(
+      DomainName zone, SigningPolicy policy, Optional<List<Dnskey>> otherKeys) {
+    return new KeyChange.SetSigning(zone, policy, otherKeys, List.of(), Optional.empty());
   }
 }

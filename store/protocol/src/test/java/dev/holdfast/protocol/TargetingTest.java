@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Goal: reports on outside targets only move to newer generations, and protect plans from
@@ -148,7 +149,8 @@ class TargetingTest {
   }
 
   private Outcome.CleanedUp cleanUp() {
-    return (Outcome.CleanedUp) store.apply(new Command.CleanUp(1, Duration.ofHours(1)));
+    return (Outcome.CleanedUp)
+        store.apply(new Command.CleanUp(1, Duration.ofHours(1), Optional.empty()));
   }
 
   private long held(String target, String owner) {

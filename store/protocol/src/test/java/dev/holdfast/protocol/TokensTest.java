@@ -39,6 +39,8 @@ class TokensTest {
             HASH,
             Optional.empty(),
             Optional.of(Duration.ofMinutes(1)),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
     Instant end = store.state().access().token("ci-1").orElseThrow().expiresAt().orElseThrow();
 
@@ -52,7 +54,14 @@ class TokensTest {
   void aTokenWithoutExpiryIsValidUntilItIsRevoked() {
     store.apply(
         new Command.AddToken(
-            "ci-1", PLANNER, HASH, Optional.empty(), Optional.empty(), Optional.empty()));
+            "ci-1",
+            PLANNER,
+            HASH,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
     assertThat(bearer("ci-1", HASH, Instant.MAX)).contains(PLANNER);
     store.apply(new Command.RevokeToken("ci-1"));
     assertThat(bearer("ci-1", HASH, Instant.MAX)).isEmpty();
@@ -67,10 +76,19 @@ class TokensTest {
             HASH,
             Optional.of(TsigAlgorithm.HMAC_SHA256),
             Optional.of(Duration.ofMinutes(1)),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
     store.apply(
         new Command.AddToken(
-            "ci-1", PLANNER, HASH, Optional.empty(), Optional.empty(), Optional.empty()));
+            "ci-1",
+            PLANNER,
+            HASH,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
     Access access = store.state().access();
     Instant end = access.token("ns2").orElseThrow().expiresAt().orElseThrow();
 
@@ -92,11 +110,20 @@ class TokensTest {
               HASH,
               Optional.empty(),
               Optional.of(Duration.ofMinutes(1)),
+              Optional.empty(),
+              Optional.empty(),
               Optional.empty()));
     }
     Command another =
         new Command.AddToken(
-            "another", PLANNER, HASH, Optional.empty(), Optional.empty(), Optional.empty());
+            "another",
+            PLANNER,
+            HASH,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     assertThat(store.refusals(another)).containsExactly("too-many-tokens access");
     store.pass(Duration.ofMinutes(1));
     assertThat(store.refusals(another)).isEmpty();
@@ -146,7 +173,10 @@ class TokensTest {
             octets,
             Optional.of(TsigAlgorithm.values()[0]),
             Optional.empty(),
-            new Change("", "", store.now(), 1));
+            new Change("", "", store.now(), 1),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     store.restore(store.state().with(store.state().access().with(plain)));
     store.apply(new Command.ChangeKeys(new KeyChange.EncryptToken("dhcp", octets, encrypted)));
     assertThat(store.state().access().token("dhcp")).contains(plain);

@@ -32,11 +32,12 @@ class TraitsTest {
   /// A client sends them without waiting for each other, so they must keep their order.
   @Test
   void theStepsOfAnImportShareAQueue() {
-    assertThat(List.<Command>of(
-                    new Command.StageRecordSets(1, 0, List.of()),
-                    new Command.SealPlan(1, Digest.ofContent(new byte[0]), 0, 0),
-                    new Command.ImportZone(ZONE, StoreFixture.SOA, Serial.FIRST, 1, List.of()),
-                    new Command.AbandonPlan(1)))
+    assertThat(
+            List.<Command>of(
+                new Command.StageRecordSets(1, 0, List.of()),
+                new Command.SealPlan(1, Digest.ofContent(new byte[0]), 0, 0),
+                new Command.ImportZone(ZONE, StoreFixture.SOA, Serial.FIRST, 1, List.of()),
+                new Command.AbandonPlan(1)))
         .extracting(it -> of(it).priority())
         .containsOnly(Priority.LARGE);
   }
@@ -50,8 +51,13 @@ class TraitsTest {
 
   @Test
   void onlyASmallSliceOfAPlanSharesAnEntry() {
-    assertThat(List.<Command.Scope>of(new Command.Scope.Named(names(100)), new Command.Scope.Named(names(101)), new Command.Scope.All()))
-        .extracting(it -> of(new Command.EnactPlan(1, it, Command.Mode.ATOMIC, List.of())).priority())
+    assertThat(
+            List.<Command.Scope>of(
+                new Command.Scope.Named(names(100)),
+                new Command.Scope.Named(names(101)),
+                new Command.Scope.All()))
+        .extracting(
+            it -> of(new Command.EnactPlan(1, it, Command.Mode.ATOMIC, List.of())).priority())
         .containsExactly(Priority.BULK, Priority.LARGE, Priority.LARGE);
   }
 
@@ -59,7 +65,8 @@ class TraitsTest {
   void aTransactionAddsDataOnlyIfOneOfItsBranchesPuts() {
     var put = new Command.Put(ZONE, StoreFixture.a(1));
     var puts = new Command.Branch(List.of(put), List.of());
-    var deletes = new Command.Branch(List.of(), List.of(new Command.Deletion(ZONE, Optional.empty())));
+    var deletes =
+        new Command.Branch(List.of(), List.of(new Command.Deletion(ZONE, Optional.empty())));
 
     for (Command command : List.of(transaction(puts, deletes), transaction(deletes, puts))) {
       assertThat(of(command).admission().addsData()).isTrue();
@@ -74,15 +81,23 @@ class TraitsTest {
   void aFullHeapAdmitsOnlyTheFreezeOfTheStoreOrOfOneOfItsZones() {
     store.zone("example.");
 
-    assertThat(List.<Command.Held>of(new Command.Held.WholeStore(), new Command.Held.WholeZone(ZONE), new Command.Held.WholeZone(DomainName.of("test.")), new Command.Held.Endpoints(names(1))))
+    assertThat(
+            List.<Command.Held>of(
+                new Command.Held.WholeStore(),
+                new Command.Held.WholeZone(ZONE),
+                new Command.Held.WholeZone(DomainName.of("test.")),
+                new Command.Held.Endpoints(names(1))))
         .extracting(it -> of(new Command.Freeze(it)).admission())
-        .containsExactly(Admission.ALWAYS, Admission.ALWAYS, Admission.DURING_ALARMS, Admission.DURING_ALARMS);
+        .containsExactly(
+            Admission.ALWAYS, Admission.ALWAYS, Admission.DURING_ALARMS, Admission.DURING_ALARMS);
   }
 
   @Test
   void aFullHeapAdmitsOnlyASmallOverride() {
     assertThat(List.of(names(10), names(11)))
-        .extracting(it -> of(new Command.GrantOverride(List.of(NeverEmpty.RULE), it, Duration.ofMinutes(1), 1)).admission())
+        .extracting(it ->
+            of(new Command.GrantOverride(List.of(NeverEmpty.RULE), it, Duration.ofMinutes(1), 1))
+                .admission())
         .containsExactly(Admission.ALWAYS, Admission.DURING_ALARMS);
   }
 
@@ -98,7 +113,8 @@ class TraitsTest {
   @Test
   void onlyAFailedGateRestoresNames() {
     assertThat(List.of(GateAnswer.Verdict.FAILED, GateAnswer.Verdict.PASSED))
-        .extracting(it -> of(new Command.ReportGate(ZONE, 1, new GateAnswer(it, "", Instant.EPOCH))).work())
+        .extracting(
+            it -> of(new Command.ReportGate(ZONE, 1, new GateAnswer(it, "", Instant.EPOCH))).work())
         .containsExactly(new Work.Aborting(ZONE), Work.LITTLE);
   }
 

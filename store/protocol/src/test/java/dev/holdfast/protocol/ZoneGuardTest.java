@@ -71,7 +71,7 @@ class ZoneGuardTest {
   static Pools pools(RecordSet... inOrder) {
     return new Pools(
         Stream.of(inOrder)
-            .map(set -> new Pools.Pool(set.type(), set.ttlSeconds(), set.rdata()))
+            .map(set -> new Pools.Pool(set.type(), set.ttlSeconds(), set.rdata(), 0))
             .toList());
   }
 

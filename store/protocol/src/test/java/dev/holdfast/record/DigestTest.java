@@ -2,6 +2,7 @@ package dev.holdfast.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 class DigestTest {
@@ -18,7 +19,7 @@ class DigestTest {
       assertThat(digest.toBytes()).isEqualTo(octets);
       assertThat(digest)
           .isNotEqualTo(zeros)
-          .isEqualTo(Digest.parse(digest.toString()))
+          .isEqualTo(Digest.of(HexFormat.of().parseHex(digest.toString())))
           .hasSameHashCodeAs(Digest.of(octets));
     }
   }

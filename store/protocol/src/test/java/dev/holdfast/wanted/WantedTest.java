@@ -126,11 +126,12 @@ class WantedTest {
     Rdata one = a(1).rdata().getFirst();
     Rdata two = a(2).rdata().getFirst();
 
-    assertThat(new Pools.Pool(RecordType.A, 60, List.of(two, one)).values())
+    assertThat(new Pools.Pool(RecordType.A, 60, List.of(two, one), 0).values())
         .containsExactly(one, two);
-    assertThat(new Pools.Pool(RecordType.A, 60, List.of(one, one)).values()).containsExactly(one);
+    assertThat(new Pools.Pool(RecordType.A, 60, List.of(one, one), 0).values())
+        .containsExactly(one);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Pools.Pool(RecordType.TXT, 60, List.of(one)));
+        .isThrownBy(() -> new Pools.Pool(RecordType.TXT, 60, List.of(one), 0));
   }
 
   @Test

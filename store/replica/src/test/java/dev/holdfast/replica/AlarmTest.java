@@ -106,7 +106,7 @@ class AlarmTest {
 
     failOver();
 
-    cluster.submit(new Command.CleanUp(1, Duration.ZERO));
+    cluster.submit(new Command.CleanUp(1, Duration.ZERO, Optional.empty()));
     awaitNoAlarm();
     cluster.submit(Story.put(Story.endpoint(0), 1));
   }

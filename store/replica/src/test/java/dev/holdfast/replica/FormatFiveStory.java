@@ -50,15 +50,18 @@ final class FormatFiveStory {
             List.of(key(Dnskey.ZSK, 3)),
             "late"));
     story.refused(
-        new Command.ChangeKeys(new KeyChange.RollKey(FormatStory.ZONE, key(Dnskey.ZSK, 3))),
+        new Command.ChangeKeys(new KeyChange.RollKey(FormatStory.ZONE, key(Dnskey.ZSK, 3), false)),
         "keys-in-use");
     SigningKey again = new SigningKey(key(Dnskey.ZSK, 2).dnskey(), encrypted("second"));
     change(new KeyChange.EncryptKeys(FormatStory.ZONE, List.of(again)));
 
     List<Dnskey> others = List.of(key(Dnskey.ZSK, 4).dnskey());
     sign(INNER, SigningPolicy.DEFAULT, others);
-    change(new KeyChange.SetSigning(INNER, SigningPolicy.DEFAULT, Optional.of(others)));
-    Command unsign = new Command.ChangeKeys(new KeyChange.UnsignZone(INNER, false));
+    change(
+        new KeyChange.SetSigning(
+            INNER, SigningPolicy.DEFAULT, Optional.of(others), List.of(), Optional.empty()));
+    Command unsign =
+        new Command.ChangeKeys(new KeyChange.UnsignZone(INNER, false, Optional.empty(), List.of()));
     if (story.has(Feature.SIGNER_MIGRATION)) {
       story.refused(unsign, "keys-in-use");
     } else {
@@ -73,7 +76,9 @@ final class FormatFiveStory {
             hash,
             Optional.of(TsigAlgorithm.HMAC_SHA256),
             Optional.empty(),
-            Optional.of(encrypted("first"))));
+            Optional.of(encrypted("first")),
+            Optional.empty(),
+            Optional.empty()));
     change(new KeyChange.EncryptToken("encrypted", hash, encrypted("second")));
   }
 

@@ -191,8 +191,9 @@ final class FormatSixStory {
     Pools pools =
         new Pools(
             List.of(
-                new Pools.Pool(RecordType.A, 60, first.rdata()),
-                new Pools.Pool(RecordType.A, 60, FormatStory.addresses(60, primary + 1).rdata())));
+                new Pools.Pool(RecordType.A, 60, first.rdata(), 0),
+                new Pools.Pool(
+                    RecordType.A, 60, FormatStory.addresses(60, primary + 1).rdata(), 0)));
     List<Command.Desired> endpoints =
         List.of(new Command.Desired(owner, RecordSets.of(first), pools));
     var staged =

@@ -245,7 +245,9 @@ final class FormatStory {
     Request repeated = request("told-twice", new Command.OpenPlan());
     send(repeated);
     send(repeated);
-    send(request("told-twice", new Command.CleanUp(3, Duration.ofDays(1))), "request-id-reused");
+    send(
+        request("told-twice", new Command.CleanUp(3, Duration.ofDays(1), Optional.empty())),
+        "request-id-reused");
     send(Request.of("", new Command.OpenPlan()));
   }
 
@@ -255,7 +257,7 @@ final class FormatStory {
       long generation = open();
       seal(generation, submit(stage(generation, 0, desired("extra", value))));
     }
-    submit(new Command.CleanUp(1, Duration.ZERO));
+    submit(new Command.CleanUp(1, Duration.ZERO, Optional.empty()));
   }
 
   private void freezes() {

@@ -48,6 +48,8 @@ final class FormatThreeStory {
               Digest.ofContent(new byte[] {(byte) algorithm.ordinal()}),
               Optional.of(algorithm),
               Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
               Optional.empty()));
     }
     story.submit(

@@ -87,7 +87,14 @@ final class FormatTwoStory {
   private void addToken(String id, Optional<Duration> validFor) {
     story.submit(
         new Command.AddToken(
-            id, PLANNER, digest(id), Optional.empty(), validFor, Optional.empty()));
+            id,
+            PLANNER,
+            digest(id),
+            Optional.empty(),
+            validFor,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   private static Digest digest(String of) {

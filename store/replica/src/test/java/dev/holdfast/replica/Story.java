@@ -70,7 +70,7 @@ public final class Story {
     story.apply(createZone(DomainName.of("other." + ZONE)));
     story.apply(new Command.DeleteZone(DomainName.of("other." + ZONE), List.of()));
     story.apply(new Command.OpenPlan());
-    story.apply(new Command.CleanUp(1, Duration.ZERO));
+    story.apply(new Command.CleanUp(1, Duration.ZERO, Optional.empty()));
     long open =
         ((Outcome.PlanOpened) story.apply(new Command.OpenPlan()).reply().outcome()).generation();
     story.apply(stage(open, 0, 0, 2, 9));
@@ -103,7 +103,14 @@ public final class Story {
     Digest hash = Digest.ofContent(new byte[] {1});
     apply(
         new Command.AddToken(
-            "ci-1", tester, hash, Optional.empty(), Optional.empty(), Optional.empty()));
+            "ci-1",
+            tester,
+            hash,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
     apply(
         new Command.AddToken(
             "ci-2",
@@ -111,6 +118,8 @@ public final class Story {
             hash,
             Optional.empty(),
             Optional.of(Duration.ofDays(1)),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
     apply(new Command.EnableAccess());
   }

@@ -200,7 +200,7 @@ class AuditTest {
   void anEntryThatCannotBeShownDoesNotEndTheStream() {
     State empty = State.EMPTY;
     // No calendar has this time.
-    var facts = new Facts(List.of(new RequestIdReused("r-1", Instant.MAX)), 1, false, 0);
+    var facts = new Facts(List.of(new RequestIdReused("r-1", Instant.MAX)), 1, false, 0, List.of());
     var broken =
         new dev.holdfast.protocol.state.AuditEntry(
             1,

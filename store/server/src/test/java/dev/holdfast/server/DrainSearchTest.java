@@ -62,7 +62,8 @@ class DrainSearchTest {
   }
 
   private static Drain drain(Network network, Instant began) {
-    return new Drain(0, List.of(network), ALL, Optional.empty(), new Change("root", "", began, 1));
+    return new Drain(
+        0, List.of(network), ALL, Optional.empty(), new Change("root", "", began, 1), false);
   }
 
   private static DrainSurvey survey(BareState store, Drain drain) {

@@ -212,6 +212,8 @@ class EveryCallTest {
             Digest.of(token.secretDigest()),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
     Credentials shown = Credentials.of(CERTIFICATES.nobody()).withToken(token.text());
     ManagedChannel channel = one.node().channelWith(shown);
@@ -246,6 +248,8 @@ class EveryCallTest {
             token.id(),
             new Principal("ada"),
             Digest.of(token.secretDigest()),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty()));

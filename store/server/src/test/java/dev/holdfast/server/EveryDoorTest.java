@@ -141,6 +141,8 @@ class EveryDoorTest {
                 Digest.of(token.secretDigest()),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
         for (EveryCall call : EveryCall.all()) {
           MethodDescriptor<?, ?> method = EveryCall.contract().get(call.fullName());
@@ -182,6 +184,8 @@ class EveryDoorTest {
               new Principal(caller.name()),
               Digest.of(SECRET),
               Optional.of(TsigAlgorithm.HMAC_SHA256),
+              Optional.empty(),
+              Optional.empty(),
               Optional.empty(),
               Optional.empty()));
       TSIG key =

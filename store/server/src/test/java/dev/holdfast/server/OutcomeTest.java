@@ -101,7 +101,7 @@ class OutcomeTest {
                   Optional.of(new Request.Key("filler-" + i, Digest.ofContent(new byte[0]))),
                   "tester",
                   "",
-                  new Command.CleanUp(1, Duration.ofDays(1))))
+                  new Command.CleanUp(1, Duration.ofDays(1), Optional.empty())))
           .join();
     }
     GetOutcomeResponse outcome = outcome("first");

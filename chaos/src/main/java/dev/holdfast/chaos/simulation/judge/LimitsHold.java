@@ -20,8 +20,9 @@ final class LimitsHold implements Promise {
     if (before.plans() != after.plans()) {
       judge(after, after.plans());
     }
-    if (before.zones() != after.zones() && Traits.of(request.command(), before).work() instanceof Work.Direct direct) {
- direct.then().puts().forEach(put -> judge(after, put.owner()));
+    if (before.zones() != after.zones()
+        && Traits.of(request.command(), before).work() instanceof Work.Direct direct) {
+      direct.then().puts().forEach(put -> judge(after, put.owner()));
     }
   }
 

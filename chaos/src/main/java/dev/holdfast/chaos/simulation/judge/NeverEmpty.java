@@ -84,8 +84,7 @@ public final class NeverEmpty implements Promise {
       case Command.PutRecordSets put -> brings(before, after, put.overrides(), GUARD, name);
       case Command.Transact transact -> brings(before, after, transact.overrides(), GUARD, name);
       case Command.RollBack back -> brings(before, after, back.overrides(), GUARD, name);
-      case Command _ ->
-          false;
+      case Command _ -> false;
     };
   }
 

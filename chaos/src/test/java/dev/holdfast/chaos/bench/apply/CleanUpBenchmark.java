@@ -6,6 +6,7 @@ import dev.holdfast.protocol.state.Step;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
@@ -54,7 +55,7 @@ public class CleanUpBenchmark {
     if (newest == Newest.LIVE) {
       store.enact(generation);
     }
-    Command.CleanUp cleanUp = new Command.CleanUp(1, Duration.ofDays(1));
+    Command.CleanUp cleanUp = new Command.CleanUp(1, Duration.ofDays(1), Optional.empty());
     round =
         new Round(store.state(), List.of(cleanUp), 1, CleanUpBenchmark::deletedAll).warmedUp(20);
   }

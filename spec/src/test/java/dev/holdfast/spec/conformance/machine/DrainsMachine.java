@@ -60,7 +60,8 @@ final class DrainsMachine implements Counterpart<DrainsMachine.Drained> {
       sender = sender.with(grant("team", Role.OPERATOR, scope(name)));
     }
     Pools pools =
-        new Pools(List.of(new Pools.Pool(RecordType.A, Sender.TTL_SECONDS, Sender.values(pool))));
+        new Pools(
+            List.of(new Pools.Pool(RecordType.A, Sender.TTL_SECONDS, Sender.values(pool), 0)));
     sender =
         sender.withPlan(
             Source.FILES,

@@ -58,7 +58,7 @@ final class FailBackMachine implements Counterpart<Sender> {
   }
 
   private static Pools.Pool pool(List<Integer> addresses) {
-    return new Pools.Pool(RecordType.A, Sender.TTL_SECONDS, Sender.values(addresses));
+    return new Pools.Pool(RecordType.A, Sender.TTL_SECONDS, Sender.values(addresses), 0);
   }
 
   @Override

@@ -142,7 +142,8 @@ record RequestBuilder(State state, InitialState setting) {
       case "DeleteRecordSets" -> delete(Set.of(command.name(0)), overrides);
       case "DeleteAll" -> delete(command.names(0), overrides);
       case "DeleteRecordSetsBringing" -> delete(Set.of(command.name(0)), granted(command, 1));
-      case "CleanUp" -> new Command.CleanUp(command.number(0), openFor(command.number(1)));
+      case "CleanUp" ->
+          new Command.CleanUp(command.number(0), openFor(command.number(1)), Optional.empty());
       case "CleanUpDeleted" ->
           new Command.CleanUp(command.number(0), openFor(0), Optional.of(Duration.ZERO));
       case "AbandonPlan" -> new Command.AbandonPlan(Numbers.generation(command.number(0)));

@@ -82,7 +82,7 @@ final class RollOutMachine implements Counterpart<RollOutMachine.Staged> {
 
   private List<Command.Desired> version(int files) {
     List<Rdata> pool = Sender.values(List.of(10 * files + 1, 10 * files + 2));
-    Pools pools = new Pools(List.of(new Pools.Pool(RecordType.A, Sender.TTL_SECONDS, pool)));
+    Pools pools = new Pools(List.of(new Pools.Pool(RecordType.A, Sender.TTL_SECONDS, pool, 0)));
     RecordSets contents = Sender.contents(List.of(10 * files + 1));
     return names.stream()
         .map(it -> new Command.Desired(Numbers.owner(it), contents, pools))

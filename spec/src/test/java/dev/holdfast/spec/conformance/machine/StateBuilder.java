@@ -201,12 +201,19 @@ record StateBuilder(SpecState seen, InitialState setting) {
       contents = contents.with(Numbers.owner(entry.getKey()), Numbers.recordSets(entry.getValue()));
     }
     return switch (seen.status()) {
-      case OPEN -> new Plan.Open(generation, opened, seen.content().size(), contents);
-      case SEALED -> new Plan.Sealed(generation, opened, CHANGE, contents);
+      case OPEN ->
+          new Plan.Open(
+              generation, opened, seen.content().size(), opened.at(), contents, Optional.empty());
+      case SEALED -> new Plan.Sealed(generation, opened, CHANGE, contents, Optional.empty());
       // Plans with equal digests would stand for each other in a roll-back.
       case CLEANED ->
           new Plan.Cleaned(
-              generation, opened, CHANGE, Digest.ofContent(new byte[] {(byte) number}));
+              generation,
+              opened,
+              CHANGE,
+              Optional.empty(),
+              Digest.ofContent(new byte[] {(byte) number}),
+              Optional.empty());
     };
   }
 }

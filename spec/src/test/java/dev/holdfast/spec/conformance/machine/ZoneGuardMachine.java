@@ -122,7 +122,7 @@ final class ZoneGuardMachine implements Counterpart<Sender> {
   }
 
   private static Command.Desired pooled(DomainName owner, int address, Set<Integer> pool) {
-    Pools.Pool only = new Pools.Pool(RecordType.A, Sender.TTL_SECONDS, Sender.values(pool));
+    Pools.Pool only = new Pools.Pool(RecordType.A, Sender.TTL_SECONDS, Sender.values(pool), 0);
     return new Command.Desired(owner, Sender.contents(Set.of(address)), new Pools(List.of(only)));
   }
 

@@ -61,7 +61,10 @@ class TransferTest {
           Digest.of(SECRET),
           Optional.of(TsigAlgorithm.HMAC_SHA256),
           Optional.empty(),
-          new Change("ada", "a test needs it", Instant.EPOCH, 1));
+          new Change("ada", "a test needs it", Instant.EPOCH, 1),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   private final AtomicReference<Zones> zones = new AtomicReference<>(Zones.NONE);
   private boolean hasSecondaries = true;

@@ -61,7 +61,10 @@ class TsigTest {
             Digest.of(SECRET),
             Optional.of(algorithm),
             Optional.empty(),
-            new Change("ada", "a test needs it", NOW, 1));
+            new Change("ada", "a test needs it", NOW, 1),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     TsigKeys keys = id -> Optional.of(key).filter(it -> it.id().equals(id));
     return new Responder(
         AnswerPolicy.ALWAYS,
@@ -181,7 +184,10 @@ class TsigTest {
             Digest.of(SECRET),
             Optional.of(TsigAlgorithm.HMAC_SHA256),
             Optional.empty(),
-            new Change("ada", "a test needs it", NOW, 1));
+            new Change("ada", "a test needs it", NOW, 1),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     TsigVerifier verifier =
         new TsigVerifier(_ -> Optional.of(token), Clock.fixed(NOW, ZoneOffset.UTC));
     Verification result = verifier.verify(query.toWire());

@@ -41,7 +41,8 @@ public final class DrainTransitions {
             until,
             change,
             command.isForced());
-    Transition stored = Transition.of(state.with(others.with(drain)), new Outcome.Drained(drain.id(), until, 0));
+    Transition stored =
+        Transition.of(state.with(others.with(drain)), new Outcome.Drained(drain.id(), until, 0));
     return DrainedNames.rewrittenForOldPlanners(stored, drain);
   }
 

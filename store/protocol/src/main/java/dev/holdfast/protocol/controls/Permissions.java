@@ -99,7 +99,9 @@ public final class Permissions {
   /// `refusal` as the caller of `command` may read it: see [#disclosed(Refusal, Stream)].
   public static Refusal disclosed(Refusal refusal, Command command) {
     return disclosed(
-        refusal, Traits.of(command, State.EMPTY).roles().get().all().stream().flatMap(NeededRoles.Need::areas));
+        refusal,
+        Traits.of(command, State.EMPTY).roles().get().all().stream()
+            .flatMap(NeededRoles.Need::areas));
   }
 
   /// A refusal for lack of a role names the area only if the request did, and not, for example, a

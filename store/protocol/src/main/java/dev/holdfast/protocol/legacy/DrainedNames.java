@@ -54,7 +54,8 @@ public final class DrainedNames {
             new Writer.OldDrain(),
             drawn.lastGeneration(),
             Command.Mode.INDEPENDENT,
-            OverrideUse.none(), drain.by());
+            OverrideUse.none(),
+            drain.by());
   }
 
   /// Changes the names under one new generation. Freezes and guards apply to each name as they do
@@ -71,7 +72,9 @@ public final class DrainedNames {
     }
     LiveWriter.Result written = names.writer.conclude();
     Outcome outcome = new Outcome.Drained(drain.id(), drain.until(), written.enacted());
-    return written.enacted() == 0 ? stored : new Transition(written.state(), outcome, written.events());
+    return written.enacted() == 0
+        ? stored
+        : new Transition(written.state(), outcome, written.events());
   }
 
   /// The most names that the start of this drain can change.

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 
 /// Finds the names that may have been changed by hand before format 6, which stored no marks.
 ///
-/// [#withStoredMarks] needs the planner's version in a name's history, and its plan. The
-/// store forgets both, and a planner would then undo the change. Such a name is marked as
+/// [#withStoredMarks] needs the planner's version in a name's history, and its plan. The store
+/// forgets both, and a planner would then undo the change. Such a name is marked as
 /// [Provenance.InDoubt] instead.
 public final class OldHandEdits {
 
@@ -36,8 +36,8 @@ public final class OldHandEdits {
     this.provenances = new Provenances(state);
   }
 
-  /// Marks the names when format 8 begins. This must precede [#withStoredMarks], which
-  /// takes any write from the time of forgotten plans for a planner's.
+  /// Marks the names when format 8 begins. This must precede [#withStoredMarks], which takes any
+  /// write from the time of forgotten plans for a planner's.
   static State withDoubts(State state) {
     OldHandEdits edits = new OldHandEdits(state);
     Map<Provenance, Provenance> shared = new HashMap<>();
@@ -111,8 +111,7 @@ public final class OldHandEdits {
 
   /// A restored backup has given all endpoints the generation of the zone's floor.
   private boolean isByHand(Zone zone, Live version) {
-    return version.generation() != zone.floor()
-        && !mayBeOfPlanner(state, version.generation());
+    return version.generation() != zone.floor() && !mayBeOfPlanner(state, version.generation());
   }
 
   private boolean isOfKnownPlanner(Live version) {

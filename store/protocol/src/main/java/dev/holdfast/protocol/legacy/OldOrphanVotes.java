@@ -74,7 +74,8 @@ public final class OldOrphanVotes {
     Predicate<NameState> isPlanned = foundByScan(state, list.zone());
     List<DomainName> planned =
         list.names().stream().filter(it -> isPlanned.test(state.zones().at(it))).toList();
-    return preview(state, list.report(planned, list.unlisted() > 0 && planned.size() >= Orphans.MOST_LISTED));
+    return preview(
+        state, list.report(planned, list.unlisted() > 0 && planned.size() >= Orphans.MOST_LISTED));
   }
 
   /// A planner of a source lists no orphans, and so prevents every retirement by votes.

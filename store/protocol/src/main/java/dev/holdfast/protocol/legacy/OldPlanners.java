@@ -176,9 +176,11 @@ public final class OldPlanners {
     Optional<PlanOrigin> origin =
         switch (request.command()) {
           case Command.OpenPlan open ->
-              Optional.of(PlanOrigin.of(
-                  open.stated(),
-                  new Change(request.caller(), request.reason(), state.clock(), state.revision())));
+              Optional.of(
+                  PlanOrigin.of(
+                      open.stated(),
+                      new Change(
+                          request.caller(), request.reason(), state.clock(), state.revision())));
           case Command.StageRecordSets it -> state.plans().find(it.generation()).map(Plan::origin);
           case Command.SealPlan it -> state.plans().find(it.generation()).map(Plan::origin);
           case Command.EnactPlan it -> state.plans().find(it.generation()).map(Plan::origin);

@@ -159,7 +159,8 @@ public final class OldRollBacks {
                   if (PlanChanges.author(state, endpoint) == generation
                       || state.has(Feature.DEFINITIONS)
                           && (undone(endpoint, generation).isPresent()
-                              || PlanChanges.isAsAddedBelowWildcard(state.zones().at(owner), generation))) {
+                              || PlanChanges.isAsAddedBelowWildcard(
+                                  state.zones().at(owner), generation))) {
                     found.current().add(owner);
                   } else if (PlanChanges.wasChangedBy(endpoint, plan)) {
                     found.replaced().add(owner);

@@ -35,7 +35,11 @@ public final class OldWriteRules {
   ///
   /// @param after the zones with the changes
   /// @param replace takes the updates that replace some of the changes
-  public static Zones withRemovals(State state, Zones after, Collection<EndpointUpdate> changes, Consumer<EndpointUpdate> replace) {
+  public static Zones withRemovals(
+      State state,
+      Zones after,
+      Collection<EndpointUpdate> changes,
+      Consumer<EndpointUpdate> replace) {
     List<EndpointUpdate> counted = new ArrayList<>();
     for (EndpointUpdate change : changes) {
       counted(state.zones(), after, change, state.clock()).ifPresent(counted::add);

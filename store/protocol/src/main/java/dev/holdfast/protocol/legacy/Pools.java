@@ -40,10 +40,6 @@ public record Pools(List<Pool> inOrder) {
       values = List.copyOf(isAscending(values) ? values : new TreeSet<>(values));
     }
 
-    public Pool(RecordType type, int ttlSeconds, List<Rdata> values) {
-      this(type, ttlSeconds, values, 0);
-    }
-
     private static boolean isAscending(List<Rdata> values) {
       for (int i = 1; i < values.size(); i++) {
         if (values.get(i - 1).compareTo(values.get(i)) >= 0) {

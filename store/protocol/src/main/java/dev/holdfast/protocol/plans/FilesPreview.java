@@ -51,11 +51,6 @@ public record FilesPreview(
 
   private static final String PLANNER = "preview of files";
 
-  public static FilesPreview of(
-      State before, SortedMap<DomainName, Command.Desired> endpoints, Instant now) {
-    return of(before, endpoints, Optional.empty(), NEW_DIGEST, now);
-  }
-
   /// @param source whose next version the files are
   /// @param digest see [FilesVersion#digest]
   public static FilesPreview of(

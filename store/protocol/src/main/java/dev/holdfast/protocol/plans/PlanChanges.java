@@ -34,17 +34,17 @@ public record PlanChanges(
       return OldRollBacks.changesOf(state, generation);
     }
     PlanChanges found = new PlanChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-      state
-          .plans()
-          .find(generation)
-          .filter(plan -> !(plan instanceof Plan.Open))
-          .map(plan -> PlanEdits.of(state, plan))
-          .ifPresent(edits ->
-              edits
-                  .names()
-                  .filter(name -> name.endpoint().isPresent())
-                  .forEach(name -> found.add(state, edits, name)));
-      return found;
+    state
+        .plans()
+        .find(generation)
+        .filter(plan -> !(plan instanceof Plan.Open))
+        .map(plan -> PlanEdits.of(state, plan))
+        .ifPresent(edits ->
+            edits
+                .names()
+                .filter(name -> name.endpoint().isPresent())
+                .forEach(name -> found.add(state, edits, name)));
+    return found;
   }
 
   /// The endpoints that a roll-back may restore; none if its plan is not known.

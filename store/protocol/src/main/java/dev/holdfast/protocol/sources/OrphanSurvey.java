@@ -173,8 +173,7 @@ public final class OrphanSurvey {
               Command.Mode.ATOMIC,
               OverrideUse.none(),
               change);
-      due.forEach(
-          owner -> writer.write(drawn.zones().at(owner), new Edit(Wanted.NONE)));
+      due.forEach(owner -> writer.write(drawn.zones().at(owner), new Edit(Wanted.NONE)));
       LiveWriter.Result written = writer.conclude();
       if (!written.refused()) {
         deletion = Optional.of(written);

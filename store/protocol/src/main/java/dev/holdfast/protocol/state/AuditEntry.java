@@ -77,10 +77,6 @@ public record AuditEntry(
       long enactedPlan,
       @Since(Feature.DEFINITIONS) List<Change.Cause> causes) {
 
-    public Facts(List<Refusal> refusals, int refusalCount, boolean changed, long enactedPlan) {
-      this(refusals, refusalCount, changed, enactedPlan, List.of());
-    }
-
     public Facts {
       refusals = List.copyOf(refusals);
     }

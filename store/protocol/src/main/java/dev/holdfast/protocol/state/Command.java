@@ -65,11 +65,6 @@ public sealed interface Command {
     public OpenPlan() {
       this(Optional.empty());
     }
-
-    /// The origin that the command states. See [PlanOrigin#of] for planners that state none.
-    public PlanOrigin origin() {
-      return stated.orElse(PlanOrigin.OTHER);
-    }
   }
 
   /// Adds a chunk of endpoints to an open plan. A chunk that was staged before changes nothing, so
@@ -191,10 +186,6 @@ public sealed interface Command {
       @Since(Feature.FORGETTING_DELETED_NAMES) Optional<Duration> deletedOlderThan)
       implements Command {
 
-    public CleanUp(int keepNewest, Duration openOlderThan) {
-      this(keepNewest, openOlderThan, Optional.empty());
-    }
-
     public CleanUp {
       if (keepNewest < 1) {
         throw new IllegalArgumentException("clean-up keeps at least 1 sealed plan");
@@ -216,8 +207,7 @@ public sealed interface Command {
   /// @param validFor how long the claim lasts, from 1 second to [Limits#LONGEST_CLAIM]. A second
   ///   claim of the same plan renews it
   @Stored(14)
-  record ClaimEnactment(String target, long generation, Duration validFor)
-      implements Command {
+  record ClaimEnactment(String target, long generation, Duration validFor) implements Command {
     public ClaimEnactment {
       Limits.checkTargetName(target);
       Limits.checkClaim(validFor);
@@ -310,8 +300,7 @@ public sealed interface Command {
   /// @param source empty to let the store find it
   @Stored(44)
   @Since(Feature.SOURCES)
-  record JoinSource(String planner, String source, FilesSample files)
-      implements Command {
+  record JoinSource(String planner, String source, FilesSample files) implements Command {
     public JoinSource {
       Limits.checkText("the name of a planner", planner, 0, Limits.PLANNER_NAME);
       if (!source.isEmpty()) {
@@ -328,15 +317,13 @@ public sealed interface Command {
   /// Lets versions become the next heads although they are not newer.
   @Stored(46)
   @Since(Feature.SOURCES)
-  record AcceptVersions(String source, List<ZoneVersion> versions)
-      implements Command {}
+  record AcceptVersions(String source, List<ZoneVersion> versions) implements Command {}
 
   /// Removes a source, or one of its heads. No record changes, and its names belong to no source
   /// afterwards.
   @Stored(47)
   @Since(Feature.SOURCES)
-  record ForgetSource(String source, Optional<DomainName> zone)
-      implements Command {}
+  record ForgetSource(String source, Optional<DomainName> zone) implements Command {}
 
   /// If a head is wholly live, starts the delay of its marked names, and deletes those that are
   /// due. Only the leader proposes it.
@@ -355,8 +342,7 @@ public sealed interface Command {
   /// @param terms absent to take the permission back
   @Stored(43)
   @Since(Feature.RETIREMENT)
-  record SetRetirement(DomainName suffix, Optional<Retirement.Terms> terms)
-      implements Command {}
+  record SetRetirement(DomainName suffix, Optional<Retirement.Terms> terms) implements Command {}
 
   /// Refuses all changes to the store, a zone or endpoints until they are unfrozen. A zone or an
   /// endpoint can be frozen before it exists.
@@ -424,8 +410,7 @@ public sealed interface Command {
   /// @param plan whose roll-back ends at all names, with its freezes; 0 for none
   @Stored(41)
   @Since(Feature.DEFINITIONS)
-  record GiveBack(List<DomainName> names, @Since(Feature.ONE_UNDO) long plan)
-      implements Command {
+  record GiveBack(List<DomainName> names, @Since(Feature.ONE_UNDO) long plan) implements Command {
 
     public GiveBack(List<DomainName> names) {
       this(names, 0);
@@ -437,8 +422,7 @@ public sealed interface Command {
   /// @param policy absent to switch the stages off, which also ends a running roll-out
   @Stored(35)
   @Since(Feature.ROLL_OUTS)
-  record SetRollOutPolicy(DomainName zone, Optional<RollOutPolicy> policy)
-      implements Command {}
+  record SetRollOutPolicy(DomainName zone, Optional<RollOutPolicy> policy) implements Command {}
 
   /// Reports what the gate of a running roll-out has answered. A pass after the waiting time opens
   /// the next stage, and a failure aborts the roll-out.
@@ -455,8 +439,7 @@ public sealed interface Command {
   /// @param step that the operator has seen
   @Stored(37)
   @Since(Feature.ROLL_OUTS)
-  record ApproveStage(DomainName zone, long step, List<Long> overrides)
-      implements Command {}
+  record ApproveStage(DomainName zone, long step, List<Long> overrides) implements Command {}
 
   /// Restores what a roll-out has changed, and holds the zone's plans.
   @Stored(38)
@@ -482,8 +465,7 @@ public sealed interface Command {
   /// Sets how many earlier contents each endpoint of a zone keeps. A history is cut to the new
   /// length when its endpoint changes next.
   @Stored(20)
-  record SetHistoryLimit(DomainName zone, int contents)
-      implements Command {
+  record SetHistoryLimit(DomainName zone, int contents) implements Command {
     public SetHistoryLimit {
       ZoneSettings.checkHistory(contents);
     }
@@ -589,17 +571,6 @@ public sealed interface Command {
       if (tsig.isEmpty() && (secret.isPresent() || limit.isPresent())) {
         throw new IllegalArgumentException("only a TSIG key has a stored secret or a limit");
       }
-    }
-
-    /// A bearer token, or a key of 32 octets without a limit.
-    public AddToken(
-        String token,
-        Principal principal,
-        Digest hash,
-        Optional<TsigAlgorithm> tsig,
-        Optional<Duration> validFor,
-        Optional<Encrypted> key) {
-      this(token, principal, hash, tsig, validFor, key, Optional.empty(), Optional.empty());
     }
 
     /// The secret of a TSIG key that is not encrypted.

@@ -59,11 +59,7 @@ public sealed interface KeyChange {
       Optional<List<Dnskey>> otherKeys,
       @Since(value = Feature.DS_CHECKS, dispensable = true) List<Long> overrides,
       @Since(Feature.SIGNING_OPTIONS) Optional<Instant> time)
-      implements KeyChange, OfZone {
-    public SetSigning(DomainName zone, SigningPolicy policy, Optional<List<Dnskey>> otherKeys) {
-      this(zone, policy, otherKeys, List.of(), Optional.empty());
-    }
-  }
+      implements KeyChange, OfZone {}
 
   /// Begins to replace the key that has the flags of `next`.
   ///
@@ -72,11 +68,7 @@ public sealed interface KeyChange {
   @Stored(3)
   record RollKey(
       DomainName zone, SigningKey next, @Since(Feature.MANUAL_KEY_STEPS) boolean compromised)
-      implements KeyChange, OfZone {
-    public RollKey(DomainName zone, SigningKey next) {
-      this(zone, next, false);
-    }
-  }
+      implements KeyChange, OfZone {}
 
   /// @param atOnce without waiting until the parent's DS is gone
   /// @param dsTtl see [SigningPolicy]
@@ -86,11 +78,7 @@ public sealed interface KeyChange {
       boolean atOnce,
       @Since(Feature.DS_CHECKS) Optional<Duration> dsTtl,
       @Since(value = Feature.DS_CHECKS, dispensable = true) List<Long> overrides)
-      implements KeyChange, OfZone {
-    public UnsignZone(DomainName zone, boolean atOnce) {
-      this(zone, atOnce, Optional.empty(), List.of());
-    }
-  }
+      implements KeyChange, OfZone {}
 
   /// Turns back the roll-over of a key, or that of the algorithm.
   @Stored(8)

@@ -179,12 +179,8 @@ public sealed interface Outcome {
 
   /// @param forgotten how many deleted names were forgotten
   @Stored(8)
-  record CleanedUp(List<Long> cleaned, List<SparedPlan> spared, long forgotten) implements Outcome {
-
-    public CleanedUp(List<Long> cleaned, List<SparedPlan> spared) {
-      this(cleaned, spared, 0);
-    }
-  }
+  record CleanedUp(List<Long> cleaned, List<SparedPlan> spared, long forgotten)
+      implements Outcome {}
 
   @Stored(29)
   record PlanAbandoned(long generation) implements Outcome {}

@@ -378,10 +378,12 @@ public sealed interface Refusal {
   record RequestIdReused(String requestId, Instant firstSentAt) implements Refusal {}
 
   @Stored(60)
-  record RequestForgotten(String requestId, long keptMinutes, int keptRequests) implements Refusal {}
+  record RequestForgotten(String requestId, long keptMinutes, int keptRequests)
+      implements Refusal {}
 
   @Stored(61)
-  record FormatNotYet(String command, int needed, int inUse, String waitingFor) implements Refusal {}
+  record FormatNotYet(String command, int needed, int inUse, String waitingFor)
+      implements Refusal {}
 
   // Access.
 
@@ -422,7 +424,8 @@ public sealed interface Refusal {
   record TooManySealedPlans(long most, long found) implements Refusal {}
 
   @Stored(72)
-  record TooManyOctetsOfCaller(long plan, String caller, long most, long found) implements Refusal {}
+  record TooManyOctetsOfCaller(long plan, String caller, long most, long found)
+      implements Refusal {}
 
   @Stored(73)
   record TooManyOctets(long plan, long most, long found) implements Refusal {}

@@ -90,7 +90,7 @@ public record NeededRoles(List<Need> all) {
   /// A planner may abandon a plan if it may plan all names in it. A plan without names could belong
   /// to any planner, so abandoning it takes an operator.
   static NeededRoles of(Command.AbandonPlan abandon, State state) {
- long generation = abandon.generation();
+    long generation = abandon.generation();
     Collection<DomainName> owners = planned(state, generation);
     boolean isEmpty = owners.isEmpty() && state.plans().find(generation).isPresent();
     return isEmpty ? anywhere(OPERATOR) : at(PLANNER, owners);

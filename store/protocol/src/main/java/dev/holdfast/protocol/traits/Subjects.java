@@ -39,66 +39,60 @@ final class Subjects {
   }
 
   static List<String> of(Command.EnactPlan enact) {
- return about(
-              plan(enact.generation()),
-              enact.wantedOnly() ? "what is left of it" : scope(enact.scope()));
-}
+    return about(
+        plan(enact.generation()), enact.wantedOnly() ? "what is left of it" : scope(enact.scope()));
+  }
 
   static List<String> of(Command.DeleteRecordSets delete) {
- return few(
-              delete.deletions(),
-              one -> one.owner() + one.type().map(type -> " " + type).orElse(""));
-}
+    return few(
+        delete.deletions(), one -> one.owner() + one.type().map(type -> " " + type).orElse(""));
+  }
 
   static List<String> of(Command.Transact transact) {
- return few(
-              Stream.concat(transact.then().owners(), transact.otherwise().owners())
-                  .distinct()
-                  .toList(),
-              DomainName::toString);
-}
+    return few(
+        Stream.concat(transact.then().owners(), transact.otherwise().owners()).distinct().toList(),
+        DomainName::toString);
+  }
 
   static List<String> of(Command.ReportEnactment report) {
- return about(
-              "target " + report.target(),
-              plan(report.generation()),
-              report.endpoints().size() + " endpoints");
-}
+    return about(
+        "target " + report.target(),
+        plan(report.generation()),
+        report.endpoints().size() + " endpoints");
+  }
 
   static List<String> of(Offer offer) {
- return about(
-              "source " + offer.source(),
-              offer.checkout().text(offer.zones().stream().anyMatch(Offer.OfZone::isEdited)));
-}
+    return about(
+        "source " + offer.source(),
+        offer.checkout().text(offer.zones().stream().anyMatch(Offer.OfZone::isEdited)));
+  }
 
   static List<String> of(Command.AcceptVersions accept) {
- return few(
-              accept.versions(),
-              it ->
-                  "source %s in zone %s at %s"
-                      .formatted(accept.source(), it.zone(), it.version().text()));
-}
+    return few(
+        accept.versions(),
+        it ->
+            "source %s in zone %s at %s"
+                .formatted(accept.source(), it.zone(), it.version().text()));
+  }
 
   static List<String> of(Command.ForgetSource forget) {
- return about(
-              "source "
-                  + forget.source()
-                  + forget.zone().map(zone -> " in zone " + zone).orElse(""));
-}
+    return about(
+        "source " + forget.source() + forget.zone().map(zone -> " in zone " + zone).orElse(""));
+  }
 
   static List<String> of(Command.Drain drain) {
- return about(Stream.concat(drain.networks().stream(), drain.scopes().stream()).toArray());
-}
+    return about(Stream.concat(drain.networks().stream(), drain.scopes().stream()).toArray());
+  }
 
   static List<String> of(Command.GiveBack give) {
- return give.plan() > 0 ? about(plan(give.plan())) : few(give.names(), DomainName::toString);
-}
+    return give.plan() > 0 ? about(plan(give.plan())) : few(give.names(), DomainName::toString);
+  }
 
   static List<String> of(KeyChange keys) {
- return keys instanceof KeyChange.EncryptToken encrypt
-              ? about("token " + encrypt.token())
-              : about("zone " + ((KeyChange.OfZone) keys).zone());
-}
+    return keys instanceof KeyChange.EncryptToken encrypt
+        ? about("token " + encrypt.token())
+        : about("zone " + ((KeyChange.OfZone) keys).zone());
+  }
 
   private static String scope(Command.Scope scope) {
     return switch (scope) {

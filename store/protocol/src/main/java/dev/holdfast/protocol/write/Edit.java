@@ -22,8 +22,8 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
   }
 
   public Edit(Wanted wanted) {
- this(wanted, Pools.NONE);
-}
+    this(wanted, Pools.NONE);
+  }
 
   public Edit(Wanted wanted, Pools pools) {
     this(wanted, pools, Optional.empty());
@@ -41,7 +41,10 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
   public static Optional<Edit> of(
       Plan.Sealed plan, DomainName owner, RecordSets stated, NameState name) {
     if (!plan.statesDefinitions()) {
-      return Optional.of(OldPlanners.areInvolved(plan, name) ? OldPlanners.edit(plan, owner, stated, name) : of(name, name.wanted().overwrittenBy(stated)));
+      return Optional.of(
+          OldPlanners.areInvolved(plan, name)
+              ? OldPlanners.edit(plan, owner, stated, name)
+              : of(name, name.wanted().overwrittenBy(stated)));
     }
     Intent intent = plan.contents().intent(owner);
     Wanted live = name.wanted();

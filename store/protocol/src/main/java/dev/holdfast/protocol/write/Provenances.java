@@ -55,7 +55,9 @@ public final class Provenances {
   }
 
   public Provenance of(NameState name) {
-    return state.has(Feature.DEFINITIONS) ? name.provenance() : OldHandEdits.provenance(state, name);
+    return state.has(Feature.DEFINITIONS)
+        ? name.provenance()
+        : OldHandEdits.provenance(state, name);
   }
 
   /// The provenance of an endpoint after `writer` has given it these contents.

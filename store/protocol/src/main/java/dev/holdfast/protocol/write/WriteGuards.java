@@ -93,7 +93,10 @@ final class WriteGuards {
   /// The zones of an accepted draft, with the removals, budgets and stages that it has used.
   Zones recordedIn(Draft draft, Change change) {
     Zones changed =
-        state.has(Feature.NET_REMOVALS) ? draft.zones() : OldWriteRules.withRemovals(state, draft.zones(), draft.changed().all(), draft.changed()::put);
+        state.has(Feature.NET_REMOVALS)
+            ? draft.zones()
+            : OldWriteRules.withRemovals(
+                state, draft.zones(), draft.changed().all(), draft.changed()::put);
     Zones charged =
         limit.spent(removals.writtenTo(retirements.spent(changed.with(draft.restated()))));
     if (state.has(Feature.ROUTINE_WRITES)) {

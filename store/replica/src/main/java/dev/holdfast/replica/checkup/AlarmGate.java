@@ -62,7 +62,9 @@ public final class AlarmGate {
         switch (Traits.of(command, state).admission()) {
           case ALWAYS, DURING_ALARMS -> true;
           case FROM_RESERVE -> takeFromReserve(octets);
-          case WITHOUT_ALARM -> OldPlanners.isForHealthPlan(request, state) && (isStaged(command) || takeFromReserve(octets));
+          case WITHOUT_ALARM ->
+              OldPlanners.isForHealthPlan(request, state)
+                  && (isStaged(command) || takeFromReserve(octets));
         };
     return isAdmitted ? Optional.empty() : alarm;
   }

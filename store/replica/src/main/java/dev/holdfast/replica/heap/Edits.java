@@ -46,7 +46,8 @@ record Edits(Collection<DomainName> names, Function<DomainName, List<Wanted>> lo
       case Work.Direct direct -> ofPuts(direct.puts(), state);
       case Work.RollingBack(var back) -> ofRollBack(back, state);
       case Work.Aborting(var zone) -> ofAbort(zone, state);
-      case Work.Little _, Work.Staging _, Work.Rewriting _, Work.Signing _, Work.DeletingZone _ -> NONE;
+      case Work.Little _, Work.Staging _, Work.Rewriting _, Work.Signing _, Work.DeletingZone _ ->
+          NONE;
     };
   }
 

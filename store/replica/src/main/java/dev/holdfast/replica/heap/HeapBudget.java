@@ -197,7 +197,9 @@ public final class HeapBudget {
       return new Demand(octets, room.needsRoom(), 2 * room.octets(), Optional.of(room));
     }
     Traits traits = Traits.of(command, now);
- return new Demand(octets, traits.admission() != Admission.ALWAYS,
+    return new Demand(
+        octets,
+        traits.admission() != Admission.ALWAYS,
         FailOverRoom.growth(now.zones(), Edits.of(traits.work(), now, unapplied)),
         Optional.empty());
   }

@@ -43,7 +43,8 @@ record HeapNeed(long now, long later, int endpoints) {
     return switch (Traits.of(command, state).work()) {
       case Work.Little _, Work.Direct _ -> new HeapNeed(simple(octets), 0, 0);
       case Work.Staging(var chunk) -> staging(chunk, octets, state);
-      case Work.Sealing(var seal) -> new HeapNeed(simple(octets) + IN_HEAD * namesForHeads(seal, state), 0, 0);
+      case Work.Sealing(var seal) ->
+          new HeapNeed(simple(octets) + IN_HEAD * namesForHeads(seal, state), 0, 0);
       case Work.Enacting plan ->
           switch (plan.scope()) {
             case Command.Scope.All() -> writing(planned(plan.generation(), state), octets);
@@ -56,9 +57,11 @@ record HeapNeed(long now, long later, int endpoints) {
             case Command.Selection.Endpoints(var endpoints) -> writing(endpoints.size(), octets);
           };
       case Work.Aborting(var zone) -> writing(restorable(zone, state), octets);
-      case Work.Rewriting(var names) -> new HeapNeed(simple(octets) + DRAINED * names.getAsLong(), 0, 0);
+      case Work.Rewriting(var names) ->
+          new HeapNeed(simple(octets) + DRAINED * names.getAsLong(), 0, 0);
       case Work.Signing(var zone) -> writing(signedElsewhere(zone, state), octets);
-      case Work.DeletingZone(var zone) -> new HeapNeed(simple(octets) + GONE * endpoints(zone, state), 0, 0);
+      case Work.DeletingZone(var zone) ->
+          new HeapNeed(simple(octets) + GONE * endpoints(zone, state), 0, 0);
     };
   }
 

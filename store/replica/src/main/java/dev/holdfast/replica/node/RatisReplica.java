@@ -187,7 +187,8 @@ public final class RatisReplica implements Replica {
       return write(request, encoded);
     }
     boolean isRepair =
-        !traits(request).admission().addsData() || OldPlanners.isForHealthPlan(request, applied().state());
+        !traits(request).admission().addsData()
+            || OldPlanners.isForHealthPlan(request, applied().state());
     return switch (heap.admit(request, encoded.size(), isRepair)) {
       case HeapBudget.Room.Lacking lacking -> refuse(request, lacking);
       case HeapBudget.Room.Taken taken -> {

@@ -82,8 +82,7 @@ final class CommandJson {
         json.name("token").value(add.token());
         json.name("principal").value(add.principal().name());
       }
-      case Command _ ->
-          plainArguments();
+      case Command _ -> plainArguments();
     }
   }
 
@@ -249,8 +248,7 @@ final class CommandJson {
       case Command.GrantRole _, Command.RevokeRole _ -> access();
       case Command.AddToken _, Command.RevokeToken _ -> access();
       case Command.ForgetSource _, Command.Retire _ -> {}
-      case Command _ ->
-          zoneOfCommand();
+      case Command _ -> zoneOfCommand();
     }
   }
 

@@ -185,7 +185,7 @@ final class Samples {
       return new Serial(random.nextInt() | 1);
     }
     if (type == Pools.Pool.class) {
-      return new Pools.Pool(RecordType.A, random.nextInt(3_600), addresses().rdata());
+      return new Pools.Pool(RecordType.A, random.nextInt(3_600), addresses().rdata(), 0);
     }
     if (type == Definition.class) {
       return definition();

@@ -62,7 +62,7 @@ class StateSumTest {
             () -> new Command.OpenPlan(),
             () ->
                 Story.stage(1 + random.nextInt(300), random.nextInt(2), random.nextInt(40), 50, 1),
-            () -> new Command.CleanUp(1, Duration.ofSeconds(random.nextInt(100))),
+            () -> new Command.CleanUp(1, Duration.ofSeconds(random.nextInt(100)), Optional.empty()),
             () -> new Command.SetHistoryLimit(Story.ZONE, random.nextInt(4)),
             () ->
                 new Command.Freeze(

@@ -60,7 +60,11 @@ class FailOverRoomTest {
   }
 
   private Room admit(long heap, Command command) {
-    return budget(heap).admit(Request.of("test", command), 100, !Traits.of(command, store.state()).admission().addsData());
+    return budget(heap)
+        .admit(
+            Request.of("test", command),
+            100,
+            !Traits.of(command, store.state()).admission().addsData());
   }
 
   private static List<Command.Desired> aliasesOf(DomainName target, int count) {
@@ -87,7 +91,7 @@ class FailOverRoomTest {
                 new Command.GrantOverride(
                     List.of("zone-not-empty"), List.of(ZONE), Duration.ofHours(1), 1),
                 new Command.DeleteZone(ZONE, List.of()),
-                new Command.CleanUp(1, Duration.ZERO),
+                new Command.CleanUp(1, Duration.ZERO, Optional.empty()),
                 new Command.AbandonPlan(1),
                 new Command.SetHistoryLimit(ZONE, 0)))
         .allMatch(it -> admit(MIB, it) instanceof Room.Taken);

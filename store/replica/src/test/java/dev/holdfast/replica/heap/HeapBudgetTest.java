@@ -201,7 +201,7 @@ class HeapBudgetTest {
 
     assertThat(admit(budget, new Command.OpenPlan(), 100, false))
         .isInstanceOf(HeapBudget.Room.Lacking.class);
-    assertThat(admit(budget, new Command.CleanUp(1, Duration.ZERO), 100, true))
+    assertThat(admit(budget, new Command.CleanUp(1, Duration.ZERO, Optional.empty()), 100, true))
         .isInstanceOf(HeapBudget.Room.Taken.class);
   }
 

@@ -14,6 +14,7 @@ import java.lang.management.MemoryType;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,7 @@ class StateHeapTest {
     long next = plans.seal(0, 1);
     plans.apply(
         new Command.EnactPlan(next, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
-    plans.apply(new Command.CleanUp(1, Duration.ZERO));
+    plans.apply(new Command.CleanUp(1, Duration.ZERO, Optional.empty()));
     assertThat(carried.moveTo(plans.state()))
         .isEqualTo(StateHeap.of(plans.state()))
         .isGreaterThan(planned);
@@ -66,7 +67,7 @@ class StateHeapTest {
     return new Pools(
         List.of(
             new Pools.Pool(
-                RecordType.A, 60, List.of(Rdata.of(new byte[] {10, 0, 0, (byte) last})))));
+                RecordType.A, 60, List.of(Rdata.of(new byte[] {10, 0, 0, (byte) last})), 0)));
   }
 
   /// The size of a state with an open plan of 100 names. It also checks that the pools leave the

@@ -96,7 +96,8 @@ class LogBatcherTest {
   }
 
   private CompletableFuture<Committed> submit(Command command) {
-    return submit(EncodedRequest.of(Story.request(command)), Traits.of(command, State.EMPTY).priority());
+    return submit(
+        EncodedRequest.of(Story.request(command)), Traits.of(command, State.EMPTY).priority());
   }
 
   private CompletableFuture<Committed> submit(EncodedRequest request, Priority lane) {

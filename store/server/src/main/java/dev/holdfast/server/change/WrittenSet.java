@@ -16,7 +16,8 @@ record WrittenSet(DomainName owner, RecordSet set) {
 
   static Stream<WrittenSet> of(Command command, State after) {
     return switch (Traits.of(command, after).work()) {
-      case Work.Direct direct -> direct.puts().map(put -> new WrittenSet(put.owner(), put.recordSet()));
+      case Work.Direct direct ->
+          direct.puts().map(put -> new WrittenSet(put.owner(), put.recordSet()));
       case Work.Enacting plan -> planned(after, plan.generation(), plan.scope());
       case Work _ -> Stream.empty();
     };

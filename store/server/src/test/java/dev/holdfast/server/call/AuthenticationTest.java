@@ -32,7 +32,10 @@ class AuthenticationTest {
               Digest.of(token.secretDigest()),
               Optional.empty(),
               Optional.of(NOW),
-              new Change("ada", "a test needs it", NOW.minusSeconds(60), 1)));
+              new Change("ada", "a test needs it", NOW.minusSeconds(60), 1),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()));
 
   private final StoreClock slow =
       StoreClock.alone("n1", () -> NOW.minus(Duration.ofHours(1)), System::nanoTime);

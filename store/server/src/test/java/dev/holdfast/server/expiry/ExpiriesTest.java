@@ -55,6 +55,8 @@ class ExpiriesTest {
             Digest.ofContent(new byte[1]),
             Optional.empty(),
             Optional.of(life),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty()),
         at);
   }

@@ -214,6 +214,8 @@ class JournalTest {
             hash,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
     Gate gate = new Gate(Gate.Kind.HTTP, "http://127.0.0.1/ok?token=hidden", "");
     apply(

@@ -7,6 +7,7 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.record.DomainName;
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,7 @@ class LostPlannersTest {
         at,
         new PlannerStatus.Summary("", 0, 0),
         SortedTable.<DomainName, PlannerStatus.ZoneFiles>empty()
-            .plus(DomainName.of(zone), new PlannerStatus.ZoneFiles("", at)),
+            .plus(DomainName.of(zone), new PlannerStatus.ZoneFiles("", at, Optional.empty())),
         SortedTable.empty());
   }
 }
