@@ -1,7 +1,7 @@
 package dev.holdfast.server;
 
-import dev.holdfast.connection.OpenConnections;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.replica.port.GrpcConnectionLimit;
 import dev.holdfast.server.call.UnreadableRequests;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.config.NodeConfig;
@@ -29,7 +29,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -114,10 +113,6 @@ final class GrpcPort implements AutoCloseable {
     }
   }
 
-  int port() {
-    return server.getPort();
-  }
-
   /// Takes no more calls; those under way are still answered.
   void refuseNew() {
     exchanges.end();
@@ -142,14 +137,12 @@ final class GrpcPort implements AutoCloseable {
   /// Accepts the connections of the gRPC port and limits them, before TLS and gRPC see them.
   private static final class GrpcConnections implements AutoCloseable {
 
-    private static final Duration HANDSHAKE = Duration.ofSeconds(10);
-
-    private final OpenConnections open;
+    private final GrpcConnectionLimit limit;
     private final EventLoopGroup acceptor = threads("grpc-acceptor", 1);
     private final EventLoopGroup workers = threads("grpc", 0);
 
     GrpcConnections(int total) {
-      this.open = new OpenConnections(total, (total + 1) / 2);
+      this.limit = new GrpcConnectionLimit(total, (total + 1) / 2);
     }
 
     /// @param count 0 for Netty's default, which depends on the number of processors
@@ -163,13 +156,13 @@ final class GrpcPort implements AutoCloseable {
       return port.channelFactory(this::listener)
           .bossEventLoopGroup(acceptor)
           .workerEventLoopGroup(workers)
-          .handshakeTimeout(HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS);
+          .handshakeTimeout(GrpcConnectionLimit.HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private ServerChannel listener() {
       ServerChannel listener =
           Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
-      listener.pipeline().addLast(new Limit(open));
+      listener.pipeline().addLast(new Admission());
       return listener;
     }
 
@@ -179,42 +172,34 @@ final class GrpcPort implements AutoCloseable {
       workers.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
-    private static final class Limit extends ChannelInboundHandlerAdapter {
-
-      private final OpenConnections open;
-
-      Limit(OpenConnections open) {
-        this.open = open;
-      }
-
+    private final class Admission extends ChannelInboundHandlerAdapter {
       @Override
       public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
-        Optional<OpenConnections.Connection> place =
-            Optional.ofNullable((InetSocketAddress) connection.remoteAddress())
-                .flatMap(from -> open.add(from.getAddress(), connection::close));
-        if (place.isEmpty()) {
+        if (limit.admit(
+            connection.remoteAddress(),
+            connection::close,
+            callback -> connection.closeFuture().addListener(_ -> callback.run()),
+            callback -> connection.pipeline().addFirst(new FirstOctets(callback)))) {
+          context.fireChannelRead(accepted);
+        } else {
           connection.unsafe().closeForcibly();
-          return;
         }
-        connection.closeFuture().addListener(_ -> place.get().closed());
-        connection.pipeline().addFirst(new FirstOctets(place.get()));
-        context.fireChannelRead(accepted);
       }
     }
 
-    /// Marks a connection as busy once its client has sent anything.
+    /// Runs a callback once the client has sent anything.
     private static final class FirstOctets extends ChannelInboundHandlerAdapter {
 
-      private final OpenConnections.Connection place;
+      private final Runnable callback;
 
-      FirstOctets(OpenConnections.Connection place) {
-        this.place = place;
+      FirstOctets(Runnable callback) {
+        this.callback = callback;
       }
 
       @Override
       public void channelRead(ChannelHandlerContext context, Object octets) {
-        place.busy();
+        callback.run();
         context.pipeline().remove(this);
         context.fireChannelRead(octets);
       }

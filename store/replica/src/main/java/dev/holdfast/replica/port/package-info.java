@@ -1,3 +1,3 @@
 /// gRPC between nodes beside Raft itself: channels to the other members, message formats and
-/// timeouts.
+/// timeouts. The port of the API also uses [MemberChannels] and [GrpcConnectionLimit].
 package dev.holdfast.replica.port;

@@ -1,6 +1,9 @@
 package dev.holdfast.replica.ratis;
 
-import java.lang.reflect.Field;
+import static dev.holdfast.replica.ratis.RatisInternals.call;
+import static dev.holdfast.replica.ratis.RatisInternals.field;
+import static dev.holdfast.replica.ratis.RatisInternals.method;
+
 import java.lang.reflect.Method;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
@@ -20,24 +23,9 @@ public final class LogCache {
     try (AutoCloseableLock _ = log.writeLock()) {
       Object worker = field(log, "fileLogWorker");
       Object cache = field(log, "cache");
-      Object closedUpTo = method(worker, "getSafeCacheEvictIndex").invoke(worker);
-      method(cache, "evictCache", long[].class, long.class, long.class)
-          .invoke(cache, new long[0], closedUpTo, applied);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("This version of Ratis caches its log in another way", e);
+      Object closedUpTo = call(method(worker.getClass(), "getSafeCacheEvictIndex"), worker);
+      Method evict = method(cache.getClass(), "evictCache", long[].class, long.class, long.class);
+      call(evict, cache, new long[0], closedUpTo, applied);
     }
-  }
-
-  private static Object field(Object of, String name) throws ReflectiveOperationException {
-    Field field = of.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field.get(of);
-  }
-
-  private static Method method(Object of, String name, Class<?>... parameters)
-      throws NoSuchMethodException {
-    Method method = of.getClass().getDeclaredMethod(name, parameters);
-    method.setAccessible(true);
-    return method;
   }
 }

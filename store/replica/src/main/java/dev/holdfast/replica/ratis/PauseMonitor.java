@@ -1,6 +1,5 @@
 package dev.holdfast.replica.ratis;
 
-import java.lang.reflect.Field;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.JvmPauseMonitor;
 
@@ -15,12 +14,6 @@ final class PauseMonitor {
 
   /// This needs reflection, because Ratis has no setting for it.
   static void stop(RaftServer server) {
-    try {
-      Field monitor = server.getClass().getDeclaredField("pauseMonitor");
-      monitor.setAccessible(true);
-      ((JvmPauseMonitor) monitor.get(server)).stop();
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("This version of Ratis monitors pauses in another way", e);
-    }
+    ((JvmPauseMonitor) RatisInternals.field(server, "pauseMonitor")).stop();
   }
 }

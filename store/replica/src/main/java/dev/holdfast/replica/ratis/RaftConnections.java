@@ -1,8 +1,6 @@
 package dev.holdfast.replica.ratis;
 
-import dev.holdfast.connection.OpenConnections;
-import java.net.InetSocketAddress;
-import java.util.Optional;
+import dev.holdfast.replica.port.GrpcConnectionLimit;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -17,35 +15,34 @@ final class RaftConnections extends ChannelInboundHandlerAdapter {
   /// address, because all members may run on one machine.
   private static final int TOTAL = 128;
 
-  private final OpenConnections open = new OpenConnections(TOTAL, TOTAL);
+  private final GrpcConnectionLimit limit = new GrpcConnectionLimit(TOTAL, TOTAL);
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object accepted) {
     Channel connection = (Channel) accepted;
-    Optional<OpenConnections.Connection> place =
-        Optional.ofNullable((InetSocketAddress) connection.remoteAddress())
-            .flatMap(from -> open.add(from.getAddress(), connection::close));
-    if (place.isEmpty()) {
+    if (limit.admit(
+        connection.remoteAddress(),
+        connection::close,
+        callback -> connection.closeFuture().addListener(_ -> callback.run()),
+        callback -> connection.pipeline().addFirst(new FirstOctets(callback)))) {
+      context.fireChannelRead(accepted);
+    } else {
       connection.unsafe().closeForcibly();
-      return;
     }
-    connection.closeFuture().addListener(_ -> place.get().closed());
-    connection.pipeline().addFirst(new FirstOctets(place.get()));
-    context.fireChannelRead(accepted);
   }
 
-  /// Marks a connection as busy once its client has sent anything.
+  /// Runs a callback once the client has sent anything.
   private static final class FirstOctets extends ChannelInboundHandlerAdapter {
 
-    private final OpenConnections.Connection place;
+    private final Runnable callback;
 
-    FirstOctets(OpenConnections.Connection place) {
-      this.place = place;
+    FirstOctets(Runnable callback) {
+      this.callback = callback;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object octets) {
-      place.busy();
+      callback.run();
       context.pipeline().remove(this);
       context.fireChannelRead(octets);
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.ratis;
 
+import dev.holdfast.replica.port.GrpcConnectionLimit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,8 +24,6 @@ final class RaftPortThreads {
   /// The time that open connections have to end by themselves.
   private static final Duration GRACE = Duration.ofSeconds(2);
 
-  private static final Duration HANDSHAKE = Duration.ofSeconds(10);
-
   private static final int WORKERS = 2;
 
   private final Duration grace;
@@ -43,7 +42,7 @@ final class RaftPortThreads {
 
   void serve(NettyServerBuilder port) {
     port.channelFactory(this::listener)
-        .handshakeTimeout(HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS)
+        .handshakeTimeout(GrpcConnectionLimit.HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS)
         .bossEventLoopGroup(acceptor)
         .workerEventLoopGroup(workers);
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.ratis;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;
@@ -9,10 +10,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/// Calls the package-private methods of Ratis that the patches for changes of the members need.
+/// Reaches the private fields and methods of Ratis. No other class uses reflection on Ratis.
 ///
-/// The constructor looks all of them up. So a release of Ratis that lacks one stops every node at
-/// its start, and not in the middle of a change.
+/// The constructor looks up all methods that changes of the members need. So a release of Ratis
+/// that lacks one stops every node at its start, and not in the middle of a change.
 final class RatisInternals {
 
   private final Method state = method("RaftServerImpl", "getState");
@@ -62,18 +63,41 @@ final class RatisInternals {
     call(catchUp, follower);
   }
 
-  private static Method method(String type, String name, Class<?>... parameters) {
+  /// Reads a private field of `target`.
+  static Object field(Object target, String name) {
     try {
-      Method method =
-          Class.forName("org.apache.ratis.server.impl." + type).getDeclaredMethod(name, parameters);
-      method.setAccessible(true);
-      return method;
+      Field field = target.getClass().getDeclaredField(name);
+      field.setAccessible(true);
+      return field.get(target);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("This version of Ratis lacks %s.%s".formatted(type, name), e);
+      throw lacks(target.getClass().getSimpleName(), name, e);
     }
   }
 
-  private static Object call(Method method, Object target, Object... arguments) {
+  private static Method method(String type, String name, Class<?>... parameters) {
+    try {
+      return method(Class.forName("org.apache.ratis.server.impl." + type), name, parameters);
+    } catch (ClassNotFoundException e) {
+      throw lacks(type, name, e);
+    }
+  }
+
+  static Method method(Class<?> type, String name, Class<?>... parameters) {
+    try {
+      Method method = type.getDeclaredMethod(name, parameters);
+      method.setAccessible(true);
+      return method;
+    } catch (NoSuchMethodException e) {
+      throw lacks(type.getSimpleName(), name, e);
+    }
+  }
+
+  private static IllegalStateException lacks(String type, String name, Exception cause) {
+    return new IllegalStateException(
+        "This version of Ratis lacks %s.%s".formatted(type, name), cause);
+  }
+
+  static Object call(Method method, Object target, Object... arguments) {
     try {
       return method.invoke(target, arguments);
     } catch (IllegalAccessException | InvocationTargetException e) {

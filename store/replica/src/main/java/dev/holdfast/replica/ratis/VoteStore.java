@@ -2,10 +2,8 @@ package dev.holdfast.replica.ratis;
 
 import dev.holdfast.replica.storage.VoteFile;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -46,6 +44,7 @@ final class VoteStore implements RaftStorageMetadataFile {
   }
 
   /// Replaces the writer in `storage`. This needs reflection, because Ratis has no hook for it.
+  @SuppressWarnings("unchecked")
   static void guard(
       RaftStorage storage,
       VoteFile file,
@@ -53,24 +52,8 @@ final class VoteStore implements RaftStorageMetadataFile {
       Consumer<IOException> failed)
       throws IOException {
     VoteStore store = new VoteStore(file, storage.getMetadataFile().getMetadata(), saved, failed);
-    replace(storage, _ -> store);
-  }
-
-  @SuppressWarnings("unchecked")
-  private static void replace(
-      RaftStorage storage, UnaryOperator<RaftStorageMetadataFile> replacement) {
-    try {
-      Object holder = value(storage, "metaFile");
-      ((AtomicReference<RaftStorageMetadataFile>) value(holder, "ref")).updateAndGet(replacement);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("This version of Ratis keeps its votes in another way", e);
-    }
-  }
-
-  private static Object value(Object of, String name) throws ReflectiveOperationException {
-    Field field = of.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field.get(of);
+    Object holder = RatisInternals.field(storage, "metaFile");
+    ((AtomicReference<RaftStorageMetadataFile>) RatisInternals.field(holder, "ref")).set(store);
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.holdfast.server.call;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.replica.port.MemberChannels;
+import dev.holdfast.replica.port.MemberChannels.State;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
@@ -9,14 +11,11 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// The gRPC channels from this node to all members, including itself. Each member gets one channel
 /// for bulk changes and one for all other calls, because calls on the same connection delay each
@@ -28,21 +27,9 @@ public final class Peers implements AutoCloseable {
   private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(3);
   private static final int METADATA_OCTETS = 32 << 10;
 
-  /// How often an unreachable member is tried again. The interval is short, because a node that
-  /// returns may become leader at once.
-  private static final Duration RETRY_EVERY = Duration.ofMillis(250);
-
-  private static final Executor RETRIES =
-      CompletableFuture.delayedExecutor(RETRY_EVERY.toMillis(), TimeUnit.MILLISECONDS);
-
-  private static final Executor HANDSHAKE_CHECKS =
-      CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
-
-  private final Supplier<Map<String, String>> addresses;
   private final ChannelCredentials credentials;
   private final Map<String, InetSocketAddress> shortcuts;
-  private final Map<String, Peer> byId = new ConcurrentHashMap<>();
-  private boolean closed;
+  private final MemberChannels<ManagedChannel> channels;
 
   /// @param addresses returns the current members' gRPC addresses (`host:port`) by their ids
   /// @param credentials how this node and the other members authenticate each other
@@ -52,30 +39,10 @@ public final class Peers implements AutoCloseable {
       ChannelCredentials credentials,
       Map<String, InetSocketAddress> shortcuts) {
     this.shortcuts = shortcuts;
-    this.addresses = addresses;
     this.credentials = credentials;
-    updateMembers();
-  }
-
-  private record Peer(String address, ManagedChannel bulk, ManagedChannel other) {
-    Stream<ManagedChannel> channels() {
-      return Stream.of(bulk, other);
-    }
-  }
-
-  /// Connects to new members and closes the channels of removed ones.
-  private synchronized void updateMembers() {
-    Map<String, String> members = addresses.get();
-    byId.forEach((id, peer) -> {
-      if (!peer.address().equals(members.get(id))) {
-        byId.remove(id);
-        peer.channels().forEach(ManagedChannel::shutdown);
-      }
-    });
-    if (!closed) {
-      members.forEach((id, address) ->
-          byId.computeIfAbsent(id, _ -> new Peer(address, connect(address), connect(address))));
-    }
+    this.channels =
+        new MemberChannels<>(
+            new ApiGrpc(), addresses, address -> List.of(connect(address), connect(address)));
   }
 
   private ManagedChannel connect(String address) {
@@ -84,69 +51,61 @@ public final class Peers implements AutoCloseable {
             ? NettyChannelBuilder.forAddress(shortcuts.get(address), credentials)
                 .overrideAuthority(address)
             : NettyChannelBuilder.forTarget(address, credentials);
-    ManagedChannel channel =
-        builder
-            .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())
-            .keepAliveTime(KEEP_ALIVE.toNanos(), TimeUnit.NANOSECONDS)
-            .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
-            .maxInboundMessageSize(Limits.INBOUND_OCTETS)
-            .maxInboundMetadataSize(METADATA_OCTETS)
-            .disableRetry()
-            .build();
-    keepConnected(channel);
-    limitHandshakes(channel);
-    return channel;
-  }
-
-  /// gRPC waits without a limit for the handshake of a machine that accepted a connection and then
-  /// lost power. So a channel that is not ready at a check connects anew.
-  private static void limitHandshakes(ManagedChannel channel) {
-    HANDSHAKE_CHECKS.execute(() -> {
-      if (!channel.isShutdown()) {
-        if (channel.getState(false) != ConnectivityState.READY) {
-          channel.enterIdle();
-        }
-        limitHandshakes(channel);
-      }
-    });
-  }
-
-  /// Reconnects at a fixed interval. gRPC's own backoff would grow longer and longer, and fail all
-  /// calls in the meantime. Each retry also checks whether the member was removed.
-  private void keepConnected(ManagedChannel channel) {
-    ConnectivityState state = channel.getState(true);
-    switch (state) {
-      case TRANSIENT_FAILURE -> {
-        channel.resetConnectBackoff();
-        RETRIES.execute(() -> {
-          keepConnected(channel);
-          updateMembers();
-        });
-      }
-      case IDLE, CONNECTING, READY ->
-          channel.notifyWhenStateChanged(state, () -> keepConnected(channel));
-      case SHUTDOWN -> {
-        // The member was removed, or this node is stopping.
-      }
-    }
+    return builder
+        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())
+        .keepAliveTime(KEEP_ALIVE.toNanos(), TimeUnit.NANOSECONDS)
+        .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+        .maxInboundMessageSize(Limits.INBOUND_OCTETS)
+        .maxInboundMetadataSize(METADATA_OCTETS)
+        .disableRetry()
+        .build();
   }
 
   /// The channel to a node for calls of `lane`, if it is a member.
   public Optional<Channel> channelTo(String id, Lane lane) {
-    if (!byId.containsKey(id)) {
-      updateMembers();
-    }
-    return Optional.ofNullable(byId.get(id))
-        .map(peer ->
+    return channels
+        .to(id)
+        .map(both ->
             switch (lane) {
-              case FAST, REPORTS, READS -> peer.other();
-              case BULK -> peer.bulk();
+              case BULK -> both.getFirst();
+              case FAST, REPORTS, READS -> both.getLast();
             });
   }
 
   @Override
-  public synchronized void close() {
-    closed = true;
-    byId.values().stream().flatMap(Peer::channels).forEach(ManagedChannel::shutdownNow);
+  public void close() {
+    channels.close();
+  }
+
+  private static final class ApiGrpc implements MemberChannels.Library<ManagedChannel> {
+    @Override
+    public State state(ManagedChannel channel, boolean connect) {
+      return State.valueOf(channel.getState(connect).name());
+    }
+
+    @Override
+    public void notifyWhenStateChanged(ManagedChannel channel, State from, Runnable callback) {
+      channel.notifyWhenStateChanged(ConnectivityState.valueOf(from.name()), callback);
+    }
+
+    @Override
+    public void resetConnectBackoff(ManagedChannel channel) {
+      channel.resetConnectBackoff();
+    }
+
+    @Override
+    public void enterIdle(ManagedChannel channel) {
+      channel.enterIdle();
+    }
+
+    @Override
+    public void shutdown(ManagedChannel channel) {
+      channel.shutdown();
+    }
+
+    @Override
+    public void shutdownNow(ManagedChannel channel) {
+      channel.shutdownNow();
+    }
   }
 }
