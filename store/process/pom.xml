@@ -12,5 +12,5 @@
   <artifactId>holdfast-process</artifactId>
 
   <name>Holdfast store/process</name>
-  <description>Starts, watches and stops other programs.</description>
+  <description>Starts, watches and stops other programs, and deletes trees of files.</description>
 </project>

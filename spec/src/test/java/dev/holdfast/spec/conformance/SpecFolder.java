@@ -1,5 +1,6 @@
 package dev.holdfast.spec.conformance;
 
+import dev.holdfast.file.FileTrees;
 import dev.holdfast.spec.Resources;
 import java.io.File;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.Tool;
 import util.FilenameToStream;
@@ -93,11 +93,8 @@ final class SpecFolder implements FilenameToStream, AutoCloseable {
 
   @Override
   public void close() {
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.toList()) {
-        Files.delete(file);
-      }
-      Files.delete(folder);
+    try {
+      FileTrees.delete(folder);
     } catch (IOException e) {
       throw new UncheckedIOException("removing " + folder, e);
     }

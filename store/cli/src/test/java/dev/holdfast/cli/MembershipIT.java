@@ -6,14 +6,13 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.file.FileTrees;
 import dev.holdfast.testing.TestSize;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,7 +50,7 @@ class MembershipIT {
 
         NodeProcess lost = cluster.nodes().getLast();
         lost.kill();
-        delete(lost.dataFolder());
+        FileTrees.delete(lost.dataFolder());
         assertRefusesToStart(lost);
         replace(cluster, lost);
         load.awaitMore();
@@ -170,14 +169,6 @@ class MembershipIT {
   private static Cli ask(Cluster cluster, String... arguments) {
     String servers = String.join(",", cluster.grpcAddresses());
     return Cli.run(Cli.with(arguments, "--server", servers, "--timeout", "60s"));
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 
   /// Several callers, each of which sends one write after the other through the client.

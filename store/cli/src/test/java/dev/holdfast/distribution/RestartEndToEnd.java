@@ -2,12 +2,12 @@ package dev.holdfast.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.file.FileTrees;
 import dev.holdfast.spec.trace.ChangedTrace;
 import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -70,12 +70,8 @@ class RestartEndToEnd {
 
   private void somebodyDeletesTheLogs() throws IOException {
     Path logs = terminal.data().resolve("logs");
-    try (Stream<Path> files = Files.list(logs)) {
-      for (Path file : files.toList()) {
-        Files.delete(file);
-      }
-    }
-    Files.delete(logs);
+    assertThat(logs).isDirectory();
+    FileTrees.delete(logs);
   }
 
   private void theOthersStartWithoutANodeThatLostItsData() throws Exception {

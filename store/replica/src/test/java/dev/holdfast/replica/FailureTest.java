@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.file.FileTrees;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;
@@ -178,7 +179,7 @@ class FailureTest {
     cluster = Cluster.start(folder, Cluster.LARGE);
     cluster.leader();
 
-    Folders.delete(cluster.folder("n1"));
+    FileTrees.delete(cluster.folder("n1"));
 
     String gone = "n1: its data folder %s is gone: it was deleted".formatted(cluster.folder("n1"));
     awaitHalt(gone);

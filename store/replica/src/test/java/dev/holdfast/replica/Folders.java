@@ -11,16 +11,6 @@ final class Folders {
 
   private Folders() {}
 
-  static void delete(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
-  }
-
   /// Copies the marks of the applied and the synced entry first. In the copy of a running node they
   /// would otherwise name an entry that the copy of the log lacks.
   static void copy(Path from, Path to) throws IOException {

@@ -3,6 +3,7 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.file.FileTrees;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.codec.EncodedRequest;
@@ -43,7 +44,7 @@ final class FormatWriter {
 
   /// Replaces the files in `target`.
   static void write(Path target) throws IOException {
-    Folders.delete(target);
+    FileTrees.delete(target);
     Path node = target.resolve("n1");
     ReplicaConfig config =
         ReplicaConfig.of("kept", "n1", Map.of("n1", ADDRESS), node)

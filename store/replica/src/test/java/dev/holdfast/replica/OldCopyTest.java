@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.file.FileTrees;
 import dev.holdfast.replica.clock.MemberClocks;
 import dev.holdfast.replica.status.MemberStatusClient;
 import dev.holdfast.replica.storage.KnownNodeIds;
@@ -80,7 +81,7 @@ class OldCopyTest {
         .hasMessageContaining("it holds start 2 ")
         .hasMessageContaining(" has seen start 2 ");
 
-    Folders.delete(cluster.folder(node));
+    FileTrees.delete(cluster.folder(node));
     Folders.copy(folder.resolve("newest"), cluster.folder(node));
     cluster.start(node);
     assertThat(cluster.hashes()).hasSize(1);
@@ -153,7 +154,7 @@ class OldCopyTest {
   }
 
   private void putBack() throws IOException {
-    Folders.delete(cluster.folder(node));
+    FileTrees.delete(cluster.folder(node));
     Folders.copy(folder.resolve("copy"), cluster.folder(node));
   }
 }

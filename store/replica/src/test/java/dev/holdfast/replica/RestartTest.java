@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.file.FileTrees;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.codec.StateHash;
@@ -215,7 +216,7 @@ class RestartTest {
     String leader = cluster.leader();
     cluster.stop(lost);
     cluster.stop(leader);
-    deleteAll(cluster.folder(lost));
+    FileTrees.delete(cluster.folder(lost));
     Folders.copy(cluster.folder(leader), cluster.folder(lost));
 
     assertThatThrownBy(() -> cluster.start(lost))
@@ -236,7 +237,7 @@ class RestartTest {
     String lost = cluster.followers().getFirst();
     await().atMost(TestTimeouts.WAIT).until(() -> isKnownToAllOthers(lost));
     cluster.stop(lost);
-    deleteAll(cluster.folder(lost));
+    FileTrees.delete(cluster.folder(lost));
 
     assertThatThrownBy(() -> cluster.start(lost))
         .isInstanceOf(StorageException.class)
@@ -257,14 +258,6 @@ class RestartTest {
       }
     }
     return true;
-  }
-
-  private static void deleteAll(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 
   private void write(int from, int to) {

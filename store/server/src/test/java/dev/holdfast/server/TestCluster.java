@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.file.FileTrees;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
 /// Real nodes in the test's JVM, with Raft, ports and data folders. Other modules get this class
@@ -196,10 +195,8 @@ public final class TestCluster implements AutoCloseable {
   @Override
   public void close() {
     atOnce(all(), this::stop);
-    try (Stream<Path> contents = Files.walk(folder)) {
-      for (Path file : contents.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    try {
+      FileTrees.delete(folder);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -4,6 +4,7 @@ import dev.holdfast.cli.console.AtomicFile;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.running.DataFolder;
 import dev.holdfast.dns.signer.ClusterSecret;
+import dev.holdfast.file.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -42,14 +43,8 @@ final class DataFolderSetup {
   /// Deletes everything `up` has kept in the folder, if it has made it.
   void deleteAll() throws IOException {
     if (Marker.read(folder).isPresent()) {
-      Files.walkFileTree(folder.path(), new Deletion(folder.path(), folder.lock()));
+      FileTrees.deleteExcept(folder.path(), folder.lock());
     }
-  }
-
-  /// Deletes what is in a folder, and the folder.
-  static void deleteAll(Path temporary) throws IOException {
-    Files.walkFileTree(temporary, new Deletion(temporary, temporary));
-    Files.delete(temporary);
   }
 
   /// The base port: the requested one, else that of the existing data folder.

@@ -17,6 +17,7 @@ import dev.holdfast.cli.running.LocalCertificates;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.file.FileTrees;
 import dev.holdfast.process.Program;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
@@ -59,7 +60,7 @@ public final class WarmUpRun {
       runNodeHere(folder.resolve("here"));
       recordNodes(folder.resolve("apart"), load);
     } finally {
-      DataFolderSetup.deleteAll(folder);
+      FileTrees.delete(folder);
     }
   }
 

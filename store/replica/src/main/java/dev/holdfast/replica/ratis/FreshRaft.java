@@ -1,5 +1,6 @@
 package dev.holdfast.replica.ratis;
 
+import dev.holdfast.file.FileTrees;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.storage.FileSync;
@@ -48,7 +49,7 @@ public final class FreshRaft {
     FileSync.createDirectories(folder);
     if (isUnfinished(folder)) {
       for (Path file : files(folder)) {
-        delete(file);
+        FileTrees.delete(file);
       }
     } else if (!files(folder).isEmpty()) {
       throw new StorageException(
@@ -110,13 +111,5 @@ public final class FreshRaft {
       made.markInitialised();
     }
     FileSync.directory(part);
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 }
