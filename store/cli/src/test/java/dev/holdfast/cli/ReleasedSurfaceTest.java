@@ -10,6 +10,7 @@ import dev.holdfast.server.config.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,16 +22,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: whatever was written against a release keeps working.
 ///
-/// The folder `released` has the surface of each commit in `.ci/releases`, and these files never
-/// change. With `-Dgolden.rewrite=true`, this test writes the present surface for a commit that has
-/// no folder yet.
+/// The folder `released` has the union of the surfaces of all releases, which `releases.txt` lists.
+/// The exception is `demands.txt`: it has what a command has required in every release that had the
+/// command. With `-Dgolden.rewrite=true`, this test adds the present surface if `.ci/releases` has
+/// a new commit.
 class ReleasedSurfaceTest {
 
   private static final Path TREE = Path.of("../..");
   private static final Path RELEASED = Path.of("src/test/resources/dev/holdfast/cli/released");
 
   private static Map<String, SortedSet<String>> today;
-  private static List<Path> releases;
+  private static List<String> releases;
 
   @TempDir Path folder;
 
@@ -45,32 +47,52 @@ class ReleasedSurfaceTest {
             "configuration.txt", Surface.configuration(),
             "metrics.txt", Surface.metrics(TREE.resolve("docs/reference/metrics.md")),
             "variables.txt", Surface.variables(TREE));
-    releases =
-        Files.readAllLines(TREE.resolve(".ci/releases")).stream()
-            .map(commit -> RELEASED.resolve(commit.substring(0, 8)))
-            .toList();
-    Path last = releases.getLast();
-    if (Boolean.getBoolean("golden.rewrite") && Files.notExists(last)) {
-      Files.createDirectory(last);
-      for (var file : today.entrySet()) {
-        Files.write(last.resolve(file.getKey()), file.getValue());
-      }
+    releases = Files.readAllLines(TREE.resolve(".ci/releases"));
+    if (Boolean.getBoolean("golden.rewrite")
+        && !released("releases.txt").contains(releases.getLast())) {
+      addRelease(releases.getLast());
     }
   }
 
-  /// The lines of `file` in all releases.
-  private static SortedSet<String> released(String file) throws IOException {
-    SortedSet<String> lines = new TreeSet<>();
-    for (Path release : releases) {
-      List<String> own = Files.readAllLines(release.resolve(file));
-      assertThat(own).as("%s of %s", file, release).isNotEmpty();
-      lines.addAll(own);
+  /// Removes no released line and accepts no new demand, so that it cannot hide a failure.
+  private static void addRelease(String commit) throws IOException {
+    List<String> forbidden = newDemandsOfReleasedCommands();
+    for (var file : today.entrySet()) {
+      SortedSet<String> lines = new TreeSet<>(file.getValue());
+      if (file.getKey().equals("demands.txt")) {
+        forbidden.forEach(lines::remove);
+      } else {
+        lines.addAll(released(file.getKey()));
+      }
+      Files.write(RELEASED.resolve(file.getKey()), lines);
     }
+    Files.write(RELEASED.resolve("releases.txt"), List.of(commit), StandardOpenOption.APPEND);
+  }
+
+  private static List<String> released(String file) throws IOException {
+    List<String> lines = Files.readAllLines(RELEASED.resolve(file));
+    assertThat(lines).as(file).isNotEmpty();
     return lines;
+  }
+
+  private static List<String> newDemandsOfReleasedCommands() throws IOException {
+    List<String> commands = released("commands.txt");
+    List<String> demands = released("demands.txt");
+    return today.get("demands.txt").stream()
+        .filter(line -> commands.contains(line.substring(0, line.indexOf(": "))))
+        .filter(line -> !demands.contains(line))
+        .toList();
   }
 
   private static void keeps(String file) throws IOException {
     assertThat(released(file)).filteredOn(line -> !today.get(file).contains(line)).isEmpty();
+  }
+
+  @Test
+  void unionContainsEveryRelease() throws IOException {
+    assertThat(released("releases.txt"))
+        .as("after a release, run this test with -Dgolden.rewrite=true")
+        .isEqualTo(releases);
   }
 
   @Test
@@ -90,13 +112,7 @@ class ReleasedSurfaceTest {
 
   @Test
   void releasedCommandsRequireNoNewOptions() throws IOException {
-    for (Path release : releases) {
-      List<String> known = Files.readAllLines(release.resolve("commands.txt"));
-      assertThat(today.get("demands.txt"))
-          .as("what the commands of %s require", release)
-          .filteredOn(line -> known.contains(line.substring(0, line.indexOf(": "))))
-          .isSubsetOf(Files.readAllLines(release.resolve("demands.txt")));
-    }
+    assertThat(newDemandsOfReleasedCommands()).isEmpty();
   }
 
   @Test
