@@ -7,20 +7,18 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.holdfast.process.JavaCommand;
 import dev.holdfast.process.Program;
+import dev.holdfast.testing.SelfSignedCertificate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,8 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Goal: the download of Maven uses the same proxy and password as curl in the same environment.
 @Tag("thorough")
 class FetchMavenIT {
-
-  private static final String STORE_PASSWORD = "for-this-test";
 
   @TempDir static Path folder;
   private static byte[] archive;
@@ -53,7 +49,8 @@ class FetchMavenIT {
     }
     archive = bytes.toByteArray();
     mirror = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    mirror.setHttpsConfigurator(new HttpsConfigurator(tls()));
+    var certificate = SelfSignedCertificate.create(folder, "repo.mirror.test", "ip:127.0.0.1");
+    mirror.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
     mirror.createContext("/", FetchMavenIT::serve);
     mirror.start();
     proxy = new TunnelProxy(mirror.getAddress().getPort());
@@ -127,8 +124,8 @@ class FetchMavenIT {
         JavaCommand.tool("java"),
         "-XX:TieredStopAtLevel=1",
         "-Djdk.net.hosts.file=hosts",
-        "-Djavax.net.ssl.trustStore=keys.p12",
-        "-Djavax.net.ssl.trustStorePassword=" + STORE_PASSWORD,
+        "-Djavax.net.ssl.trustStore=" + SelfSignedCertificate.FILE,
+        "-Djavax.net.ssl.trustStorePassword=" + SelfSignedCertificate.PASSWORD,
         "--class-path=.",
         "FetchMaven",
         url(host),
@@ -166,29 +163,5 @@ class FetchMavenIT {
         exchange.getResponseBody().write(archive);
       }
     }
-  }
-
-  private static SSLContext tls() throws Exception {
-    Program.of(
-            JavaCommand.tool("keytool"),
-            "-genkeypair",
-            "-keyalg",
-            "EC",
-            "-dname",
-            "CN=mirror",
-            "-ext",
-            "san=dns:repo.mirror.test,ip:127.0.0.1",
-            "-keystore",
-            "keys.p12",
-            "-storepass",
-            STORE_PASSWORD)
-        .in(folder)
-        .output();
-    char[] password = STORE_PASSWORD.toCharArray();
-    var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(KeyStore.getInstance(folder.resolve("keys.p12").toFile(), password), password);
-    var context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), null, null);
-    return context;
   }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.agents.health;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.testing.SelfSignedCertificate;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
@@ -76,7 +77,7 @@ class GrpcProbeTest {
 
   @Test
   void needsValidCertificateForHostWithTls(@TempDir Path folder) throws Exception {
-    TestCertificate certificate = TestCertificate.create(folder);
+    SelfSignedCertificate certificate = SelfSignedCertificate.create(folder, "www.example");
     Probe trusting =
         new Probe(
             SSLSocketFactory::getDefault,

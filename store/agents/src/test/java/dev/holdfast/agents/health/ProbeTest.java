@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.holdfast.testing.SelfSignedCertificate;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
@@ -104,7 +105,7 @@ class ProbeTest {
 
   @Test
   void needsValidCertificateForHostWithHttps(@TempDir Path folder) throws Exception {
-    SSLContext context = TestCertificate.create(folder).context();
+    SSLContext context = SelfSignedCertificate.create(folder, "www.example").context();
     HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(context));
     server.createContext(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.holdfast.testing.SelfSignedCertificate;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
@@ -34,12 +35,12 @@ class TrustedAuthoritiesTest {
 
   @TempDir Path folder;
 
-  private TestCertificate certificate;
+  private SelfSignedCertificate certificate;
   private Path file;
 
   @BeforeEach
   void start() throws Exception {
-    certificate = TestCertificate.create(folder);
+    certificate = SelfSignedCertificate.create(folder, "www.example");
     byte[] authority =
         ((X509TrustManager) certificate.trusted()[0]).getAcceptedIssuers()[0].getEncoded();
     file =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
+import dev.holdfast.testing.SelfSignedCertificate;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
@@ -34,9 +35,12 @@ class UnderscoreHostTest {
 
   @BeforeEach
   void createCertificate() throws Exception {
-    TestCertificate certificate = TestCertificate.create(folder);
+    SelfSignedCertificate certificate =
+        SelfSignedCertificate.create(folder, "www.example", "dns:*.apps.example");
     probe = new Probe(certificate.context()::getSocketFactory, TlsChannelCredentials::create);
-    String command = "pkcs12 -nodes -in keys.p12 -passin pass:changeit -out keys.pem";
+    String command =
+        "pkcs12 -nodes -in %s -passin pass:%s -out keys.pem"
+            .formatted(SelfSignedCertificate.FILE, SelfSignedCertificate.PASSWORD);
     openssl(command).output();
   }
 

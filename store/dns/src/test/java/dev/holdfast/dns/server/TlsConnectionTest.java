@@ -10,29 +10,23 @@ import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.server.DnsClient.Connection;
 import dev.holdfast.dns.update.UpdateText;
 import dev.holdfast.dns.zonefile.TestZones;
-import dev.holdfast.process.JavaCommand;
-import dev.holdfast.process.Program;
+import dev.holdfast.testing.SelfSignedCertificate;
 import dev.holdfast.zone.Zones;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +40,6 @@ class TlsConnectionTest {
 
   private static final Duration LONG = Duration.ofMinutes(5);
   private static final Duration SHORT = Duration.ofMillis(500);
-  private static final char[] PASSWORD = "changeit".toCharArray();
 
   private static final Zones ZONES =
       TestZones.of(
@@ -68,34 +61,7 @@ class TlsConnectionTest {
   /// A context that shows, and trusts, one certificate of its own making.
   @BeforeAll
   static void makeCertificate() throws IOException, InterruptedException, GeneralSecurityException {
-    Path file = folder.resolve("front.p12");
-    Program.of(
-            JavaCommand.tool("keytool"),
-            "-genkeypair",
-            "-keyalg",
-            "EC",
-            "-dname",
-            "CN=front",
-            "-alias",
-            "front",
-            "-storetype",
-            "PKCS12",
-            "-storepass",
-            new String(PASSWORD),
-            "-keystore",
-            file.toString())
-        .output();
-    KeyStore keys = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(file)) {
-      keys.load(in, PASSWORD);
-    }
-    KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    own.init(keys, PASSWORD);
-    TrustManagerFactory trusted =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trusted.init(keys);
-    context = SSLContext.getInstance("TLS");
-    context.init(own.getKeyManagers(), trusted.getTrustManagers(), null);
+    context = SelfSignedCertificate.create(folder, "front").context();
   }
 
   private DnsServer start(Duration idleTimeout) {
