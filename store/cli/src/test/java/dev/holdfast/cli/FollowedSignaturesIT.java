@@ -88,8 +88,9 @@ class FollowedSignaturesIT {
             new ZoneHistory(1, _ -> false),
             Signer.withoutSecret());
     return DnsServer.start(
-        DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .withTransfers(responder),
+        DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .transfers(responder)
+            .build(),
         zones::get,
         AnswerPolicy.ALWAYS,
         DnsServerListener.NONE);

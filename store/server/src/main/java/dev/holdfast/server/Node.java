@@ -384,15 +384,14 @@ public final class Node implements AutoCloseable {
     TsigKeys keys = nodeKeys::tsigKey;
     DnsLimits limits = config.dns().limits();
     return DnsServer.start(
-        DnsServerOptions.on(addresses.dns().toArray(InetSocketAddress[]::new))
-            .withLateAddresses(!config.listen().dns().isEmpty())
-            .withThreads(config.dns().threads())
-            .withConnections(shares.dns())
-            .withResponses(
-                new ResponseOptions(Optional.of(config.node()), limits.cookies(), places))
-            .withRateLimit(rateLimit)
-            .withUpdates(updates)
-            .withTransfers(
+        DnsServerOptions.builder(addresses.dns().toArray(InetSocketAddress[]::new))
+            .addressesMayComeLater(!config.listen().dns().isEmpty())
+            .threads(config.dns().threads())
+            .connections(shares.dns())
+            .responses(new ResponseOptions(Optional.of(config.node()), limits.cookies(), places))
+            .rateLimit(rateLimit)
+            .updates(updates)
+            .transfers(
                 new TransferResponder(
                     new TsigVerifier(keys),
                     readiness::answersDns,
@@ -402,8 +401,9 @@ public final class Node implements AutoCloseable {
                         new CatchUp(services::upToDate, replica::durable)),
                     history,
                     nodeKeys.signer()))
-            .withProxies(config.dns().clients().proxies())
-            .withTls(tls),
+            .proxies(config.dns().clients().proxies())
+            .tls(tls)
+            .build(),
         views,
         readiness::answersDns,
         keys,

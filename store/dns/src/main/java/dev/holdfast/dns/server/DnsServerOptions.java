@@ -40,144 +40,88 @@ public record DnsServerOptions(
 
   /// Listens on `addresses` with one thread and the standard limits.
   public static DnsServerOptions on(InetSocketAddress... addresses) {
-    return new DnsServerOptions(
-        List.of(addresses),
-        1,
-        ConnectionLimits.STANDARD,
-        ResponseOptions.standard(),
-        RateLimit.none(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        List.of());
+    return builder(addresses).build();
   }
 
-  public DnsServerOptions withThreads(int threads) {
-    return new DnsServerOptions(
-        addresses,
-        threads,
-        connections,
-        responses,
-        rateLimit,
-        updates,
-        transfers,
-        tls,
-        addressesMayComeLater,
-        proxies);
+  /// Starts from the options of [#on].
+  public static Builder builder(InetSocketAddress... addresses) {
+    return new Builder(List.of(addresses));
   }
 
-  public DnsServerOptions withConnections(ConnectionLimits connections) {
-    return new DnsServerOptions(
-        addresses,
-        threads,
-        connections,
-        responses,
-        rateLimit,
-        updates,
-        transfers,
-        tls,
-        addressesMayComeLater,
-        proxies);
-  }
+  /// Collects the options that differ from the standard ones.
+  public static final class Builder {
+    private final List<InetSocketAddress> addresses;
+    private int threads = 1;
+    private ConnectionLimits connections = ConnectionLimits.STANDARD;
+    private ResponseOptions responses = ResponseOptions.standard();
+    private RateLimit rateLimit = RateLimit.none();
+    private Optional<UpdateHandler> updates = Optional.empty();
+    private Optional<TransferResponder> transfers = Optional.empty();
+    private Optional<DnsServerTls> tls = Optional.empty();
+    private boolean addressesMayComeLater;
+    private List<Network> proxies = List.of();
 
-  public DnsServerOptions withResponses(ResponseOptions responses) {
-    return new DnsServerOptions(
-        addresses,
-        threads,
-        connections,
-        responses,
-        rateLimit,
-        updates,
-        transfers,
-        tls,
-        addressesMayComeLater,
-        proxies);
-  }
+    private Builder(List<InetSocketAddress> addresses) {
+      this.addresses = addresses;
+    }
 
-  public DnsServerOptions withRateLimit(RateLimit rateLimit) {
-    return new DnsServerOptions(
-        addresses,
-        threads,
-        connections,
-        responses,
-        rateLimit,
-        updates,
-        transfers,
-        tls,
-        addressesMayComeLater,
-        proxies);
-  }
+    public Builder threads(int threads) {
+      this.threads = threads;
+      return this;
+    }
 
-  public DnsServerOptions withUpdates(UpdateHandler handler) {
-    Optional<UpdateHandler> updates = Optional.of(handler);
-    return new DnsServerOptions(
-        addresses,
-        threads,
-        connections,
-        responses,
-        rateLimit,
-        updates,
-        transfers,
-        tls,
-        addressesMayComeLater,
-        proxies);
-  }
+    public Builder connections(ConnectionLimits connections) {
+      this.connections = connections;
+      return this;
+    }
 
-  public DnsServerOptions withTransfers(TransferResponder responder) {
-    Optional<TransferResponder> transfers = Optional.of(responder);
-    return new DnsServerOptions(
-        addresses,
-        threads,
-        connections,
-        responses,
-        rateLimit,
-        updates,
-        transfers,
-        tls,
-        addressesMayComeLater,
-        proxies);
-  }
+    public Builder responses(ResponseOptions responses) {
+      this.responses = responses;
+      return this;
+    }
 
-  public DnsServerOptions withTls(Optional<DnsServerTls> tls) {
-    return new DnsServerOptions(
-        addresses,
-        threads,
-        connections,
-        responses,
-        rateLimit,
-        updates,
-        transfers,
-        tls,
-        addressesMayComeLater,
-        proxies);
-  }
+    public Builder rateLimit(RateLimit rateLimit) {
+      this.rateLimit = rateLimit;
+      return this;
+    }
 
-  public DnsServerOptions withProxies(List<Network> proxies) {
-    return new DnsServerOptions(
-        addresses,
-        threads,
-        connections,
-        responses,
-        rateLimit,
-        updates,
-        transfers,
-        tls,
-        addressesMayComeLater,
-        proxies);
-  }
+    public Builder updates(UpdateHandler updates) {
+      this.updates = Optional.of(updates);
+      return this;
+    }
 
-  public DnsServerOptions withLateAddresses(boolean mayComeLater) {
-    return new DnsServerOptions(
-        addresses,
-        threads,
-        connections,
-        responses,
-        rateLimit,
-        updates,
-        transfers,
-        tls,
-        mayComeLater,
-        proxies);
+    public Builder transfers(TransferResponder transfers) {
+      this.transfers = Optional.of(transfers);
+      return this;
+    }
+
+    public Builder tls(Optional<DnsServerTls> tls) {
+      this.tls = tls;
+      return this;
+    }
+
+    public Builder addressesMayComeLater(boolean addressesMayComeLater) {
+      this.addressesMayComeLater = addressesMayComeLater;
+      return this;
+    }
+
+    public Builder proxies(List<Network> proxies) {
+      this.proxies = proxies;
+      return this;
+    }
+
+    public DnsServerOptions build() {
+      return new DnsServerOptions(
+          addresses,
+          threads,
+          connections,
+          responses,
+          rateLimit,
+          updates,
+          transfers,
+          tls,
+          addressesMayComeLater,
+          proxies);
+    }
   }
 }

@@ -144,12 +144,13 @@ class ClientSubnetPeersIT {
                 Varied.set(RecordType.A, "192.0.2.0", rules.toArray(String[]::new))));
     holdfast =
         DnsServer.start(
-            DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .withResponses(
+            DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .responses(
                     new ResponseOptions(
                         Optional.empty(),
                         ServerCookies.random(),
-                        PlaceFile.of(Optional.of(places)))),
+                        PlaceFile.of(Optional.of(places))))
+                .build(),
             () -> zones,
             () -> queries.incrementAndGet() > 0,
             DnsServerListener.NONE);

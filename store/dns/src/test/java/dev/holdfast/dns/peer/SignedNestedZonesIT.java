@@ -253,8 +253,9 @@ class SignedNestedZonesIT {
     try (ZoneFileServer peer = ZoneFileServer.start(kind, folder, files, List.of());
         DnsServer front =
             DnsServer.start(
-                DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                    .withTransfers(transfers),
+                DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .transfers(transfers)
+                    .build(),
                 () -> zones,
                 AnswerPolicy.ALWAYS,
                 DnsServerListener.NONE)) {

@@ -37,8 +37,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ConnectionFuzzTest {
 
   private static final DnsServerOptions OPTIONS =
-      DnsServerOptions.on(new InetSocketAddress(0))
-          .withConnections(new ConnectionLimits(1, 1, Duration.ofMinutes(1)));
+      DnsServerOptions.builder(new InetSocketAddress(0))
+          .connections(new ConnectionLimits(1, 1, Duration.ofMinutes(1)))
+          .build();
 
   private static final Zones ZONES =
       TestZones.of(

@@ -154,12 +154,13 @@ class ConnectionTest {
     CompletableFuture<Reply.Message> response = new CompletableFuture<>();
     AtomicLong received = new AtomicLong();
     DnsServerOptions options =
-        DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0))
-            .withConnections(new ConnectionLimits(512, 512, SHORT))
-            .withUpdates((_, _) -> {
+        DnsServerOptions.builder(new InetSocketAddress("127.0.0.1", 0))
+            .connections(new ConnectionLimits(512, 512, SHORT))
+            .updates((_, _) -> {
               received.incrementAndGet();
               return response;
-            });
+            })
+            .build();
     try (DnsServer front = DnsServer.start(options, () -> ZONES, AnswerPolicy.ALWAYS, counts)) {
       // A pause of the machine can close a connection before its update is sent.
       for (int attempt = 0; attempt < 10 && !response.isDone(); attempt++) {
@@ -312,8 +313,10 @@ class ConnectionTest {
 
   private DnsServer start(int maxConnections, int maxPerClient, Duration idleTimeout) {
     return DnsServer.start(
-        DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0), new InetSocketAddress("::1", 0))
-            .withConnections(new ConnectionLimits(maxConnections, maxPerClient, idleTimeout)),
+        DnsServerOptions.builder(
+                new InetSocketAddress("127.0.0.1", 0), new InetSocketAddress("::1", 0))
+            .connections(new ConnectionLimits(maxConnections, maxPerClient, idleTimeout))
+            .build(),
         () -> ZONES,
         AnswerPolicy.ALWAYS,
         counts);

@@ -74,7 +74,8 @@ class DnsServerTest {
   @ParameterizedTest
   @MethodSource("dev.holdfast.dns.server.SocketKind#available")
   void severalThreadsShareTheQueriesOfOnePort(SocketKind sockets) throws IOException {
-    try (DnsServer front = start(options().withThreads(4), sockets)) {
+    try (DnsServer front =
+        start(DnsServerOptions.builder(loopback("127.0.0.1")).threads(4).build(), sockets)) {
       for (int i = 0; i < 200; i++) {
         assertThat(
                 addressIn(DnsClient.overUdp(front.addresses().getFirst(), query("www.example. A"))))

@@ -51,8 +51,9 @@ class LateResponseTest {
   @MethodSource("dev.holdfast.dns.server.SocketKind#available")
   void answersOtherRequestsWhileAnUpdateIsCarriedOut(SocketKind sockets) throws Exception {
     DnsServerOptions options =
-        DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .withUpdates(this::late);
+        DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .updates(this::late)
+            .build();
     Message update = UpdateText.message("example.", "add www.example. 60 A 192.0.2.1");
     try (DnsServer server =
         DnsServer.start(
@@ -91,11 +92,12 @@ class LateResponseTest {
     CompletableFuture<byte[]> received = new CompletableFuture<>();
     otherAnswer.complete(null);
     DnsServerOptions options =
-        DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .withUpdates((request, client) -> {
+        DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .updates((request, client) -> {
               received.complete(request);
               return late(update.toWire(), client);
-            });
+            })
+            .build();
 
     try (DnsServer server =
         DnsServer.start(
@@ -115,9 +117,9 @@ class LateResponseTest {
   @Test
   void countsAFailure() throws Exception {
     DnsServerOptions options =
-        DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .withUpdates(
-                (_, _) -> CompletableFuture.failedFuture(new IllegalStateException("bug")));
+        DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .updates((_, _) -> CompletableFuture.failedFuture(new IllegalStateException("bug")))
+            .build();
     try (DnsServer server =
             DnsServer.start(options, () -> Zones.NONE, AnswerPolicy.ALWAYS, counts);
         DnsClient.Connection client = new DnsClient.Connection(server.addresses().getFirst())) {

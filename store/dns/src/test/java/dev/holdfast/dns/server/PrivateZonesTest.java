@@ -98,15 +98,16 @@ class PrivateZonesTest {
 
   private DnsServer start(ZoneViews served, List<Network> proxies) {
     return DnsServer.start(
-        DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0))
-            .withProxies(proxies)
-            .withTransfers(
+        DnsServerOptions.builder(new InetSocketAddress("127.0.0.1", 0))
+            .proxies(proxies)
+            .transfers(
                 new TransferResponder(
                     new TsigVerifier(TsigKeys.NONE),
                     AnswerPolicy.ALWAYS,
                     (_, _, _) -> Optional.empty(),
                     history,
-                    signer)),
+                    signer))
+            .build(),
         served,
         AnswerPolicy.ALWAYS,
         TsigKeys.NONE,

@@ -47,16 +47,16 @@ class ProxyProtocolTest {
                   "10.0.0.0/8 -> 192.0.2.1",
                   "fd00::/8 -> 192.0.2.2",
                   "127.0.0.0/8 -> 192.0.2.3")));
-  private static final DnsServerOptions OPTIONS =
-      DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0))
-          .withConnections(new ConnectionLimits(8, 8, Duration.ofMinutes(5)))
-          .withProxies(Proxied.LOOPBACK);
+  private final DnsServerOptions.Builder options =
+      DnsServerOptions.builder(new InetSocketAddress("127.0.0.1", 0))
+          .connections(new ConnectionLimits(8, 8, Duration.ofMinutes(5)))
+          .proxies(Proxied.LOOPBACK);
 
   private final Message query = Messages.query("www.example. A");
   private final CountingListener counts = new CountingListener();
 
-  private DnsServer start(DnsServerOptions options) {
-    return DnsServer.start(options, () -> ZONES, AnswerPolicy.ALWAYS, counts);
+  private DnsServer start(DnsServerOptions.Builder options) {
+    return DnsServer.start(options.build(), () -> ZONES, AnswerPolicy.ALWAYS, counts);
   }
 
   private static byte[] octets(String hex) {
@@ -71,7 +71,7 @@ class ProxyProtocolTest {
     "S 20 11 000c 0a000001 7f000001 3039 0035, 192.0.2.3"
   })
   void theHeaderSelectsTheVariant(String header, String address) throws IOException {
-    try (DnsServer server = start(OPTIONS);
+    try (DnsServer server = start(options);
         Connection connection = new Connection(server.addresses().getFirst())) {
       byte[] datagram =
           DnsClient.overUdp(
@@ -113,7 +113,7 @@ class ProxyProtocolTest {
         "S 21 00 0000 S 20 00 0000"
       })
   void ignoresRequestsWithoutAValidHeader(String header) throws IOException {
-    try (DnsServer server = start(OPTIONS);
+    try (DnsServer server = start(options);
         Connection connection = new Connection(server.addresses().getFirst());
         DatagramSocket socket = new DatagramSocket()) {
       connection.sendRaw(Proxied.joined(octets(header), Connection.framed(query.toWire())));
@@ -138,7 +138,7 @@ class ProxyProtocolTest {
                 Optional.of((exchange, _) -> clients.add(exchange.client())), Optional.empty());
           }
         };
-    try (DnsServer server = DnsServer.start(OPTIONS, () -> ZONES, AnswerPolicy.ALWAYS, sampling)) {
+    try (DnsServer server = DnsServer.start(options.build(), () -> ZONES, AnswerPolicy.ALWAYS, sampling)) {
       new Proxied(server, "10.0.0.1").overUdp(query);
       new Proxied(server, "fd00::1").overTcp(query);
     }
@@ -152,7 +152,7 @@ class ProxyProtocolTest {
   @Test
   void closesAConnectionThatSendsNoHeader() throws IOException {
     try (DnsServer server =
-            start(OPTIONS.withConnections(new ConnectionLimits(8, 8, Duration.ofMillis(100))));
+            start(options.connections(new ConnectionLimits(8, 8, Duration.ofMillis(100))));
         Connection connection = new Connection(server.addresses().getFirst())) {
       assertThat(connection.isClosedByServer()).isTrue();
     }
@@ -161,7 +161,7 @@ class ProxyProtocolTest {
   @Test
   void limitsTheConnectionsOfEachClientAndNotOfTheProxy() throws IOException {
     try (DnsServer server =
-            start(OPTIONS.withConnections(new ConnectionLimits(8, 1, Duration.ofMinutes(5))));
+            start(options.connections(new ConnectionLimits(8, 1, Duration.ofMinutes(5))));
         Connection first = new Connection(server.addresses().getFirst())) {
       first.sendRaw(Proxied.header("10.0.0.1"));
       first.send(query.toWire());
@@ -175,7 +175,7 @@ class ProxyProtocolTest {
 
   @Test
   void theRateLimitAndCookiesApplyToTheClient() throws IOException {
-    try (DnsServer server = start(OPTIONS.withRateLimit(RateLimit.of(1, 1)))) {
+    try (DnsServer server = start(options.rateLimit(RateLimit.of(1, 1)))) {
       Proxied one = new Proxied(server, "10.0.0.1");
       Message first =
           one.overUdp(Messages.edns("www.example. A", 1232, new CookieOption(new byte[8])));

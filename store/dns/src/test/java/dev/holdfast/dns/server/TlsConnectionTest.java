@@ -67,9 +67,10 @@ class TlsConnectionTest {
   private DnsServer start(Duration idleTimeout) {
     InetSocketAddress anywhere = new InetSocketAddress("127.0.0.1", 0);
     return DnsServer.start(
-        DnsServerOptions.on(anywhere)
-            .withConnections(new ConnectionLimits(512, 512, idleTimeout))
-            .withTls(Optional.of(new DnsServerTls(anywhere, context, _ -> Optional.empty()))),
+        DnsServerOptions.builder(anywhere)
+            .connections(new ConnectionLimits(512, 512, idleTimeout))
+            .tls(Optional.of(new DnsServerTls(anywhere, context, _ -> Optional.empty())))
+            .build(),
         () -> ZONES,
         AnswerPolicy.ALWAYS,
         counts);
@@ -159,11 +160,11 @@ class TlsConnectionTest {
     InetSocketAddress anywhere = new InetSocketAddress("127.0.0.1", 0);
     List<String> clients = new CopyOnWriteArrayList<>();
     DnsServerOptions options =
-        DnsServerOptions.on(anywhere)
-            .withProxies(Proxied.LOOPBACK)
-            .withConnections(new ConnectionLimits(8, 8, LONG))
-            .withTls(Optional.of(new DnsServerTls(anywhere, context, _ -> Optional.of("ns2"))))
-            .withUpdates((request, client) -> {
+        DnsServerOptions.builder(anywhere)
+            .proxies(Proxied.LOOPBACK)
+            .connections(new ConnectionLimits(8, 8, LONG))
+            .tls(Optional.of(new DnsServerTls(anywhere, context, _ -> Optional.of("ns2"))))
+            .updates((request, client) -> {
               clients.add(
                   "%s %s %s"
                       .formatted(
@@ -172,7 +173,8 @@ class TlsConnectionTest {
                           client.caller().get().orElse("nobody")));
               return CompletableFuture.completedFuture(
                   new Reply.Message(request, Rcode.NOERROR, false));
-            });
+            })
+            .build();
     try (DnsServer front = DnsServer.start(options, () -> ZONES, AnswerPolicy.ALWAYS, counts);
         Socket plain = new Socket("127.0.0.1", front.tlsAddress().orElseThrow().getPort());
         Socket tls =

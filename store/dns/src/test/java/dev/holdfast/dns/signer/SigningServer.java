@@ -58,8 +58,9 @@ public final class SigningServer implements AutoCloseable {
             signer);
     server =
         DnsServer.start(
-            DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .withTransfers(transfers),
+            DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .transfers(transfers)
+                .build(),
             ZoneViews.single(() -> zones),
             AnswerPolicy.ALWAYS,
             TsigKeys.NONE,

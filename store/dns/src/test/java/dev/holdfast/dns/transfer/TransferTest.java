@@ -79,8 +79,9 @@ class TransferTest {
           Signer.withoutSecret());
   private final DnsServer server =
       DnsServer.start(
-          DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-              .withTransfers(transfers),
+          DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+              .transfers(transfers)
+              .build(),
           zones::get,
           AnswerPolicy.ALWAYS,
           DnsServerListener.NONE);
