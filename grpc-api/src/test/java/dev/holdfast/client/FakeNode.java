@@ -89,14 +89,6 @@ final class FakeNode implements AutoCloseable {
     return "127.0.0.1:" + port;
   }
 
-  boolean leads() {
-    return cluster.leader() == this;
-  }
-
-  FakeCluster cluster() {
-    return cluster;
-  }
-
   ResponseHeader header() {
     return ResponseHeader.newBuilder()
         .setNodeId(id)

@@ -19,18 +19,6 @@ public record WatchMessage(
     List<Endpoint> endpoints)
     implements Entry {
 
-  /// A message with the contents of its endpoints.
-  public WatchMessage(
-      String session,
-      int stream,
-      Duration at,
-      long revision,
-      boolean current,
-      boolean more,
-      List<Endpoint> endpoints) {
-    this(session, stream, at, revision, current, more, false, endpoints);
-  }
-
   public boolean isBookmark() {
     return endpoints.isEmpty() && !current;
   }

@@ -6,13 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /// A running stand-in for the old protocol: a store, its DNS server, and enactors that apply each
 /// newest plan once.
 public final class LegacySystem implements AutoCloseable {
 
-  private final LegacyDns dns;
   private final LegacyPlanStore shelf = new LegacyPlanStore();
   private final List<Thread> enactors = new ArrayList<>();
   private final LegacyRules rules;
@@ -23,7 +21,7 @@ public final class LegacySystem implements AutoCloseable {
       LegacyRules rules, Map<String, LegacyStep.Hook> hooks, Optional<LegacyPrimary> primary)
       throws IOException {
     this.rules = rules;
-    this.dns = new LegacyDns(primary);
+    LegacyDns dns = new LegacyDns(primary);
     this.responder = LegacyResponder.start(dns);
     hooks.forEach((name, hook) -> {
       LegacyEnactor enactor = new LegacyEnactor(name, dns, shelf, rules, hook);
@@ -61,16 +59,6 @@ public final class LegacySystem implements AutoCloseable {
 
   public void propose(LegacyPlan plan) {
     shelf.put(plan);
-  }
-
-  /// The plan that `endpoint` points to, whether or not its records still exist.
-  public OptionalLong liveGeneration(String endpoint) {
-    return LegacyInstall.liveGeneration(dns, endpoint);
-  }
-
-  /// Whether this plan has not been cleaned up.
-  public boolean holds(long generation) {
-    return shelf.holds(generation);
   }
 
   @Override

@@ -20,11 +20,6 @@ public final class Rounds {
     this.progress = progress;
   }
 
-  /// Reports progress on the standard error stream, apart from the results.
-  public static Rounds withStandardError() {
-    return new Rounds(new PrintWriter(System.err));
-  }
-
   /// @param name of a round in the lines of progress, such as `fail-over`
   public <E extends Exception> void repeat(String name, int count, Round<E> round)
       throws E, InterruptedException {

@@ -24,10 +24,6 @@ public record Check(
     window = List.copyOf(window);
   }
 
-  public static Check held(String name, String words, Map<String, Long> counts) {
-    return new Check(name, words, true, new LinkedHashMap<>(counts), List.of());
-  }
-
   /// Passes if there are no findings.
   public static Check of(
       String name, String words, Map<String, Long> counts, List<String> against) {

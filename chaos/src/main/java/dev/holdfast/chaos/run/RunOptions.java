@@ -29,18 +29,6 @@ public record RunOptions(
     boolean staged,
     Optional<Path> keep) {
 
-  /// A run without a staged zone.
-  public RunOptions(
-      long seed,
-      Duration time,
-      List<String> faults,
-      Path report,
-      boolean region,
-      boolean signed,
-      Optional<Path> keep) {
-    this(seed, time, faults, report, region, signed, false, keep);
-  }
-
   /// The history is kept in memory until the end, and the addresses of plans last for an hour and a
   /// half.
   private static final Duration LONGEST = Duration.ofHours(1);

@@ -12,6 +12,7 @@ import dev.holdfast.cli.load.LoadOptions;
 import dev.holdfast.cli.load.LoadReport;
 import dev.holdfast.cli.load.Values;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 
@@ -24,7 +25,7 @@ public final class JournalCost {
   private JournalCost() {}
 
   public static void main(String... none) throws IOException, InterruptedException {
-    Rounds rounds = Rounds.withStandardError();
+    Rounds rounds = new Rounds(new PrintWriter(System.err));
     Comparison results = new Comparison("with journal", "without", rounds);
     try (Cluster on = Cluster.start(ClusterOptions.asDistributed("on"));
         Cluster off =

@@ -57,7 +57,7 @@ final class TargetSpeed {
   private final HoldfastClient client;
   private final int endpoints;
   private final PrintWriter out;
-  private final Rounds rounds = Rounds.withStandardError();
+  private final Rounds rounds = new Rounds(new PrintWriter(System.err));
   private final Comparison results = new Comparison("enactor", "`nsupdate`", rounds);
   private int plan;
 

@@ -80,7 +80,7 @@ final class TransferSpeed {
     for (int i = 0; i < WARM_UP_ROUNDS; i++) {
       WholeTransfer.receive(node, LargeZone.APEX, records);
     }
-    Rounds rounds = Rounds.withStandardError();
+    Rounds rounds = new Rounds(new PrintWriter(System.err));
     Comparison results = new Comparison("Holdfast", "Knot", rounds);
     Quantity transfer = new Quantity("transfer of %d records".formatted(records), "s");
     rounds.repeat(

@@ -41,7 +41,8 @@ class HistoryTest {
           read(new Read.Nothing("no majority")),
           new StagedChunk("planner", 7, 0, List.of(ENDPOINT)),
           new WatchOpened("watcher", 1, Duration.ofSeconds(1), -1, true, "example.", "", false),
-          new WatchMessage("watcher", 1, Duration.ofSeconds(2), 12, false, true, List.of(ENDPOINT)),
+          new WatchMessage(
+              "watcher", 1, Duration.ofSeconds(2), 12, false, true, false, List.of(ENDPOINT)),
           new StateSum("a", 5, "c0ffee", Duration.ofSeconds(3)));
 
   private static Change change(List<RequestedChange> wishes, Outcome outcome) {

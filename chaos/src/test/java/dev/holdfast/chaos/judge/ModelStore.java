@@ -125,6 +125,8 @@ final class ModelStore {
 
   /// The same log on three nodes.
   List<NodeLog> logs() {
-    return Stream.of("a", "b", "c").map(node -> new NodeLog(node, new TreeMap<>(entries))).toList();
+    return Stream.of("a", "b", "c")
+        .map(node -> new NodeLog(node, new TreeMap<>(entries), false))
+        .toList();
   }
 }

@@ -158,7 +158,8 @@ enum Mutation {
           long index = ((Outcome.Acknowledged) change.outcome()).at().index();
           return run.with(
               run.logs().stream()
-                  .map(log -> new NodeLog(log.node(), new TreeMap<>(log.entries().headMap(index))))
+                  .map(log ->
+                      new NodeLog(log.node(), new TreeMap<>(log.entries().headMap(index)), false))
                   .toList());
         });
   }
@@ -321,7 +322,7 @@ enum Mutation {
         entry.index(),
         new RaftEntry(entry.term(), entry.index(), entry.command(), entry.checksum() + 1));
     List<NodeLog> logs = new ArrayList<>(run.logs().subList(0, 2));
-    logs.add(new NodeLog(log.node(), entries));
+    logs.add(new NodeLog(log.node(), entries, false));
     return Optional.of(run.with(logs));
   }
 

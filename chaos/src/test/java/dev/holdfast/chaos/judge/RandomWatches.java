@@ -67,6 +67,7 @@ final class RandomWatches {
   private void send(
       String session, int stream, long revision, List<Endpoint> endpoints, boolean more) {
     entries.add(
-        new WatchMessage(session, stream, tick(), revision, false, more, List.copyOf(endpoints)));
+        new WatchMessage(
+            session, stream, tick(), revision, false, more, false, List.copyOf(endpoints)));
   }
 }

@@ -58,12 +58,12 @@ class WatchJudgeTest {
 
   private static WatchMessage message(int stream, long revision, Endpoint... endpoints) {
     return new WatchMessage(
-        "w", stream, Duration.ofMillis(1), revision, false, false, List.of(endpoints));
+        "w", stream, Duration.ofMillis(1), revision, false, false, false, List.of(endpoints));
   }
 
   private static WatchMessage more(int stream, long revision, Endpoint... endpoints) {
     return new WatchMessage(
-        "w", stream, Duration.ofMillis(1), revision, false, true, List.of(endpoints));
+        "w", stream, Duration.ofMillis(1), revision, false, true, false, List.of(endpoints));
   }
 
   private static List<String> found(Entry... entries) {
@@ -169,8 +169,9 @@ class WatchJudgeTest {
   @Test
   void reportsAnIncompleteInitialState() {
     WatchOpened current = new WatchOpened("w", 1, Duration.ZERO, -1, true, "", OTHER, false);
-    WatchMessage all = new WatchMessage("w", 1, Duration.ZERO, 3, true, false, List.of(BESIDE));
-    WatchMessage none = new WatchMessage("w", 1, Duration.ZERO, 3, true, false, List.of());
+    WatchMessage all =
+        new WatchMessage("w", 1, Duration.ZERO, 3, true, false, false, List.of(BESIDE));
+    WatchMessage none = new WatchMessage("w", 1, Duration.ZERO, 3, true, false, false, List.of());
 
     assertThat(found(current, all, message(1, 3))).isEmpty();
     assertThat(found(current, none, message(1, 3))).containsExactly(WatchedStream.CONTENTS);

@@ -81,6 +81,7 @@ final class WatchMutations {
         revision,
         false,
         message.more(),
+        false,
         endpoints);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -44,7 +45,9 @@ class PageTest {
         List.of("slow-disk: 'strace' is missing (Debian: strace)"));
   }
 
-  private static final Check GOOD = Check.held("search", "Some order.", Map.of("names", 12L));
+  private static final Check GOOD =
+      new Check(
+          "search", "Some order.", true, new LinkedHashMap<>(Map.of("names", 12L)), List.of());
   private static final Check BAD =
       Check.of(
           "DNS answers", "Never <empty>.", Map.of("answers", 9000L), List.of("1.0 s: <empty>"));

@@ -49,6 +49,7 @@ class ChaosRunIT {
             folder.resolve("run.html"),
             false,
             true,
+            false,
             Optional.empty());
     List<String> lines = new ArrayList<>();
 
@@ -115,6 +116,7 @@ class ChaosRunIT {
             folder.resolve("run.html"),
             false,
             false,
+            false,
             Optional.empty());
     List<String> lines = new ArrayList<>();
 
@@ -134,6 +136,7 @@ class ChaosRunIT {
             Duration.ofSeconds(140),
             List.of("cut-two-minutes"),
             folder.resolve("run.html"),
+            false,
             false,
             false,
             Optional.empty());

@@ -65,6 +65,7 @@ class FailedNodeIT {
             folder.resolve("run.html"),
             false,
             false,
+            false,
             Optional.of(folder.resolve("kept")));
     StringBuffer output = new StringBuffer();
 

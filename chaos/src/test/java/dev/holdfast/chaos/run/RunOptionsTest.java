@@ -20,6 +20,7 @@ class RunOptionsTest {
         Path.of("run.html").toAbsolutePath(),
         true,
         false,
+        false,
         Optional.empty());
   }
 

@@ -12,6 +12,7 @@ import dev.holdfast.chaos.judge.SessionJudge;
 import dev.holdfast.chaos.judge.SumJudge;
 import dev.holdfast.chaos.judge.Verdict;
 import dev.holdfast.chaos.judge.log.CommittedLog;
+import dev.holdfast.chaos.judge.log.LogArchive;
 import dev.holdfast.chaos.judge.order.LinearizabilityJudge;
 import dev.holdfast.chaos.judge.watch.WatchJudge;
 import dev.holdfast.client.ClientOptions;
@@ -189,7 +190,7 @@ final class RecordedCluster implements AutoCloseable {
     cluster.nodes().parallelStream().forEach(NodeProcess::kill);
     Map<String, Path> folders = new TreeMap<>();
     cluster.nodes().forEach(node -> folders.put(node.id(), node.dataFolder()));
-    CommittedLog log = CommittedLog.of(folders);
+    CommittedLog log = CommittedLog.of(folders, LogArchive.NONE);
     return Stream.concat(
             seen.stream(),
             Stream.of(

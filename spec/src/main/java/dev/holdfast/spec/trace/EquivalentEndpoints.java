@@ -3,7 +3,6 @@ package dev.holdfast.spec.trace;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /// Finds endpoints whose records in a trace are all equal. The specification treats all endpoints
@@ -63,10 +62,5 @@ final class EquivalentEndpoints {
       names[endpoint] = first.computeIfAbsent(said[endpoint], _ -> "e" + (first.size() + 1));
     }
     return List.of(names);
-  }
-
-  /// The number of distinct endpoints.
-  static int count(List<String> names) {
-    return Set.copyOf(names).size();
   }
 }

@@ -128,6 +128,21 @@ class RulesTest {
   }
 
   @Test
+  void circlesOfPackagesAreFound() throws IOException {
+    String sources = "m/src/main/java/dev/holdfast/";
+    write(sources + "a/A.java", "import dev.holdfast.b.B;\n");
+    write(sources + "b/B.java", "import dev.holdfast.c.C;\n/// See [dev.holdfast.a.A].\n");
+    write(sources + "c/C.java", "import dev.holdfast.b.B;\nimport dev.holdfast.c.C.Inner;\n");
+
+    assertThat(breaches(new PackageCircle("m")))
+        .singleElement()
+        .asString()
+        .contains("c/C.java")
+        .endsWith("] dev.holdfast.b -> dev.holdfast.c -> dev.holdfast.b");
+    assertThat(breaches(new PackageCircle("misspelt"))).hasSize(1);
+  }
+
+  @Test
   void processesThatAreStartedOutsideTheirModuleAreFound() throws IOException {
     String text =
         "new Process"

@@ -68,7 +68,7 @@ class DamagedLogTest {
 
   /// The value that a node answers which starts from this log.
   private int answerAfterStart() {
-    replica = RatisReplica.start(at(folder.resolve("n1")));
+    replica = Replicas.start(at(folder.resolve("n1")));
     Leaders.among(List.of(replica));
     long confirmed = replica.confirm().join();
     return Story.valueAt(Cluster.awaitApplied(replica, confirmed).state(), Story.endpoint(0));
@@ -147,7 +147,7 @@ class DamagedLogTest {
       Files.write(log, whole);
       flip(at);
       int where = at;
-      assertThatThrownBy(() -> RatisReplica.start(at(folder.resolve("n1"))).close())
+      assertThatThrownBy(() -> Replicas.start(at(folder.resolve("n1"))).close())
           .as("octet %d of %d", where, end)
           .isInstanceOf(StorageException.class)
           .hasMessageContaining("see 'A node that lost its data' in docs/tasks/operating.md");
@@ -177,7 +177,7 @@ class DamagedLogTest {
   }
 
   private void assertRefused(String why) {
-    assertThatThrownBy(() -> RatisReplica.start(at(folder.resolve("n1"))))
+    assertThatThrownBy(() -> Replicas.start(at(folder.resolve("n1"))))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining(why)
         .hasMessageContaining("see 'A node that lost its data' in docs/tasks/operating.md");

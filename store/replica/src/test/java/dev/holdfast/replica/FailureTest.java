@@ -296,7 +296,7 @@ class FailureTest {
             .mayInitialise(true)
             .with(Cluster.LARGE);
 
-    assertThatThrownBy(() -> RatisReplica.start(taken))
+    assertThatThrownBy(() -> Replicas.start(taken))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining(
             "it cannot listen at " + RaftSettings.text(cluster.config("n1").address()))
@@ -313,7 +313,7 @@ class FailureTest {
                 folder.resolve("n1"))
             .mayInitialise(true);
 
-    assertThatThrownBy(() -> RatisReplica.start(open))
+    assertThatThrownBy(() -> Replicas.start(open))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("would listen at 0.0.0.0:7001, which is not loopback");
   }
@@ -325,7 +325,7 @@ class FailureTest {
             .mayInitialise(true)
             .with(new ReplicaConfig.Retention(1, 1, 1, 0, 1 << 20, Long.MAX_VALUE));
 
-    assertThatThrownBy(() -> RatisReplica.start(full))
+    assertThatThrownBy(() -> Replicas.start(full))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining("octets free and a node needs " + Long.MAX_VALUE);
   }

@@ -217,7 +217,7 @@ class FormatTest {
                 kept.moved(folder, FormatWriter.ADDRESS, address).folder())
             .with(Cluster.TIMING)
             .with(Cluster.SMALL);
-    try (RatisReplica node = RatisReplica.start(config)) {
+    try (RatisReplica node = Replicas.start(config)) {
       State started = node.applied().state();
       // The node raises the format as soon as it leads, which may be before this line.
       assertThat(StateHash.of(started))

@@ -74,7 +74,7 @@ class RestoreTest {
               "n1",
               "1.2.3");
       try (OutputStream out = Files.newOutputStream(file)) {
-        BackupWriter.write(manifest, applied.state(), out);
+        BackupWriter.write(manifest, applied.state(), manifest.formatVersion(), out);
       }
     }
     backup = BackupReader.read(file);
@@ -179,7 +179,7 @@ class RestoreTest {
         .hasMessageContaining("choose another name");
     assertThat(folder.resolve("n2")).doesNotExist();
     ReplicaConfig old = ReplicaConfig.of("test", "n1", peers, folder.resolve("n1"));
-    assertThatThrownBy(() -> RatisReplica.start(old))
+    assertThatThrownBy(() -> Replicas.start(old))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining(
             "belongs to node 'n1' of cluster 'after', not to node 'n1' of cluster 'test'");
@@ -194,7 +194,7 @@ class RestoreTest {
     seed.plant(config("n1"));
     Path half = Files.createDirectory(disk.resolve("part"));
     Files.move(disk.resolve("raft"), half.resolve("raft"));
-    assertThatThrownBy(() -> RatisReplica.start(config("n1")))
+    assertThatThrownBy(() -> Replicas.start(config("n1")))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining("its Raft data in")
         .hasMessageContaining("is gone");

@@ -40,7 +40,7 @@ public final class SeparateNode implements AutoCloseable {
       peers.put(parts[0], InetSocketAddress.createUnresolved(parts[1], Integer.parseInt(parts[2])));
     }
     RatisReplica replica =
-        RatisReplica.start(
+        Replicas.start(
             ReplicaConfig.of(arguments[0], arguments[1], peers, Path.of(arguments[2]))
                 .mayInitialise(true)
                 .with(Cluster.LARGE)

@@ -142,10 +142,6 @@ public final class Story {
     return story.state;
   }
 
-  public State state() {
-    return state;
-  }
-
   /// Applies one request that has an id of its own.
   public Step apply(Command command) {
     requests++;

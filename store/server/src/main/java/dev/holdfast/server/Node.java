@@ -520,10 +520,6 @@ public final class Node implements AutoCloseable {
     return advertised + (listen.isEmpty() ? "" : " (listening at %s)".formatted(listen));
   }
 
-  public String id() {
-    return config.node();
-  }
-
   /// Returns memory to the operating system after each load. The node must be alone in its process.
   public void releaseMemoryAtRest() {
     MemoryRelease.start(dropCaches);

@@ -46,7 +46,7 @@ final class MemoryReplica implements Replica {
   /// @param others ids of the other members
   MemoryReplica(String node, String... others) {
     this.node = node;
-    this.clock = StoreClock.alone(node, this::now, () -> System.nanoTime() + skipped.toNanos());
+    this.clock = TestClocks.alone(node, this::now, () -> System.nanoTime() + skipped.toNanos());
     this.members = new FixedMembers(Stream.concat(Stream.of(node), Stream.of(others)).toList());
     lead();
   }

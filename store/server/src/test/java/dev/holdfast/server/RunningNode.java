@@ -208,10 +208,6 @@ public final class RunningNode implements AutoCloseable {
     return PlanServiceGrpc.newBlockingStub(channel);
   }
 
-  PlanServiceGrpc.PlanServiceStub plansAsync() {
-    return PlanServiceGrpc.newStub(channel);
-  }
-
   CleanUpServiceGrpc.CleanUpServiceBlockingStub cleanUp() {
     return CleanUpServiceGrpc.newBlockingStub(channel);
   }

@@ -128,7 +128,8 @@ class ShadowedNamesTest {
             .getFirst();
 
     assertThat(lookups).hasSizeLessThanOrEqualTo(6);
-    assertThat(ShadowedName.by(cause, zones())).containsExactly(found);
+    assertThat(ShadowedName.by(cause, DomainName.of("example."), name -> zones().at(name).wanted()))
+        .containsExactly(found);
     assertThat(found.text(_ -> false)).doesNotContain("*", "_acme");
     assertThat(found.holdsIn(zones())).isTrue();
     put("shop.example.", "A", "192.0.2.9");

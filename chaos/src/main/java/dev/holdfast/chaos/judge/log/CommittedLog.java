@@ -23,10 +23,6 @@ public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<Finding> d
   private static final String AGREE = "logs agree";
 
   /// @param dataFolders by node, of all nodes of the cluster, which have stopped
-  public static CommittedLog of(Map<String, Path> dataFolders) throws IOException {
-    return of(dataFolders, LogArchive.NONE);
-  }
-
   /// @param archive log files that nodes have deleted, and those of removed nodes
   public static CommittedLog of(Map<String, Path> dataFolders, LogArchive archive)
       throws IOException {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// it is complete, so it stays when the node deletes it.
 public final class LogArchive {
 
-  static final LogArchive NONE = new LogArchive(Path.of(""));
+  public static final LogArchive NONE = new LogArchive(Path.of(""));
 
   private static final Pattern COMPLETE = Pattern.compile("log_\\d+-\\d+");
 

@@ -30,10 +30,6 @@ public record NodeLog(String node, NavigableMap<Long, RaftEntry> entries, boolea
   private static final int MACHINE_ENTRY = 3;
   private static final int LOG_DATA = 1;
 
-  public NodeLog(String node, NavigableMap<Long, RaftEntry> entries) {
-    this(node, entries, false);
-  }
-
   /// @param dataFolder of a node that has stopped
   /// @param earlier complete files that it may have deleted, in the order in which they were
   ///   written

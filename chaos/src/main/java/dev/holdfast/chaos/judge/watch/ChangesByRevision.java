@@ -25,7 +25,6 @@ final class ChangesByRevision implements Replay.Audience {
   private final Set<Long> wanted;
   private final NavigableMap<Long, List<Entry>> byRevision = new TreeMap<>();
   private final Map<Long, List<Entry>> stateAt = new HashMap<>();
-  private long last;
 
   /// @param wanted revisions whose whole state will be asked for
   private ChangesByRevision(Set<Long> wanted) {
@@ -63,9 +62,8 @@ final class ChangesByRevision implements Replay.Audience {
         }
       }
     }
-    last = step.state().revision();
     if (!changed.isEmpty()) {
-      byRevision.put(last, changed);
+      byRevision.put(step.state().revision(), changed);
     }
     keep(step.state());
   }
@@ -117,10 +115,5 @@ final class ChangesByRevision implements Replay.Audience {
   /// All endpoints with records at one of the wanted revisions.
   List<Entry> stateAt(long revision) {
     return stateAt.getOrDefault(revision, List.of());
-  }
-
-  /// The last revision of the log.
-  long last() {
-    return last;
   }
 }

@@ -5,7 +5,6 @@ import dev.holdfast.chaos.simulation.disk.LogRecord;
 import dev.holdfast.chaos.simulation.disk.SnapshotRecord;
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
@@ -27,11 +26,7 @@ final class StateReplica {
   /// The effect of one log entry.
   ///
   /// @param steps one for each of its requests
-  record Applied(LogRecord record, State before, State after, List<Step> steps) {
-    List<Reply> replies() {
-      return steps.stream().map(Step::reply).toList();
-    }
-  }
+  record Applied(LogRecord record, State before, State after, List<Step> steps) {}
 
   private final Member member;
   private State state;

@@ -3,6 +3,7 @@ package dev.holdfast.chaos.bench.apply;
 import dev.holdfast.chaos.measure.Rounds;
 import dev.holdfast.chaos.measure.Series;
 import dev.holdfast.chaos.measure.Table;
+import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,7 @@ public final class ApplyRates {
   private static Map<String, Cost> measure(Row row, int rounds, int forks)
       throws RunnerException, InterruptedException {
     Map<String, Cost> bySize = new LinkedHashMap<>();
-    Rounds.withStandardError()
+    new Rounds(new PrintWriter(System.err))
         .repeat(
             row.name() + ", round",
             rounds,

@@ -16,6 +16,7 @@ import dev.holdfast.cli.load.Result;
 import dev.holdfast.cli.load.Values;
 import dev.holdfast.cli.load.Work;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 
@@ -32,7 +33,7 @@ public final class RatisAlone {
   private static final Duration FIRST = Duration.ofSeconds(15);
   private static final Duration ELECTION = Duration.ofSeconds(1);
 
-  private final Rounds rounds = Rounds.withStandardError();
+  private final Rounds rounds = new Rounds(new PrintWriter(System.err));
   private final Comparison results = new Comparison("Ratis alone", "etcd", rounds);
 
   private RatisAlone() {}

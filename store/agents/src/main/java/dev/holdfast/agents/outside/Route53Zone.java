@@ -50,11 +50,6 @@ final class Route53Zone {
     return id;
   }
 
-  /// How many record sets the zone has.
-  int size() {
-    return sets.values().stream().mapToInt(List::size).sum();
-  }
-
   Markers markers() {
     return markers;
   }

@@ -20,10 +20,6 @@ public record TargetChange(
     }
   }
 
-  static TargetChange write(DomainName owner, Endpoint held, long generation, RecordSets contents) {
-    return new TargetChange(owner, held, generation, Optional.of(contents));
-  }
-
   /// Replaces a marker that an earlier version wrote, and leaves the generation and the records.
   static TargetChange moveMarker(DomainName owner, Endpoint held) {
     return new TargetChange(owner, held, held.generation(), Optional.empty());

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// The entries of a YAML plan file. A few entries are parsed at a time, so the whole file is never
 /// in memory, and an entry whose text has not changed is not parsed again.
@@ -86,10 +85,6 @@ final class YamlEntries {
   /// The entries of the previous reading that are gone or changed.
   List<PlannedEntry> removed() {
     return removed;
-  }
-
-  Stream<PlannedEntry> changes() {
-    return Stream.concat(added.stream(), removed.stream());
   }
 
   /// The problem of each invalid entry, by its key.

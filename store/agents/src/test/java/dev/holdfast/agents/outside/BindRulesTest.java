@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,12 +149,16 @@ class BindRulesTest {
     target.write(
         Samples.ZONE,
         List.of(
-            TargetChange.write(
-                Samples.ZONE, held.at(Samples.ZONE), 2, set("TXT", "\"v=spf1 -all\""))));
+            new TargetChange(
+                Samples.ZONE,
+                held.at(Samples.ZONE),
+                2,
+                Optional.of(set("TXT", "\"v=spf1 -all\"")))));
     TargetZone next = target.read(Samples.ZONE);
     target.write(
         Samples.ZONE,
-        List.of(TargetChange.write(Samples.ZONE, next.at(Samples.ZONE), 3, addresses(1))));
+        List.of(
+            new TargetChange(Samples.ZONE, next.at(Samples.ZONE), 3, Optional.of(addresses(1)))));
 
     assertThat(next.at(Samples.ZONE).contents()).isEqualTo(set("TXT", "\"v=spf1 -all\""));
     assertThat(target.read(Samples.ZONE).at(Samples.ZONE).contents()).isEqualTo(addresses(1));

@@ -8,6 +8,7 @@ import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.record.RecordSets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DifferenceTest {
@@ -65,7 +66,10 @@ class DifferenceTest {
     assertThat(Difference.between(Samples.api(17, "192.0.2.1"), retired))
         .extracting(Difference::change)
         .containsExactly(
-            TargetChange.write(
-                Samples.API, new Endpoint(17, Samples.address("192.0.2.1")), 18, RecordSets.NONE));
+            new TargetChange(
+                Samples.API,
+                new Endpoint(17, Samples.address("192.0.2.1")),
+                18,
+                Optional.of(RecordSets.NONE)));
   }
 }

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -170,7 +171,8 @@ class DnsUpdateTargetTest {
             api(16, 17, "192.0.2.17"), Samples.write(other, 0, 17, Samples.address("192.0.2.1"))));
     TargetZone second = target.refresh(first);
     target.write(
-        Samples.ZONE, List.of(TargetChange.write(other, second.at(other), 18, RecordSets.NONE)));
+        Samples.ZONE,
+        List.of(new TargetChange(other, second.at(other), 18, Optional.of(RecordSets.NONE))));
 
     assertThat(second.at(Samples.API)).isEqualTo(new Endpoint(17, Samples.address("192.0.2.17")));
     assertThat(second.serial()).isGreaterThan(first.serial());
@@ -186,7 +188,7 @@ class DnsUpdateTargetTest {
     edit("generation=99");
     Endpoint edited = target.read(Samples.ZONE).at(Samples.API);
     TargetChange repair =
-        TargetChange.write(Samples.API, edited, 17, Samples.address("192.0.2.17"));
+        new TargetChange(Samples.API, edited, 17, Optional.of(Samples.address("192.0.2.17")));
 
     Target.Result first = target.write(Samples.ZONE, List.of(repair));
     Target.Result second = target.write(Samples.ZONE, List.of(repair));
@@ -242,7 +244,7 @@ class DnsUpdateTargetTest {
         Samples.ZONE,
         List.of(
             Samples.write(above, 0, 17, dname),
-            TargetChange.write(below, held, 17, RecordSets.NONE)));
+            new TargetChange(below, held, 17, Optional.of(RecordSets.NONE))));
 
     assertThat(target.read(Samples.ZONE).at(above)).isEqualTo(new Endpoint(17, dname));
     assertThat(target.read(Samples.ZONE).at(below)).isEqualTo(new Endpoint(17, RecordSets.NONE));

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,8 +93,11 @@ class Route53LimitsTest {
     server.records().limit(400);
     List<TargetChange> changes = new ArrayList<>(create(1_000).subList(10, 1_000));
     changes.add(
-        TargetChange.write(
-            name(3), target.read(Samples.ZONE).at(name(3)), 6, Samples.address("192.0.2.9")));
+        new TargetChange(
+            name(3),
+            target.read(Samples.ZONE).at(name(3)),
+            6,
+            Optional.of(Samples.address("192.0.2.9"))));
     int before = server.requests();
 
     Target.Result result = target.write(Samples.ZONE, changes);
@@ -117,8 +121,11 @@ class Route53LimitsTest {
         Difference.between(target.read(Samples.ZONE), Samples.zone(Map.of())).stream()
             .filter(difference -> !difference.owner().equals(Samples.ZONE))
             .map(difference ->
-                TargetChange.write(
-                    difference.owner(), difference.target(), 6, Samples.address("192.0.2.2")))
+                new TargetChange(
+                    difference.owner(),
+                    difference.target(),
+                    6,
+                    Optional.of(Samples.address("192.0.2.2"))))
             .toList();
     int before = server.requests();
     Duration start = clock.passed();

@@ -33,7 +33,8 @@ final class Samples {
 
   /// A change of an endpoint that held nothing but a marker, or not even that.
   static TargetChange write(DomainName owner, long expected, long generation, RecordSets contents) {
-    return TargetChange.write(owner, new Endpoint(expected, RecordSets.NONE), generation, contents);
+    return new TargetChange(
+        owner, new Endpoint(expected, RecordSets.NONE), generation, Optional.of(contents));
   }
 
   static TargetZone api(long generation, String address) {

@@ -119,8 +119,11 @@ class UpdateMessageTest {
                 RecordSet.of(
                     RecordType.DNAME, 60, RdataText.parse(RecordType.DNAME, "other.example."))));
     TargetChange removal =
-        TargetChange.write(
-            below, new Endpoint(16, Samples.address("192.0.2.1")), 17, RecordSets.NONE);
+        new TargetChange(
+            below,
+            new Endpoint(16, Samples.address("192.0.2.1")),
+            17,
+            Optional.of(RecordSets.NONE));
 
     assertThat(
             UpdateMessage.batches(

@@ -196,10 +196,5 @@ public abstract class ClusterCommand implements Callable<Integer> {
     return cluster.timeout();
   }
 
-  /// The caller's name in the audit log.
-  protected final String caller() {
-    return cluster.caller();
-  }
-
   protected abstract ExitCode run(HoldfastClient client, Console console) throws Exception;
 }

@@ -6,7 +6,6 @@ import dev.holdfast.v1.Membership;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// Adds a learner.
@@ -34,18 +33,12 @@ final class AddMember extends MemberCommand {
 
   @Mixin private NewMember member = new NewMember();
 
-  @Option(
-      names = "--if-configuration",
-      paramLabel = "N",
-      description =
-          "Make the change only if the cluster's configuration still has this number, which"
-              + " 'holdfast cluster status' shows. Default: the current number.")
-  private Optional<Long> version = Optional.empty();
+  @Mixin private IfConfiguration expected = new IfConfiguration();
 
   @Override
   void change(HoldfastClient client, Console console) {
     var request = member.request(id, header());
-    long seen = version(version, client.membership().members());
+    long seen = expected.version(client.membership().members());
     Membership after = client.membership().add(request.toBuilder().setIfVersion(seen).build());
     console.show(
         after,

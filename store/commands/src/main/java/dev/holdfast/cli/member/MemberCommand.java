@@ -6,9 +6,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.OutcomeUnknownException;
-import dev.holdfast.v1.Membership;
 import dev.holdfast.v1.RequestHeader;
-import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /// A command that changes the members or who leads.
@@ -39,10 +37,5 @@ abstract class MemberCommand extends ClusterCommand {
 
   final RequestHeader header() {
     return RequestHeader.newBuilder().setReason(reason).build();
-  }
-
-  /// The configuration a change is meant for: the one named, or the one there is.
-  static long version(Optional<Long> named, Membership seen) {
-    return named.orElse(seen.getVersion());
   }
 }

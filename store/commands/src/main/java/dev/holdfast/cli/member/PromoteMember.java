@@ -4,9 +4,8 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.Membership;
 import dev.holdfast.v1.PromoteMemberRequest;
-import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// Lets a learner vote.
@@ -19,13 +18,7 @@ final class PromoteMember extends MemberCommand {
   @Parameters(paramLabel = "ID", description = "The id of the learner.")
   private String id;
 
-  @Option(
-      names = "--if-configuration",
-      paramLabel = "N",
-      description =
-          "Make the change only if the cluster's configuration still has this number, which"
-              + " 'holdfast cluster status' shows. Default: the current number.")
-  private Optional<Long> version = Optional.empty();
+  @Mixin private IfConfiguration expected = new IfConfiguration();
 
   @Override
   void change(HoldfastClient client, Console console) {
@@ -36,7 +29,7 @@ final class PromoteMember extends MemberCommand {
                 PromoteMemberRequest.newBuilder()
                     .setHeader(header())
                     .setNodeId(id)
-                    .setIfVersion(version(version, client.membership().members()))
+                    .setIfVersion(expected.version(client.membership().members()))
                     .build());
     console.show(after, () -> "%s votes.\n\n%s".formatted(id, MembersText.of(after)));
   }

@@ -4,9 +4,8 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.Membership;
 import dev.holdfast.v1.RemoveMemberRequest;
-import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// Removes a member.
@@ -23,13 +22,7 @@ final class RemoveMember extends MemberCommand {
   @Parameters(paramLabel = "ID", description = "The id of the member.")
   private String id;
 
-  @Option(
-      names = "--if-configuration",
-      paramLabel = "N",
-      description =
-          "Make the change only if the cluster's configuration still has this number, which"
-              + " 'holdfast cluster status' shows. Default: the current number.")
-  private Optional<Long> version = Optional.empty();
+  @Mixin private IfConfiguration expected = new IfConfiguration();
 
   @Override
   void change(HoldfastClient client, Console console) {
@@ -40,7 +33,7 @@ final class RemoveMember extends MemberCommand {
                 RemoveMemberRequest.newBuilder()
                     .setHeader(header())
                     .setNodeId(id)
-                    .setIfVersion(version(version, client.membership().members()))
+                    .setIfVersion(expected.version(client.membership().members()))
                     .build());
     console.show(
         after, () -> "%s is no longer a member.\n\n%s".formatted(id, MembersText.of(after)));

@@ -47,12 +47,6 @@ public final class AnswerCache {
   private volatile Version current =
       new Version(new WeakReference<>(Zones.NONE), new AnswerTable(FIRST_SLOTS));
 
-  /// @param zones returns the current zones, never older ones than before
-  /// @param maxOctets how many bytes of heap the answers may take
-  public AnswerCache(Supplier<Zones> zones, long maxOctets) {
-    this(zones, maxOctets, new CountedZones());
-  }
-
   /// @param counted shared by all caches of a server
   public AnswerCache(Supplier<Zones> zones, long maxOctets, CountedZones counted) {
     this.counted = counted;

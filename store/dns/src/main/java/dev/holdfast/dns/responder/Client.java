@@ -16,9 +16,4 @@ public record Client(
   public Client(Transport transport, InetAddress address, int port) {
     this(transport, address, port, Optional::empty);
   }
-
-  /// A client without a certificate, whose port is unknown.
-  public Client(Transport transport, InetAddress address) {
-    this(transport, address, 0);
-  }
 }

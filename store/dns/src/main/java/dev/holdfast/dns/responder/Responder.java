@@ -11,9 +11,7 @@ import dev.holdfast.dns.message.Request;
 import dev.holdfast.dns.message.RequestReader;
 import dev.holdfast.dns.message.Response;
 import dev.holdfast.dns.message.ResponseWriter;
-import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.ResponseSigner;
-import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.tsig.Verification;
 import dev.holdfast.record.RecordSet;
@@ -52,21 +50,6 @@ public final class Responder {
   private final ResponseOptions options;
   private final RateLimit limit;
   private final SignedAnswers signed;
-
-  /// Creates a responder without TSIG keys, signing keys, server id and rate limit.
-  public Responder(AnswerPolicy policy) {
-    this(policy, RandomSource.RANDOM, ResponseOptions.standard(), RateLimit.none());
-  }
-
-  Responder(AnswerPolicy policy, RandomSource random, ResponseOptions options, RateLimit limit) {
-    this(
-        policy,
-        new TsigVerifier(TsigKeys.NONE),
-        new SignedAnswers(Signer.withoutSecret()),
-        random,
-        options,
-        limit);
-  }
 
   /// @param random selects the address of a weighted set, and the first address of any other
   public Responder(

@@ -63,12 +63,6 @@ public record ShadowedName(DomainName name, DomainName wildcard, DomainName caus
     return List.copyOf(found.values());
   }
 
-  /// The names that the endpoint `owner` shadows at present, whether or not they ever had an
-  /// address.
-  public static List<ShadowedName> by(DomainName owner, Zones zones) {
-    return zones.enclosing(owner).map(zone -> by(owner.plain(), zone)).orElse(List.of());
-  }
-
   private static List<ShadowedName> by(DomainName cause, Zone zone) {
     return by(cause, zone.name(), name -> zone.at(name).wanted());
   }

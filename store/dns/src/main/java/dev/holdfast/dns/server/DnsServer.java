@@ -155,11 +155,6 @@ public final class DnsServer implements AutoCloseable {
     return tlsAddress;
   }
 
-  /// The port of the first address.
-  public int port() {
-    return addresses.getFirst().getPort();
-  }
-
   /// Stops answering and closes all connections.
   @Override
   public void close() {

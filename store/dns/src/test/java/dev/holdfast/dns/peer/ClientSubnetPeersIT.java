@@ -259,7 +259,8 @@ class ClientSubnetPeersIT {
     Path file =
         Files.writeString(
             folder.resolve("unbound.conf"),
-            UNBOUND.formatted(resolver.getPort(), folder, holdfast.port()));
+            UNBOUND.formatted(
+                resolver.getPort(), folder, holdfast.addresses().getFirst().getPort()));
     try (ChildProcess unbound =
         Program.of("unbound", "-d", "-c", file.toString()).logTo(folder.resolve("log")).start()) {
       awaitAnswer(resolver);

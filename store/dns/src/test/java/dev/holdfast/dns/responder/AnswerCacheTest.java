@@ -35,7 +35,7 @@ class AnswerCacheTest {
   private final AtomicReference<Zones> zones = new AtomicReference<>(Zones.NONE.with(first()));
   private final AtomicInteger published = new AtomicInteger();
   private final AtomicInteger answered = new AtomicInteger();
-  private final AnswerCache cache = new AnswerCache(zones::get, 1 << 20);
+  private final AnswerCache cache = new AnswerCache(zones::get, 1 << 20, new CountedZones());
 
   private static Zone first() {
     return TestZones.zone(

@@ -50,10 +50,10 @@ class CachedResponderTest {
   private final byte[] response = new byte[Transport.UDP_PAYLOAD_OCTETS];
   private Zones zones = Zones.NONE;
   private long draw;
-  private AnswerCache cache = new AnswerCache(() -> zones, MAX_OCTETS);
+  private AnswerCache cache = new AnswerCache(() -> zones, MAX_OCTETS, new CountedZones());
   private final RandomSource chance = bound -> Math.floorMod(draw, bound);
   private final Responder responder =
-      new Responder(AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
+      Responders.withoutKeys(AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
   private CachedResponder cached =
       new CachedResponder(
           cache,
@@ -199,7 +199,7 @@ class CachedResponderTest {
             @ NS ns.example.org.
             $GENERATE 1-5000 h$ A 192.0.2.1
             """);
-    cache = new AnswerCache(() -> zones, 100_000);
+    cache = new AnswerCache(() -> zones, 100_000, new CountedZones());
     cached =
         new CachedResponder(
             cache,

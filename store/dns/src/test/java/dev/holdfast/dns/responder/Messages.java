@@ -48,6 +48,6 @@ public final class Messages {
 
   /// A client on this machine.
   public static Client client(Transport transport) {
-    return new Client(transport, InetAddress.getLoopbackAddress());
+    return new Client(transport, InetAddress.getLoopbackAddress(), 0);
   }
 }

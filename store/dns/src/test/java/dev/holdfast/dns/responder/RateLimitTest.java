@@ -32,10 +32,10 @@ class RateLimitTest {
   private final RateLimit limit = RateLimit.of(PER_SECOND, 2, bound -> draw++ % bound, nanos::get);
   private final ResponseOptions options = ResponseOptions.standard();
   private final Responder responder =
-      new Responder(AnswerPolicy.ALWAYS, RandomSource.RANDOM, options, limit);
+      Responders.withoutKeys(AnswerPolicy.ALWAYS, RandomSource.RANDOM, options, limit);
   private final CachedResponder cached =
       new CachedResponder(
-          new AnswerCache(() -> SampleZones.ALL, 1 << 20),
+          new AnswerCache(() -> SampleZones.ALL, 1 << 20, new CountedZones()),
           new SignedAnswers(Signer.withoutSecret()),
           AnswerPolicy.ALWAYS,
           RandomSource.RANDOM,

@@ -105,7 +105,7 @@ class RejectedRequestTest {
   /// RFC 7873, section 5.4.
   @Test
   void aQueryWithoutQuestionGetsTheCookieThatItAsksFor() {
-    Responder responder = new Responder(AnswerPolicy.ALWAYS);
+    Responder responder = Responders.withoutKeys(AnswerPolicy.ALWAYS);
     Message first = respond(responder, cookieQuery(new byte[8]));
     byte[] cookies =
         ((CookieOption) first.getOPT().getOptions().getFirst()).getServerCookie().get();
@@ -225,7 +225,7 @@ class RejectedRequestTest {
 
   private static byte[] respondTo(byte[] request) {
     Reply reply =
-        new Responder(AnswerPolicy.ALWAYS)
+        Responders.withoutKeys(AnswerPolicy.ALWAYS)
             .respond(Zones.NONE, request, Messages.client(Transport.UDP));
     assertThat(reply).isInstanceOf(Reply.Message.class);
     return ((Reply.Message) reply).octets();

@@ -30,7 +30,7 @@ class RequestFuzzTest {
   private static final int RECURSION_DESIRED = 0x0100;
   private static final int NEVER_SET = 0x00f0;
 
-  private final Responder responder = new Responder(AnswerPolicy.ALWAYS);
+  private final Responder responder = Responders.withoutKeys(AnswerPolicy.ALWAYS);
 
   static Stream<byte[]> queries() {
     Message signed = Messages.edns("www.example. A", 1232);

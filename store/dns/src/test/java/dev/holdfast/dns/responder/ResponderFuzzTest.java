@@ -18,7 +18,7 @@ class ResponderFuzzTest {
 
   private final long seed = Seed.draw();
   private final Random random = new Random(seed);
-  private final Responder responder = new Responder(AnswerPolicy.ALWAYS);
+  private final Responder responder = Responders.withoutKeys(AnswerPolicy.ALWAYS);
 
   @Test
   void repliesToEveryCombinationOfNamesAndTypes() {

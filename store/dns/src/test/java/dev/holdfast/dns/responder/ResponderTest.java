@@ -45,7 +45,7 @@ class ResponderTest {
           mx MX 10 huge
           """);
 
-  private static final Responder RESPONDER = new Responder(AnswerPolicy.ALWAYS);
+  private static final Responder RESPONDER = Responders.withoutKeys(AnswerPolicy.ALWAYS);
 
   @Test
   void answersWithTheIdAndQuestionOfTheQuery() {
@@ -182,7 +182,7 @@ class ResponderTest {
 
   @Test
   void answersServfailWithoutDataWhileItMayNotAnswer() {
-    Responder stale = new Responder(() -> false);
+    Responder stale = Responders.withoutKeys(() -> false);
 
     Reply reply =
         stale.respond(

@@ -22,7 +22,7 @@ class ResponseOptionsTest {
       new ResponseOptions(Optional.of("n1"), ServerCookies.random());
 
   private final Responder responder =
-      new Responder(AnswerPolicy.ALWAYS, RandomSource.RANDOM, OPTIONS, RateLimit.none());
+      Responders.withoutKeys(AnswerPolicy.ALWAYS, RandomSource.RANDOM, OPTIONS, RateLimit.none());
 
   @Test
   void sendsTheServersIdToClientsThatRequestIt() {
@@ -44,7 +44,8 @@ class ResponseOptionsTest {
 
   @Test
   void explainsWhyANodeWithoutRecentDataDoesNotAnswer() {
-    Responder stale = new Responder(() -> false, RandomSource.RANDOM, OPTIONS, RateLimit.none());
+    Responder stale =
+        Responders.withoutKeys(() -> false, RandomSource.RANDOM, OPTIONS, RateLimit.none());
 
     Message response = respond(stale, query("ns1.example. A").toWire());
 

@@ -40,7 +40,7 @@ class RotationTest {
 
   private static CachedResponder cached(RandomSource random) {
     return new CachedResponder(
-        new AnswerCache(() -> ZONES, 1 << 20),
+        new AnswerCache(() -> ZONES, 1 << 20, new CountedZones()),
         new SignedAnswers(Signer.withoutSecret()),
         AnswerPolicy.ALWAYS,
         random,
@@ -73,7 +73,7 @@ class RotationTest {
     byte[] request = Messages.edns(question, 1232).toWire();
     for (int first : List.of(0, 1, 2)) {
       Reply overTcp =
-          new Responder(
+          Responders.withoutKeys(
                   AnswerPolicy.ALWAYS, _ -> first, ResponseOptions.standard(), RateLimit.none())
               .respond(ZONES, request, Messages.client(Transport.TCP));
       byte[] compiled = respond(cached(_ -> first), request);

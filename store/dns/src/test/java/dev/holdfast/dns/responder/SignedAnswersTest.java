@@ -103,7 +103,7 @@ class SignedAnswersTest {
             .filter(entry -> entry.getValue().live().contents().has(RecordType.of(Type.NSEC3)))
             .map(Map.Entry::getKey)
             .toList();
-    Responder responder = new Responder(AnswerPolicy.ALWAYS);
+    Responder responder = Responders.withoutKeys(AnswerPolicy.ALWAYS);
     assertThat(hashes).isNotEmpty();
     for (DomainName hash : hashes) {
       byte[] query = signed(hash + " NSEC3").toWire();
@@ -132,7 +132,7 @@ class SignedAnswersTest {
   @ValueSource(strings = {"nsec", "nsec3"})
   void answersHaveNoSignaturesOnceTheZoneHasChanged(String file) throws Exception {
     Zone zone = zone(file);
-    Responder responder = new Responder(AnswerPolicy.ALWAYS);
+    Responder responder = Responders.withoutKeys(AnswerPolicy.ALWAYS);
     byte[] query = signed("www.signed.example. A").toWire();
 
     assertThat(
@@ -155,7 +155,7 @@ class SignedAnswersTest {
       RecordSet malformed = RecordSet.of(RecordType.of(type), 60, Rdata.of(new byte[] {1}));
       zone = TestZones.enact(zone, zone.name().toString(), apex.with(malformed));
       Reply reply =
-          new Responder(AnswerPolicy.ALWAYS)
+          Responders.withoutKeys(AnswerPolicy.ALWAYS)
               .respond(
                   Zones.NONE.with(zone),
                   signed("www.signed.example. A").toWire(),
@@ -196,7 +196,7 @@ class SignedAnswersTest {
 
   private static List<Integer> authority(Zones zones, String question) {
     Reply reply =
-        new Responder(AnswerPolicy.ALWAYS)
+        Responders.withoutKeys(AnswerPolicy.ALWAYS)
             .respond(zones, signed(question).toWire(), Messages.client(Transport.UDP));
     return Messages.read(((Reply.Message) reply).octets()).getSection(Section.AUTHORITY).stream()
         .map(Record::getType)

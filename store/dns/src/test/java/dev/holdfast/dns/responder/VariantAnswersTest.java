@@ -56,9 +56,9 @@ class VariantAnswersTest {
   private long draw;
   private boolean wasCompiled;
   private final RandomSource chance = bound -> draw % bound;
-  private final AnswerCache cache = new AnswerCache(() -> zones, 1 << 20);
+  private final AnswerCache cache = new AnswerCache(() -> zones, 1 << 20, new CountedZones());
   private final Responder responder =
-      new Responder(AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
+      Responders.withoutKeys(AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
   private final CachedResponder cached =
       new CachedResponder(
           cache,

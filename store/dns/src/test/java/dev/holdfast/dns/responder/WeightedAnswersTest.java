@@ -36,7 +36,7 @@ class WeightedAnswersTest {
 
   private final SplittableRandom random = new SplittableRandom(0x5eed);
   private final Responder responder =
-      new Responder(
+      Responders.withoutKeys(
           AnswerPolicy.ALWAYS, random::nextLong, ResponseOptions.standard(), RateLimit.none());
 
   private static Zone zone() {

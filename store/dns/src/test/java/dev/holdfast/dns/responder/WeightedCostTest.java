@@ -18,7 +18,7 @@ class WeightedCostTest {
   private static final int QUERIES = 2_000;
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-  private final Responder responder = new Responder(AnswerPolicy.ALWAYS);
+  private final Responder responder = Responders.withoutKeys(AnswerPolicy.ALWAYS);
 
   @Test
   void aThousandAddressesTakeNoMoreMemoryThanTwo() {

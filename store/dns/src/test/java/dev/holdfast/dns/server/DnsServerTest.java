@@ -51,7 +51,7 @@ class DnsServerTest {
           .isEqualTo("192.0.2.80");
       assertThat(addressIn(DnsClient.overTcp(server, query("www.example. A"))))
           .isEqualTo("192.0.2.80");
-      assertThat(front.port()).isEqualTo(server.getPort()).isPositive();
+      assertThat(server.getPort()).isPositive();
     }
   }
 

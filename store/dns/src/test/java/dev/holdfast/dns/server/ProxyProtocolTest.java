@@ -138,7 +138,8 @@ class ProxyProtocolTest {
                 Optional.of((exchange, _) -> clients.add(exchange.client())), Optional.empty());
           }
         };
-    try (DnsServer server = DnsServer.start(options.build(), () -> ZONES, AnswerPolicy.ALWAYS, sampling)) {
+    try (DnsServer server =
+        DnsServer.start(options.build(), () -> ZONES, AnswerPolicy.ALWAYS, sampling)) {
       new Proxied(server, "10.0.0.1").overUdp(query);
       new Proxied(server, "fd00::1").overTcp(query);
     }

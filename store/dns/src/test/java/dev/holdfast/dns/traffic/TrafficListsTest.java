@@ -39,7 +39,7 @@ class TrafficListsTest {
       byte[] wire = DomainName.of(name).toWire();
       byte[] query =
           ByteBuffer.allocate(16 + wire.length).putShort(4, (short) 1).put(12, wire).array();
-      sampler.record(new Client(Transport.UDP, InetAddress.ofLiteral(address)), query, reply, 0);
+      sampler.record(new Client(Transport.UDP, InetAddress.ofLiteral(address), 0), query, reply, 0);
     }
   }
 

@@ -22,12 +22,6 @@ public final class BackupWriter {
 
   private BackupWriter() {}
 
-  /// Writes `state` to `target` and leaves it open.
-  public static void write(BackupManifest manifest, State state, OutputStream target)
-      throws IOException {
-    write(manifest, state, manifest.formatVersion(), target);
-  }
-
   /// Like [#write(BackupManifest,State,OutputStream)], for a receiver that reads formats up to
   /// `readable`. If the state has a newer format, a section for that receiver precedes it.
   public static void write(BackupManifest manifest, State state, int readable, OutputStream target)

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -59,11 +58,6 @@ public final class StoreClock {
     this.members = members;
     this.timeout = timeout;
     this.reached.set(new Reached(Instant.EPOCH, nanos.getAsLong()));
-  }
-
-  /// The clock of a store that has only one node.
-  public static StoreClock alone(String node, InstantSource wall, LongSupplier nanos) {
-    return new StoreClock(wall, nanos, new MemberClocks(node, wall, nanos, () -> Set.of(node)));
   }
 
   /// Called with the state's clock after each change of it. One thread at a time.

@@ -14,10 +14,6 @@ import java.util.List;
 /// @param formatVersion needed to read it
 public record LogEntry(int formatVersion, Instant stamp, List<Request> requests) {
 
-  /// The most octets that an entry adds to each of its requests, and also the most that it needs
-  /// for itself.
-  public static final int ENVELOPE_OCTETS = 64;
-
   /// What the log holds.
   ///
   /// @param formatVersion set by the writer; a reader that does not know it stops

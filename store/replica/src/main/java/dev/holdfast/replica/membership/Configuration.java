@@ -57,11 +57,6 @@ public record Configuration(
     return promoting.filter(member -> member.id().equals(id)).isPresent();
   }
 
-  /// How many voters have to agree.
-  public int majority() {
-    return majorityOf(voters.size());
-  }
-
   static int majorityOf(int voters) {
     return voters / 2 + 1;
   }

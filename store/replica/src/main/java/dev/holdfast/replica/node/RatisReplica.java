@@ -134,17 +134,11 @@ public final class RatisReplica implements Replica {
   /// Starts this node's replica. It returns when the node takes part in Raft, which may be before
   /// there is a leader.
   ///
-  /// @throws StorageException if the data on the disk cannot be used
-  /// @throws IllegalArgumentException if the configuration is invalid
-  public static RatisReplica start(ReplicaConfig config) {
-    return start(config, () -> MemoryUse.UNKNOWN, _ -> {});
-  }
-
-  /// Starts this node's replica.
-  ///
   /// @param memory the process's memory in use
   /// @param listener receives every step from the first on: the steps since the newest snapshot are
   ///   applied again before this returns
+  /// @throws dev.holdfast.replica.storage.StorageException if the data on the disk cannot be used
+  /// @throws IllegalArgumentException if the configuration is invalid
   public static RatisReplica start(
       ReplicaConfig config, Supplier<MemoryUse> memory, Consumer<Step> listener) {
     return new RatisReplica(

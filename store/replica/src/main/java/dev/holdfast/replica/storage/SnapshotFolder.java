@@ -115,11 +115,6 @@ public final class SnapshotFolder {
         header, SnapshotFile.state(snapshot.file(), Runtime.getRuntime().maxMemory()));
   }
 
-  /// The state in `snapshot`; fails as [#content].
-  public State load(Snapshot snapshot) {
-    return content(snapshot).state();
-  }
-
   private SnapshotHeader checked(Path file) {
     SnapshotHeader header = SnapshotFile.verify(file);
     if (!header.cluster().equals(cluster)) {

@@ -77,7 +77,7 @@ class BackupFuzzTest {
   private static byte[] written(BackupManifest manifest, State state) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
-      BackupWriter.write(manifest, state, out);
+      BackupWriter.write(manifest, state, manifest.formatVersion(), out);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }

@@ -40,7 +40,7 @@ class BackupTest {
   private byte[] written(BackupManifest manifest) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
-      BackupWriter.write(manifest, state, out);
+      BackupWriter.write(manifest, state, manifest.formatVersion(), out);
     } catch (IOException impossible) {
       throw new AssertionError(impossible);
     }

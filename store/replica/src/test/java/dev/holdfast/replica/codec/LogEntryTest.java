@@ -23,6 +23,9 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("thorough")
 class LogEntryTest {
 
+  /// The most octets that an entry may need for itself, and may add to each of its requests.
+  private static final int ENVELOPE_OCTETS = 64;
+
   private static final Instant STAMP = Instant.parse("2026-01-02T03:04:05.678901234Z");
 
   @TestFactory
@@ -58,7 +61,7 @@ class LogEntryTest {
     byte[] octets = LogEntry.encode(STAMP, List.of());
 
     assertThat(LogEntry.decode(ByteBuffer.wrap(octets))).isEqualTo(new LogEntry(STAMP, List.of()));
-    assertThat(octets.length).isLessThanOrEqualTo(LogEntry.ENVELOPE_OCTETS);
+    assertThat(octets.length).isLessThanOrEqualTo(ENVELOPE_OCTETS);
   }
 
   @Test
@@ -66,7 +69,7 @@ class LogEntryTest {
     EncodedRequest request = EncodedRequest.of(request(3, Command.StageRecordSets.class));
 
     assertThat(LogEntry.encode(Instant.MAX, List.of(request)).length - request.size())
-        .isLessThanOrEqualTo(LogEntry.ENVELOPE_OCTETS);
+        .isLessThanOrEqualTo(ENVELOPE_OCTETS);
   }
 
   @Test

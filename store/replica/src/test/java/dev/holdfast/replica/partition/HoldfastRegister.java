@@ -5,6 +5,7 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.ReplicaConfig;
+import dev.holdfast.replica.Replicas;
 import dev.holdfast.replica.Story;
 import dev.holdfast.replica.node.RatisReplica;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,7 @@ record HoldfastRegister(RatisReplica replica) implements Register {
   private static final DomainName NAME = Story.endpoint(1);
 
   static HoldfastRegister start(ReplicaConfig config) {
-    return new HoldfastRegister(RatisReplica.start(config));
+    return new HoldfastRegister(Replicas.start(config));
   }
 
   @Override

@@ -41,7 +41,7 @@ class SnapshotFolderTest {
     Snapshot written = write("c", 3, 17);
 
     assertThat(folder.newest()).contains(written);
-    assertThat(folder.load(written).with(Rules.NEWEST)).isEqualTo(state);
+    assertThat(folder.content(written).state().with(Rules.NEWEST)).isEqualTo(state);
   }
 
   @Test
@@ -68,7 +68,7 @@ class SnapshotFolderTest {
       byte[] damaged = whole.clone();
       damaged[at] ^= 1;
       Files.write(written.file(), damaged);
-      assertThatThrownBy(() -> folder.load(written))
+      assertThatThrownBy(() -> folder.content(written).state())
           .isInstanceOf(DamagedSnapshotException.class)
           .hasMessageMatching(
               "snapshot .*snapshot-0000000000000000017-3 is damaged: its digest is [0-9a-f]{64}"
@@ -82,7 +82,8 @@ class SnapshotFolderTest {
     byte[] whole = Files.readAllBytes(written.file());
     for (int length : new int[] {0, 20, 100, whole.length - 1}) {
       Files.write(written.file(), java.util.Arrays.copyOf(whole, length));
-      assertThatThrownBy(() -> folder.load(written)).isInstanceOf(DamagedSnapshotException.class);
+      assertThatThrownBy(() -> folder.content(written).state())
+          .isInstanceOf(DamagedSnapshotException.class);
     }
   }
 
@@ -90,7 +91,7 @@ class SnapshotFolderTest {
   void anotherClustersSnapshotIsRefused() throws IOException {
     Snapshot other = write("d", 3, 17);
 
-    assertThatThrownBy(() -> folder.load(other))
+    assertThatThrownBy(() -> folder.content(other).state())
         .isInstanceOf(StorageException.class)
         .isNotInstanceOf(DamagedSnapshotException.class)
         .hasMessageContaining("is of cluster 'd', and this node is of 'c'");
@@ -121,7 +122,7 @@ class SnapshotFolderTest {
     assertThat(folder.partFor(at)).doesNotExist();
 
     Files.write(folder.partFor(at), whole);
-    assertThat(folder.load(folder.adopt(folder.partFor(at), at)).with(Rules.NEWEST))
+    assertThat(folder.content(folder.adopt(folder.partFor(at), at)).state().with(Rules.NEWEST))
         .isEqualTo(state);
   }
 

@@ -1,7 +1,5 @@
 package dev.holdfast.server.config;
 
-import java.util.stream.Stream;
-
 /// One member of the cluster and its addresses.
 ///
 /// @param raft for replication between the members only
@@ -15,9 +13,4 @@ public record MemberConfig(
     HostPort grpc,
     HostPort dns,
     HostPort http,
-    boolean allowNonLoopback) {
-
-  Stream<HostPort> addresses() {
-    return Stream.of(raft, grpc, dns, http);
-  }
-}
+    boolean allowNonLoopback) {}

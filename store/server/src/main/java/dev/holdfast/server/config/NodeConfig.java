@@ -59,10 +59,7 @@ public record NodeConfig(
   /// Where the node listens. An empty list stands for the address that the node has among the
   /// members, which is the one that others are given.
   public record Listen(
-      List<HostPort> raft, List<HostPort> grpc, List<HostPort> dns, List<HostPort> http) {
-    public static final Listen AS_ADVERTISED =
-        new Listen(List.of(), List.of(), List.of(), List.of());
-  }
+      List<HostPort> raft, List<HostPort> grpc, List<HostPort> dns, List<HostPort> http) {}
 
   /// @param electionTimeoutMin how long a follower waits, at least, for a silent leader
   /// @param electionTimeoutMax how long at most
@@ -133,29 +130,7 @@ public record NodeConfig(
       int watchRevisions,
       int watchEntries,
       Optional<Integer> ratePerCaller,
-      int connections) {
-
-    private static final int STANDARD_CONNECTIONS = 4096;
-
-    /// Without a limit to how often a caller may call.
-    public Limits(
-        int calls,
-        int streams,
-        int requestOctets,
-        int callsPerConnection,
-        int watchRevisions,
-        int watchEntries) {
-      this(
-          calls,
-          streams,
-          requestOctets,
-          callsPerConnection,
-          watchRevisions,
-          watchEntries,
-          Optional.empty(),
-          STANDARD_CONNECTIONS);
-    }
-  }
+      int connections) {}
 
   /// @param file where each applied command is recorded
   /// @param maxOctets the file's largest size

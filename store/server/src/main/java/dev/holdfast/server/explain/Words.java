@@ -39,10 +39,6 @@ final class Words {
     return list(values.stream().map(it -> Excerpt.of(RdataText.print(type, it))).toList());
   }
 
-  static String types(List<RecordType> types) {
-    return list(types.stream().map(TypeText::print).toList());
-  }
-
   /// What is wanted for one type, such as `A 192.0.2.1 (TTL 60)`.
   static String wanted(RecordType type, Wanted wanted) {
     String name = TypeText.print(type);

@@ -116,10 +116,6 @@ public final class HttpPort implements AutoCloseable {
     return engine;
   }
 
-  public int port() {
-    return ((InetSocketAddress) listeners.getFirst().localAddress()).getPort();
-  }
-
   @Override
   public void close() {
     threads.shutdownNow();

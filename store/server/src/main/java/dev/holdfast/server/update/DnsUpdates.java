@@ -69,16 +69,6 @@ public final class DnsUpdates implements UpdateHandler {
   private final UpdateRefusals refusals;
   private final LogLimit lines = new LogLimit(System::nanoTime);
 
-  /// For a node without private zones.
-  DnsUpdates(
-      TsigVerifier signatures,
-      Predicate<Client> trusted,
-      UpdateTransaction transaction,
-      UpdateQueue queue,
-      UpdateRefusals refusals) {
-    this(signatures, trusted, PrivateZones.NONE, transaction, queue, refusals);
-  }
-
   /// @param trusted which clients need no signature
   public DnsUpdates(
       TsigVerifier signatures,

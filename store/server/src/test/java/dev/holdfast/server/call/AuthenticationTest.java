@@ -11,6 +11,7 @@ import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.clock.StoreClock;
+import dev.holdfast.server.TestClocks;
 import dev.holdfast.server.expiry.RecentCallers;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -38,7 +39,7 @@ class AuthenticationTest {
               Optional.empty()));
 
   private final StoreClock slow =
-      StoreClock.alone("n1", () -> NOW.minus(Duration.ofHours(1)), System::nanoTime);
+      TestClocks.alone("n1", () -> NOW.minus(Duration.ofHours(1)), System::nanoTime);
   private final Authentication authentication =
       new Authentication(Optional.empty(), "test", () -> access, slow, new RecentCallers());
 

@@ -76,7 +76,9 @@ class NodeConfigTest {
         .isEqualTo(
             new NodeConfig.Dns(Optional.empty(), Duration.ofSeconds(5), 1, Optional.empty()));
     assertThat(config.limits())
-        .isEqualTo(new NodeConfig.Limits(1_000, 12_000, 64 << 20, 256, 10_000, 100_000));
+        .isEqualTo(
+            new NodeConfig.Limits(
+                1_000, 12_000, 64 << 20, 256, 10_000, 100_000, Optional.empty(), 4096));
   }
 
   @Test
@@ -131,7 +133,8 @@ class NodeConfigTest {
     assertThat(config.dns().maxAge()).contains(Duration.ofHours(24));
     assertThat(config.dns().startWait()).isEqualTo(Duration.ofSeconds(3));
     assertThat(config.dns().threads()).isEqualTo(2);
-    assertThat(config.limits()).isEqualTo(new NodeConfig.Limits(1, 2, 2 << 20, 3, 4, 5));
+    assertThat(config.limits())
+        .isEqualTo(new NodeConfig.Limits(1, 2, 2 << 20, 3, 4, 5, Optional.empty(), 4096));
     assertThat(config.trace())
         .contains(new NodeConfig.Trace(folder.resolve("trace.jsonl"), 1 << 20));
     assertThat(config.log())

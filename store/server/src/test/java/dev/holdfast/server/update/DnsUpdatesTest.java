@@ -8,6 +8,7 @@ import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
 import java.io.IOException;
@@ -29,7 +30,8 @@ import org.xbill.DNS.Update;
 /// Updates that arrive faster than they are executed do not pile up in memory.
 class DnsUpdatesTest {
 
-  private static final Client CLIENT = new Client(Transport.UDP, InetAddress.getLoopbackAddress());
+  private static final Client CLIENT =
+      new Client(Transport.UDP, InetAddress.getLoopbackAddress(), 0);
 
   private final UpdateQueue queue = new UpdateQueue(_ -> {});
   private final UpdateRefusals refusals = new UpdateRefusals(InstantSource.system());
@@ -44,7 +46,12 @@ class DnsUpdatesTest {
             null,
             System::nanoTime);
     return new DnsUpdates(
-        new TsigVerifier(TsigKeys.NONE), _ -> !needsKey, transaction, queue, refusals);
+        new TsigVerifier(TsigKeys.NONE),
+        _ -> !needsKey,
+        PrivateZones.NONE,
+        transaction,
+        queue,
+        refusals);
   }
 
   private CompletableFuture<Reply.Message> send(DnsUpdates updates) {

@@ -135,25 +135,6 @@ public record PlannedContents(
     return SortedTable.ofSorted(sorted, sorted.stream().map(values).toList());
   }
 
-  /// These contents, with the record sets and kept types of `part` at the endpoints that it names.
-  public PlannedContents with(PlannedContents part) {
-    SortedTable<DomainName, SequencedSet<RecordType>> newKept = kept;
-    for (DomainName owner : part.endpoints.keySet()) {
-      SequencedSet<RecordType> types = part.kept.get(owner);
-      newKept = types == null ? newKept.minus(owner) : newKept.plus(owner, types);
-    }
-    return new PlannedContents(
-        endpoints.plusAll(
-            List.copyOf(part.endpoints.keySet()), List.copyOf(part.endpoints.values())),
-        newKept,
-        pools,
-        zones,
-        files,
-        included,
-        ignored,
-        remarks);
-  }
-
   /// These contents without the endpoints `removed`, and with the entries `added`, which must be
   /// [plain][PlannedEntry#isPlain].
   public PlannedContents replaced(
