@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -11,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
@@ -58,6 +62,23 @@ class CommandLineTest {
             assertThat(String.join(" ", option.description()))
                 .as(option.longestName())
                 .doesNotContainPattern("^(The same|Likewise|As above)|that signer"));
+  }
+
+  @Test
+  void commandsThatReadPlanFilesShowAValidFileWithAPool(@TempDir Path folder) throws IOException {
+    String heading = "plans/eu.example.yaml:";
+    for (String command :
+        List.of("planner", "plan check", "plan compare", "plan diff", "plan submit")) {
+      String help = Cli.run((command + " --help").split(" ")).out();
+      assertThat(help).contains(heading, "healthcheck: http://");
+      Files.writeString(
+          folder.resolve("eu.example.yaml"),
+          help.substring(help.indexOf(heading) + heading.length()));
+
+      assertThat(Cli.run("plan", "check", folder.toString(), "--strict").exitCode())
+          .as(help)
+          .isZero();
+    }
   }
 
   @Test

@@ -67,6 +67,13 @@ class PlanFileFuzzTest {
                 rules: [{pool: a}]
               octodns: {healthcheck: {protocol: HTTP, host: a.example, path: /up, port: 80}}
             """,
+            """
+            www:
+              type: A
+              values: [192.0.2.1, {value: 192.0.2.2, weight: 2}]
+              fallback: [{value: 192.0.2.4, status: up}]
+              healthcheck: https://a.example:8443/up?full=1
+            """,
             "a: {type: TYPE65280, value: '\\# 3 c0ffee'}\n"
                 + "b: {type: CNAME, value: www.eu.example.}\n")
         .map(text -> text.getBytes(StandardCharsets.UTF_8));

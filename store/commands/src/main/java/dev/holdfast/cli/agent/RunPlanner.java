@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  holdfast planner plans/",
-      "  holdfast planner plans/ --every 5s --caller planner-2"
+      "  holdfast planner plans/ --every 5s --caller planner-2",
+      PlanFileOptions.EXAMPLE
     })
 public final class RunPlanner extends ClusterCommand {
 

@@ -16,7 +16,7 @@ final class ExampleBackends {
   static final String FIRST = "127.0.0.1";
 
   private static final List<String> OTHERS = List.of("127.0.0.2", "127.0.0.3");
-  private static final String PORT = "port: %d,";
+  private static final String PORT = "http://:%d/";
 
   private ExampleBackends() {}
 
@@ -39,7 +39,7 @@ final class ExampleBackends {
       if (isLocal(address)) {
         Files.createFile(folder(folder).resolve(address));
       } else {
-        text = text.replace("{value: " + address + "}", "{value: " + address + ", status: up}");
+        text = text.replace(address, "{value: " + address + ", status: up}");
       }
     }
     Files.writeString(plan, text);

@@ -33,7 +33,8 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "  holdfast plan check plans/",
-      "  holdfast plan check config.yaml --strict --output json"
+      "  holdfast plan check config.yaml --strict --output json",
+      PlanFileOptions.EXAMPLE
     })
 final class CheckPlanFiles implements Callable<Integer> {
 

@@ -46,7 +46,8 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "  holdfast plan compare plans/ --holdfast 192.0.2.1 --present ns1.example.net",
-      "  holdfast plan compare config.yaml --holdfast 192.0.2.1 --resolver 192.0.2.53"
+      "  holdfast plan compare config.yaml --holdfast 192.0.2.1 --resolver 192.0.2.53",
+      PlanFileOptions.EXAMPLE
     })
 final class ComparePlanAnswers implements Callable<Integer> {
 

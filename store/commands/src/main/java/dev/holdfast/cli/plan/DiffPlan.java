@@ -53,7 +53,8 @@ import picocli.CommandLine.Parameters;
       "  holdfast plan diff plans/",
       "  holdfast plan diff plans/ --output markdown",
       "  holdfast plan diff 17 api.eu.example. --override 3",
-      "  holdfast plan diff 17 --all --output json"
+      "  holdfast plan diff 17 --all --output json",
+      PlanFileOptions.EXAMPLE
     })
 final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown {
 

@@ -13,6 +13,19 @@ import picocli.CommandLine.TypeConversionException;
 /// The flags of the commands that read plan files.
 public final class PlanFileOptions {
 
+  /// Ends the examples in the help of these commands.
+  public static final String EXAMPLE =
+      """
+
+      A plan file, plans/eu.example.yaml:
+        api: {type: A, ttl: 60, values: [192.0.2.1, 192.0.2.2]}
+        www:    # a pool: planners check each address, and the healthy ones answer
+          type: A
+          ttl: 30
+          values: [192.0.2.3, 192.0.2.4]
+          healthcheck: http://:8080/health    # or https://HOST/PATH, tcp://:PORT\
+      """;
+
   @Option(
       names = "--default-ttl",
       paramLabel = "SECONDS",

@@ -59,9 +59,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast plan submit plans/ --enact --atomic --reason 'new capacity'",
       "  holdfast plan submit plans/ --source shop --enact",
       "  holdfast plan submit config.yaml --create-zones ns1.example.,ns2.example.",
-      "",
-      "eu.example.yaml:",
-      "  api: {type: A, ttl: 60, values: [192.0.2.1, 192.0.2.2]}",
+      PlanFileOptions.EXAMPLE,
       "  gone: []    # deletes the endpoint, which needs an override of never-empty"
     })
 final class SubmitPlan extends ClusterCommand {

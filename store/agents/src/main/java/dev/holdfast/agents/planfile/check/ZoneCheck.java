@@ -63,7 +63,11 @@ final class ZoneCheck {
         .forEach((owner, sets) -> {
           checkTargets(owner, sets);
           sets.find(RecordType.TXT).ifPresent(texts -> checkSpf(owner, texts));
-          own.definition(owner).pooled().forEach(set -> checkPort(owner, set));
+          List<PooledSet> pooled = own.definition(owner).pooled();
+          pooled.forEach(set -> checkPort(owner, set));
+          if (pooled.size() == 1) {
+            checkOtherFamily(owner, sets, pooled.getFirst());
+          }
           if (loops.containsKey(owner) && isOwn(owner)) {
             warn(
                 owner,
@@ -177,6 +181,22 @@ final class ZoneCheck {
     return text.toString();
   }
 
+  /// A check belongs to one record set, not to its name. A single address of the other family gets
+  /// no warning, because its clients have no other address to fail over to.
+  private void checkOtherFamily(DomainName owner, RecordSets sets, PooledSet pooled) {
+    RecordType other = pooled.type().equals(RecordType.A) ? RecordType.AAAA : RecordType.A;
+    if (sets.find(other).filter(set -> set.rdata().size() > 1).isPresent()
+        && !pooled.checks().isEmpty()) {
+      warn(
+          owner,
+          "",
+          "the %s records of %s have a health check, but its %s records have none and do not fail over; give them a 'healthcheck' too",
+          pooled.type(),
+          owner,
+          other);
+    }
+  }
+
   private void checkPort(DomainName owner, PooledSet set) {
     HealthCheck.Options check = set.check();
     if (check.protocol() == HealthCheck.Protocol.HTTP
@@ -185,7 +205,7 @@ final class ZoneCheck {
       warn(
           owner,
           "",
-          "the health check of %s %s sends plain HTTP to port 443, which is the default port of every protocol; write 'port: 80' or 'protocol: HTTPS'",
+          "the health check of %s %s sends plain HTTP to port 443, which is octoDNS's default for every protocol; change the port to 80, or the protocol to HTTPS",
           owner,
           set.type());
     } else if (check.protocol() == HealthCheck.Protocol.HTTPS
@@ -194,7 +214,7 @@ final class ZoneCheck {
       warn(
           owner,
           "",
-          "the health check of %s %s sends HTTPS to port 80; write 'port: 443' or 'protocol: HTTP'",
+          "the health check of %s %s sends HTTPS to port 80; change the port to 443, or the protocol to HTTP",
           owner,
           set.type());
     }

@@ -46,8 +46,11 @@ record AliasReader(DomainName owner, Fields fields, ValueReader names) {
   }
 
   DynamicRecord read(Kind kind, int ttlSeconds) {
-    if (fields.has(PoolReader.KEY)) {
-      throw fields.problem(PoolReader.KEY, "an ALIAS cannot have pools; give its target the pools");
+    for (String key : List.of(PoolReader.KEY, HealthCheckReader.KEY)) {
+      if (fields.has(key)) {
+        throw fields.problem(
+            key, "an ALIAS cannot have pools or a health check; give them to its target");
+      }
     }
     if (fields.has("value") && fields.has("values")) {
       throw fields.problem("values", "the record has both 'value' and 'values'; write one");

@@ -12,19 +12,19 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Reads `octodns.healthcheck` of a record with pools, together with the additional options under
-/// `holdfast`. The defaults are those of octoDNS.
+/// Reads the check of a record with pools, together with the additional options under `holdfast`.
+/// The check is a [CheckUrl], or `octodns.healthcheck` with the defaults of octoDNS.
 final class HealthCheckReader {
 
   static final String KEY = "healthcheck";
+  static final String HOST = "host";
+  static final String PATH = "path";
+  static final String PORT = "port";
 
   private static final int DEFAULT_PORT = 443;
   private static final String DEFAULT_PATH = "/_dns";
 
   private static final String PROTOCOL = "protocol";
-  private static final String HOST = "host";
-  private static final String PATH = "path";
-  private static final String PORT = "port";
   private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9._-]+");
   private static final Pattern REQUEST_PATH = Pattern.compile("/[!-~]*");
 
@@ -55,6 +55,15 @@ final class HealthCheckReader {
     Fields options = record.child(OctodnsOptions.KEY).child(KEY);
     options.remarkOthers(List.of(PROTOCOL, HOST, PATH, PORT), "a health check", remarks);
     Protocol protocol = own.protocol().orElseGet(() -> protocol(options));
+    return read(owner, protocol, options, own.service(), own);
+  }
+
+  static Options read(DomainName owner, CheckUrl url, HoldfastOptions own) {
+    return read(owner, url.protocol(), url.parts(), url.service(), own);
+  }
+
+  private static Options read(
+      DomainName owner, Protocol protocol, Fields options, String service, HoldfastOptions own) {
     boolean hasHost = protocol != Protocol.TCP || own.hasCapacity();
     String host = hasHost ? host(owner, options) : "";
     int port = options.number(PORT, 1, 0xffff).orElse(DEFAULT_PORT);
@@ -62,7 +71,7 @@ final class HealthCheckReader {
         switch (protocol) {
           case HTTP, HTTPS -> path(options);
           case TCP, DNS -> "";
-          case GRPC, GRPCS -> own.service();
+          case GRPC, GRPCS -> service;
         };
     return new Options(
         protocol, port, host, path, own.schedule(), own.capacity(protocol, host, port));

@@ -43,9 +43,25 @@ record HoldfastOptions(Fields fields) {
   }
 
   static void refuseWithoutPools(Fields record) {
-    if (record.has(KEY) && !record.has(PoolReader.KEY)) {
+    if (record.has(KEY) && !record.has(PoolReader.KEY) && !ShortForm.isUsedBy(record)) {
       throw record.problem(
-          KEY, "it only has options of health checks; add pools with 'dynamic', or remove it");
+          KEY,
+          "it only has options of health checks, and the record has no check; " + ShortForm.ADVICE);
+    }
+  }
+
+  /// Refuses the options that would have no effect in the [ShortForm], or a surprising one.
+  void refuseOptionsOfLongForm() {
+    for (String name : List.of(PROTOCOL, SERVICE)) {
+      if (fields.has(name)) {
+        throw fields.problem(
+            name, "it belongs in the URL of 'healthcheck', as in grpc://:50051/shop.Cart");
+      }
+    }
+    if (action() == Action.FALLBACK) {
+      throw fields.problem(
+          POLICY,
+          "this policy would publish 'values' when they have failed; remove it, and write a last resort as fallback: [{value: 192.0.2.9, status: up}]");
     }
   }
 

@@ -61,6 +61,14 @@ final class OctodnsOptions {
             case "lenient" -> false;
             case "excluded" -> isExcluded(option.getValue(), key, remarks);
             case "included" -> false;
+            case HealthCheckReader.KEY -> {
+              remarks.add(
+                  option.getValue().line(),
+                  key,
+                  "octoDNS's option 'healthcheck' has no effect here without 'dynamic', so the values are not checked; "
+                      + ShortForm.ADVICE);
+              yield false;
+            }
             default -> {
               remark(option.getKey(), option.getValue(), key, remarks);
               yield false;

@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /// Reads octoDNS's `dynamic`: pools of addresses or names, their fallbacks, and the rules that name
 /// the first pool for each client.
 final class PoolReader {
 
   static final String KEY = "dynamic";
+  static final String FALLBACK = "fallback";
 
   /// octoDNS's limit.
   static final int MAX_WEIGHT = 100;
@@ -32,35 +34,34 @@ final class PoolReader {
   private static final String POOLS = "pools";
 
   private static final String VALUES = "values";
-  private static final String FALLBACK = "fallback";
   private static final String VALUE = "value";
   private static final String WEIGHT = "weight";
   private static final String STATUS = "status";
 
   private final Fields pools;
-  private final RecordSet lastResort;
-
   private final ValueReader reader;
 
-  private PoolReader(Fields pools, RecordSet lastResort, ValueReader reader) {
+  private PoolReader(Fields pools, ValueReader reader) {
     this.pools = pools;
-    this.lastResort = lastResort;
-
     this.reader = reader;
   }
 
   /// @param lastResort the record's own values
   static DynamicRecord read(
       DomainName owner, Fields record, RecordSet lastResort, ValueReader reader) {
-    boolean isOfNames = lastResort.type().equals(RecordType.CNAME);
-    if (!lastResort.type().isAddress() && !isOfNames) {
-      throw record.problem(KEY, "only records of type A, AAAA and CNAME can have pools");
-    }
+    HoldfastOptions own = options(record, KEY, lastResort.type());
     Fields dynamic = record.child(KEY);
+    for (String part : List.of(POOLS, RuleReader.KEY)) {
+      if (!dynamic.has(part)) {
+        throw record.problem(
+            KEY,
+            "it lacks '%s'; add them, or do without 'dynamic': %s"
+                .formatted(part, ShortForm.ADVICE));
+      }
+    }
     dynamic.allowOnly(List.of(POOLS, RuleReader.KEY), "'dynamic'");
-    HoldfastOptions own = HoldfastOptions.of(record);
     HealthCheck.Options options = HealthCheckReader.read(owner, record, own, reader.remarks());
-    PoolReader pools = new PoolReader(dynamic.child(POOLS), lastResort, reader);
+    PoolReader pools = new PoolReader(dynamic.child(POOLS), reader);
     SequencedMap<String, Pool> all = new LinkedHashMap<>();
     pools.pools.mapping().entries().keySet().forEach(name -> all.put(name, pools.pool(name)));
     RuleReader.Rules stated = RuleReader.read(dynamic);
@@ -69,13 +70,26 @@ final class PoolReader {
       rules.add(new PooledSet.Rule(rule.clients(), pools.chain(rule.fields(), all)));
     }
     List<Pool> chain = pools.chain(stated.catchAll(), all);
-    if (isOfNames) {
-      own.refuseCapacity();
-    }
     PooledSet set = new PooledSet(lastResort, chain, own.policy(), rules, options);
     all.values().removeAll(set.allPools());
     all.keySet().forEach(pools::remarkUnused);
     return DynamicRecord.of(source(record, reader.remarks()), owner, set);
+  }
+
+  /// Reads the options below `holdfast`, and checks that they and pools suit the record's type.
+  ///
+  /// @param key the key that gives the record its pools
+  static HoldfastOptions options(Fields record, String key, RecordType type) {
+    if (!RecordSet.canVary(type)) {
+      throw record.problem(
+          key,
+          "only records of type A, AAAA and CNAME can have pools and health checks; remove it");
+    }
+    HoldfastOptions own = HoldfastOptions.of(record);
+    if (!type.isAddress()) {
+      own.refuseCapacity();
+    }
+    return own;
   }
 
   /// The file, line and key of a record, for the planner's log.
@@ -115,25 +129,37 @@ final class PoolReader {
   private Pool pool(String name) {
     Fields pool = pools.child(name);
     pool.allowOnly(List.of(VALUES, FALLBACK), "a pool");
-    String key = YamlPath.below(pool.key(), VALUES);
+    return pool(
+        name, pool, VALUES, reader.type(), (tree, path) -> member(Fields.of(tree, path), reader));
+  }
+
+  /// Reads the pool whose members are listed under `key` in `parent`.
+  ///
+  /// @param member reads one member from its node and its path
+  static Pool pool(
+      String name,
+      Fields parent,
+      String key,
+      RecordType type,
+      BiFunction<YamlTree, String, Pool.Member> member) {
+    String path = YamlPath.below(parent.key(), key);
     List<Pool.Member> members = new ArrayList<>();
     Set<Rdata> distinct = new HashSet<>();
-    for (YamlTree value : pool.required(VALUES).asList(key)) {
-      members.add(member(Fields.of(value, YamlPath.item(key, members.size()))));
+    for (YamlTree value : parent.required(key).asList(path)) {
+      members.add(member.apply(value, YamlPath.item(path, members.size())));
       distinct.add(members.getLast().value());
     }
     if (members.isEmpty()) {
-      throw pool.problem(VALUES, "the list is empty");
+      throw parent.problem(key, "the list is empty");
     }
     if (distinct.size() < members.size()) {
-      throw pool.problem(
-          VALUES,
-          lastResort.type().isAddress() ? "an address is given twice" : "a name is given twice");
+      throw parent.problem(
+          key, type.isAddress() ? "an address is given twice" : "a name is given twice");
     }
     return new Pool(name, members);
   }
 
-  private Pool.Member member(Fields member) {
+  static Pool.Member member(Fields member, ValueReader reader) {
     member.allowOnly(List.of(VALUE, WEIGHT, STATUS), "a value of a pool");
     int weight = member.number(WEIGHT, 1, MAX_WEIGHT).orElse(1);
     Rdata address = reader.read(member.required(VALUE), YamlPath.below(member.key(), VALUE));

@@ -34,6 +34,17 @@ final class RecordReader {
   private static final List<String> SECTIONS =
       List.of(OctodnsOptions.KEY, PoolReader.KEY, HoldfastOptions.KEY);
 
+  private static final List<String> KEYS_OF_SHORT_FORM =
+      List.of(
+          "type",
+          "ttl",
+          "value",
+          "values",
+          HealthCheckReader.KEY,
+          PoolReader.FALLBACK,
+          HoldfastOptions.KEY,
+          OctodnsOptions.KEY);
+
   /// Keys for notes, which are ignored without a remark.
   private static final List<String> NOTES =
       List.of("comment", "comments", "description", "note", "notes");
@@ -101,15 +112,24 @@ final class RecordReader {
     HoldfastOptions.refuseWithoutPools(fields);
     Optional<AliasReader.Kind> alias = AliasReader.Kind.of(fields);
     RecordType type = alias.isPresent() ? RecordType.CNAME : type();
-    checkKeys();
+    if (ShortForm.isUsedBy(fields)) {
+      ShortForm.refuseBothForms(fields);
+      fields.without(NOTES).allowOnly(KEYS_OF_SHORT_FORM, "a record set with 'healthcheck'");
+    } else {
+      checkKeys();
+    }
     int ttlSeconds = fields.number("ttl").orElse(options.defaultTtlSeconds());
     ValueReader reader = new ValueReader(zone, type, remarks, options);
     if (alias.isPresent()) {
       return new PlannedRecord.Pooled(
           new AliasReader(owner, fields, reader).read(alias.get(), ttlSeconds));
     }
-    ValueList values = values(reader);
     try {
+      if (ShortForm.isUsedBy(fields)) {
+        return new PlannedRecord.Pooled(
+            ShortForm.read(owner, fields, valuesKey(), ttlSeconds, reader));
+      }
+      ValueList values = values(reader);
       RecordSet set = new RecordSet(type, ttlSeconds, values.rdata(), values.weights());
       return fields.has(PoolReader.KEY)
           ? new PlannedRecord.Pooled(PoolReader.read(owner, fields, set, reader))
@@ -131,7 +151,9 @@ final class RecordReader {
           || MEANINGFUL.stream()
               .anyMatch(key -> lower.contains(key) || hasSameLetters(lower, key))) {
         throw fields.problem(
-            name, "a record set has no such key; it has type, ttl, value and values");
+            name,
+            ShortForm.advised(
+                "a record set has no such key; it has type, ttl, value and values", name));
       }
       // In {value: a, b}, the text after the comma becomes a key without a value.
       if (fields.required(name) instanceof YamlTree.Nothing) {
@@ -139,13 +161,10 @@ final class RecordReader {
             name,
             "a record set has no such key; if it is a part of a value, write quotes or brackets around that value");
       }
+      String remark = "the key '%s' is taken for a note, and has no effect".formatted(name);
       remarks
           .all()
-          .accept(
-              fields
-                  .problem(
-                      name, "the key '%s' is taken for a note, and has no effect".formatted(name))
-                  .in(remarks.file()));
+          .accept(fields.problem(name, ShortForm.advised(remark, name)).in(remarks.file()));
     }
   }
 
@@ -177,18 +196,29 @@ final class RecordReader {
   }
 
   /// As in octoDNS, both `value` and `values` may hold either one value or a list.
-  private ValueList values(ValueReader reader) {
-    Optional<YamlTree> one = fields.find("value");
-    Optional<YamlTree> many = fields.find("values");
-    if (one.isPresent() && many.isPresent()) {
-      throw new YamlProblem(
-          fields.mapping().line(), fields.key(), "it has both 'value' and 'values'; write one");
+  private String valuesKey() {
+    if (fields.has("value") != fields.has("values")) {
+      return fields.has("value") ? "value" : "values";
     }
-    YamlTree given =
-        one.or(() -> many)
-            .orElseThrow(
-                () -> new YamlProblem(fields.mapping().line(), fields.key(), "it lacks 'values'"));
-    String key = YamlPath.below(fields.key(), one.isPresent() ? "value" : "values");
+    String reason;
+    if (fields.has("value")) {
+      reason = "it has both 'value' and 'values'; write one";
+    } else if (fields.has(PoolReader.KEY)) {
+      reason =
+          "it lacks 'values', the last resort of its pools; add them, or do without 'dynamic': "
+              + ShortForm.ADVICE;
+    } else if (fields.mapping().entries().keySet().stream().anyMatch(ShortForm::suggestsPool)) {
+      reason = "it lacks 'values'; " + ShortForm.ADVICE;
+    } else {
+      reason = "it lacks 'values'";
+    }
+    throw new YamlProblem(fields.mapping().line(), fields.key(), reason);
+  }
+
+  private ValueList values(ValueReader reader) {
+    String name = valuesKey();
+    YamlTree given = fields.required(name);
+    String key = YamlPath.below(fields.key(), name);
     ValueList values = new ValueList(reader);
     if (given instanceof YamlTree.Sequence(int line, List<YamlTree> items)) {
       if (items.isEmpty()) {

@@ -9,15 +9,13 @@ import java.util.Map;
 /// change answers.
 final class Unsupported {
 
-  private static final String ADVICE =
-      " is not supported yet; take it out, or keep the name out of the plan";
-
   private static final Map<String, String> KEYS =
       Map.of(
-          "geo", "octoDNS's 'geo'" + ADVICE,
+          "geo",
+          "octoDNS's 'geo' is not supported; write 'dynamic' with rules that have 'geos'",
           "weight",
-              "a weight stands beside the address of an A or AAAA record:"
-                  + " values: [{value: 192.0.2.1, weight: 10}]");
+          "a weight stands beside the address of an A or AAAA record:"
+              + " values: [{value: 192.0.2.1, weight: 10}]");
 
   private static final Map<String, String> TYPES =
       Map.of(

@@ -5,6 +5,8 @@
 /// record, which [dev.holdfast.dns.text] parses. `PoolReader` and `HealthCheckReader` read pools
 /// and their check, and `AliasReader` reads an ALIAS.
 ///
+/// `ShortForm` builds the same pools from a list of values and the URL of a check.
+///
 /// Invariant: the result depends only on the entry, its zone and the options of its file. So an
 /// entry whose text has not changed need not be read again.
 package dev.holdfast.agents.planfile.record;

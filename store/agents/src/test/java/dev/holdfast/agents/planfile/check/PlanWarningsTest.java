@@ -155,6 +155,24 @@ class PlanWarningsTest {
   }
 
   @Test
+  void warnsIfOnlyOneFamilyOfANameIsChecked() throws IOException {
+    write(
+        "eu.test.yaml",
+        """
+        half:
+          - &checked {type: A, ttl: 30, values: [192.0.2.1, 192.0.2.2], healthcheck: 'tcp://:80'}
+          - &plain {type: AAAA, ttl: 30, values: ['2001:db8::1', '2001:db8::2']}
+        both: [*checked, {<<: *plain, healthcheck: 'tcp://:80'}]
+        single: [*checked, {type: AAAA, value: '2001:db8::1'}]
+        """);
+
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .contains("half.eu.test.", "its AAAA records have none");
+  }
+
+  @Test
   void doesNotAdviseAFinalDotForAUrl() throws IOException {
     write("eu.test.yaml", "www: {type: CNAME, value: 'https://shop.test'}");
 

@@ -102,7 +102,7 @@ class PlanProblemTest {
         "www: {type: A, values: [192.0.2.1, {value: 192.0.2.2, weight: 1}]} | www.values[1] | for"
             + " each, or for none",
         "www: {type: A, value: 192.0.2.1, geo: {EU: [192.0.2.2]}} | www.geo              | not"
-            + " supported yet",
+            + " supported; write 'dynamic'",
       })
   void reportsUnsupportedRecords(String yaml, String key, String reason) throws IOException {
     PlanProblem problem = onlyProblem(yaml);

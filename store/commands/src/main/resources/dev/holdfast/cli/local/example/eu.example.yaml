@@ -1,4 +1,4 @@
-# An example plan, in the record layout of octoDNS. The file's name is that of its zone, and names are relative to it. Edit it
+# An example plan file. The file's name is that of its zone, and names are relative to it. Edit it
 # while 'holdfast up' runs: the planner makes a plan of it as soon as the file has come to rest, and the enactors make it live.
 
 api:
@@ -36,9 +36,6 @@ _xmpp._tcp:
 web:
   type: A
   ttl: 5
-  value: 127.0.0.1
-  dynamic:
-    pools: {main: {values: [{value: 127.0.0.1}, {value: 127.0.0.2}, {value: 127.0.0.3}]}}
-    rules: [{pool: main}]
-  octodns: {healthcheck: {protocol: HTTP, port: 7241, path: /}}
+  values: [127.0.0.1, 127.0.0.2, 127.0.0.3]
+  healthcheck: http://:7241/
   holdfast: {interval: 2s}

@@ -1,0 +1,198 @@
+package dev.holdfast.agents.planfile.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.problem.InvalidPlanException;
+import dev.holdfast.record.DomainName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The short form means the same as octoDNS's form, and no attempt at a check goes unreported.
+class ShortFormTest {
+
+  private static final DomainName OWNER = DomainName.of("www.eu.example.");
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          http://:8080/health         | protocol: HTTP, port: 8080, path: /health | {}
+          http://                     | protocol: HTTP, port: 80, path: /         | {}
+          https:///up?to=a@b&c=%20    | path: "/up?to=a@b&c=%20"                  | {}
+          HTTPS://shop.example.:8443  | host: shop.example, port: 8443, path: /   | {}
+          https://bücher.example/_dns | host: xn--bcher-kva.example               | {}
+          tcp://:5432                 | protocol: TCP, port: 5432                 | {}
+          grpc://:50051/shop.Cart     | port: 50051                               | {protocol: GRPC, service: shop.Cart}
+          grpcs://a.example:443       | host: a.example                           | {protocol: GRPCS}
+          """)
+  void urlGivesTheCheckOfTheLongForm(String url, String check, String options) throws IOException {
+    assertSame(
+        "type: A, values: [192.0.2.2, 192.0.2.1], healthcheck: " + url,
+        """
+        type: A, values: [192.0.2.2, 192.0.2.1], octodns: {healthcheck: {%s}}, holdfast: %s,
+        dynamic: {pools: {main: {values: [{value: 192.0.2.2}, {value: 192.0.2.1}]}}, rules: [{pool: main}]}
+        """
+            .formatted(check, options));
+  }
+
+  @Test
+  void weightsSparesAndOptionsAreThoseOfTheLongForm() throws IOException {
+    String common =
+        "type: AAAA, note: x, holdfast: {interval: 2s, policy: keep-last, capacity: {pointer: /free}}, ";
+    assertSame(
+        common
+            + """
+            values: [{value: '2001:db8::1', weight: 3}, 2001:db8::2, {value: '2001:db8::3', status: down}],
+            fallback: [{value: '2001:db8::9', status: up}], healthcheck: https:///_dns
+            """,
+        common
+            + """
+            values: ['2001:db8::1', '2001:db8::2'],
+            dynamic: {rules: [{pool: main}], pools: {
+              main: {fallback: spare, values:
+                [{value: '2001:db8::1', weight: 3}, {value: '2001:db8::2'}, {value: '2001:db8::3', status: down}]},
+              spare: {values: [{value: '2001:db8::9', status: up}]}}}
+            """);
+  }
+
+  @Test
+  void lastResortOfACnameIsItsFirstTargetThatIsNotDown() throws IOException {
+    assertSame(
+        """
+        type: CNAME, values: [{value: a.example., status: down}], fallback: [c.example., b.example.],
+        healthcheck: https:///_dns
+        """,
+        """
+        type: CNAME, value: c.example., dynamic: {rules: [{pool: main}], pools: {
+          main: {fallback: spare, values: [{value: a.example., status: down}]},
+          spare: {values: [{value: c.example.}, {value: b.example.}]}}}
+        """);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          ~                               | healthcheck: it is nothing; write a URL such as
+          {protocol: HTTP}                | healthcheck: it is a mapping; write a URL such as
+          true                            | healthcheck: 'true' is not the URL of a check
+          /health                         | healthcheck: '/health' is not the URL
+          tcp:5432                        | healthcheck: 'tcp:5432' is not the URL
+          http:///a b                     | healthcheck: 'http:///a b' is not the URL
+          http:///a#b                     | healthcheck: 'http:///a#b' is not the URL
+          icmp://                         | healthcheck: 'icmp' is not supported
+          tcp://5432                      | healthcheck: the URL lacks a port
+          tcp://db.example:1              | healthcheck: a check by TCP has neither a host nor a path; write tcp://:1
+          tcp://:1/up                     | healthcheck: a check by TCP has neither
+          http://192.0.2.1/up             | healthcheck: '192.0.2.1' is not a host name
+          'http://[2001:db8::1]:80/'      | healthcheck: '[2001:db8::1]' is not a host name
+          http://me:secret@a.example/     | healthcheck: a check cannot send a user or a password
+          http://:65536                   | healthcheck.port: 65536 is not in 1..65535
+          http://:web                     | healthcheck.port: 'web' is not a whole number
+          http://*/                       | healthcheck.host: '*' cannot be the host
+          http:///ü                       | healthcheck.path: '/ü' is not a path
+          http://, dynamic: {}            | healthcheck: the record also has 'dynamic'
+          http://, octodns: {healthcheck: {}}   | healthcheck: the record has a second check
+          http://, port: 8080             | port: a record set with 'healthcheck' has no such key
+          http://, fallback: []           | fallback: the list is empty
+          http://, fallback: spare        | fallback[0]: A value 'spare'
+          http://, holdfast: {protocol: GRPC}   | holdfast.protocol: it belongs in the URL
+          http://, holdfast: {service: a}       | holdfast.service: it belongs in the URL
+          http://, holdfast: {policy: fallback} | holdfast.policy: this policy would publish 'values'
+          """)
+  void refusesMistakeWithItsLineAndKey(String check, String message) {
+    assertThatThrownBy(() -> read("type: A, value: 192.0.2.1,\nhealthcheck: " + check))
+        .isInstanceOf(InvalidPlanException.class)
+        .hasMessageContaining("eu.example.yaml:2: www." + message)
+        .hasMessageNotContaining("secret");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          type: TXT, value: a                                 | only records of type A, AAAA and CNAME
+          type: ALIAS, value: a.example.                      | an ALIAS cannot have pools or a health check
+          type: A, values: [192.0.2.1, 192.0.2.1]             | an address is given twice
+          type: A, values: [{value: 192.0.2.1, weight: 0}]    | 0 is not in 1..100
+          type: A, values: [{value: 192.0.2.1, status: down}] | all values have 'status: down'
+          """)
+  void refusesValuesThatCannotBeAPool(String record, String message) {
+    assertThatThrownBy(() -> read(record + ", healthcheck: http://")).hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pool: [192.0.2.1]",
+        "backends: [192.0.2.1]",
+        "healthcheck: http://",
+        "value: 192.0.2.1, health_check: http://",
+        "value: 192.0.2.1, fallback: 192.0.2.2",
+        "value: 192.0.2.1, holdfast: {healthcheck: http://}",
+        "value: 192.0.2.1, dynamic: {values: [192.0.2.1]}",
+        "value: 192.0.2.1, dynamic: {pools: {a: {values: [{value: 192.0.2.1}]}}}",
+        "dynamic: {pools: {a: {values: [{value: 192.0.2.1}]}}, rules: [{pool: a}]}"
+      })
+  void errorOfAGuessSuggestsTheShortForm(String guess) {
+    assertThatThrownBy(() -> read("type: A, " + guess)).hasMessageContaining(ShortForm.ADVICE);
+  }
+
+  /// These files are valid for octoDNS, so they must stay usable.
+  @ParameterizedTest
+  @ValueSource(strings = {"check: http://", "monitor: tcp", "octodns: {healthcheck: {port: 80}}"})
+  void warningOfAKeyWithoutEffectSuggestsTheShortForm(String guess) throws IOException {
+    assertThat(read("type: A, value: 192.0.2.1, " + guess).remarks())
+        .singleElement()
+        .asString()
+        .contains("has no effect", ShortForm.ADVICE);
+  }
+
+  @Test
+  void suggestedRecordIsACheckedPool() throws IOException {
+    PlannedContents contents = readEntry(ShortForm.ADVICE.substring(ShortForm.ADVICE.indexOf('{')));
+
+    assertThat(contents.definition(OWNER).pooled().getFirst().checks()).hasSize(2);
+    assertThat(contents.remarks()).isEmpty();
+  }
+
+  @Test
+  void warnsOfTheDefaultTtl() throws IOException {
+    assertThat(readEntry("{type: A, value: 192.0.2.1, healthcheck: http://}").remarks())
+        .singleElement()
+        .asString()
+        .contains("caches keep a dead backend for 3600 seconds");
+  }
+
+  private void assertSame(String shortForm, String longForm) throws IOException {
+    PlannedContents actual = read(shortForm);
+    PlannedContents expected = read(longForm);
+
+    assertThat(actual.definition(OWNER)).isEqualTo(expected.definition(OWNER));
+    assertThat(actual.digest()).isEqualTo(expected.digest());
+    assertThat(actual.remarks()).isEmpty();
+  }
+
+  private PlannedContents read(String keys) throws IOException {
+    return readEntry("{ttl: 30, " + keys.replace("\n", "\n  ") + "}");
+  }
+
+  private PlannedContents readEntry(String entry) throws IOException {
+    return PlanFolder.read(Files.writeString(folder.resolve("eu.example.yaml"), "www: " + entry));
+  }
+}
