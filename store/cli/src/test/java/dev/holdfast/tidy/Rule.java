@@ -28,6 +28,7 @@ interface Rule {
         new MachinePath(),
         new BrokenLink(),
         new DescribedPackage(),
+        new PackageCircle("store/protocol"),
         new PackageCircle("store/server"),
         new MarkdownJavadoc(),
         new UnskippableTest(),
