@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 final class SourceBugs {
   private static final String SOURCES = PROTOCOL + "protocol/sources/";
   private static final String LEGACY = PROTOCOL + "protocol/legacy/";
+  private static final String OLD_AGENTS =
+      "../store/agents/src/main/java/dev/holdfast/agents/legacy/";
   private static final String PLANNER =
       "../store/agents/src/main/java/dev/holdfast/agents/planner/";
   private static final String ORDER = SOURCES + "VersionOrder.java";
@@ -299,7 +301,7 @@ final class SourceBugs {
                 "an upgraded planner overwrites newer files of the earlier release",
                 BACK,
                 edit(
-                    PLANNER + "EarlierPlanners.java",
+                    OLD_AGENTS + "EarlierPlanners.java",
                     "!commit.get().time().isAfter(name.editedAt())",
                     "false"))
             .from(20),

@@ -15,7 +15,7 @@ import java.util.zip.CRC32;
 
 /// The text of a marker: a checksum, then each generation with the names that have it, relative to
 /// the zone, as in `check=1f5c2a90 17 @ api.eu www; 19 mail`. The checksum reveals edits by hand.
-final class MarkerText {
+public final class MarkerText {
 
   private static final int CHARACTERS_A_STRING = 255;
 
@@ -71,7 +71,7 @@ final class MarkerText {
         : DomainName.of(relative + "." + (zone.isRoot() ? "" : zone.toString()));
   }
 
-  static RecordSet recordSet(String text) {
+  public static RecordSet recordSet(String text) {
     ByteArrayOutputStream rdata = new ByteArrayOutputStream();
     byte[] octets = text.getBytes(StandardCharsets.ISO_8859_1);
     for (int from = 0; from < octets.length; from += CHARACTERS_A_STRING) {
@@ -83,7 +83,7 @@ final class MarkerText {
   }
 
   /// The strings of the first record, one after the other.
-  static String text(RecordSet marker) {
+  public static String text(RecordSet marker) {
     byte[] rdata = marker.rdata().getFirst().toBytes();
     StringBuilder text = new StringBuilder();
     for (int at = 0; at < rdata.length; at += 1 + (rdata[at] & 0xff)) {

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.outside;
 
+import dev.holdfast.agents.legacy.OldMarkerText;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -109,7 +110,7 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
   /// An endpoint as the target holds it. If an earlier release has adopted the zone again, both
   /// kinds of marker have a generation for it, and the higher one counts.
   Endpoint endpoint(DomainName owner, RecordSets contents, Optional<RecordSet> ownMarker) {
-    long own = ownMarker.map(marker -> EndpointMarker.generation(owner, marker)).orElse(0L);
+    long own = ownMarker.map(marker -> OldMarkerText.generation(owner, marker)).orElse(0L);
     return new Endpoint(Math.max(own, generation(owner)), contents, ownMarker);
   }
 

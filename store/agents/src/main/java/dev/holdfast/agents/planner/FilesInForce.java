@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param contents the same, with delegations to other zones of the store on the outer side of
 ///   their cuts
 /// @param version by which planners of earlier releases order their files
-record FilesInForce(
+public record FilesInForce(
     FolderContents folder, PlannedContents contents, FilesVersion version, FilesDigest digest) {
 
   static final FilesInForce NONE =

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 /// Keeps a planner's files in step with the heads of its source. It asks the store in which zones
 /// the planner may plan, and offers their versions. The store has the rules, and checks them again
 /// in the write.
-final class FollowedHeads {
+public final class FollowedHeads {
 
   /// A refused version can pass later, when other planners fall silent.
   private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
@@ -550,7 +550,7 @@ final class FollowedHeads {
   }
 
   /// The zone whose files have the name, or would have it.
-  Optional<FollowedZone> zoneOf(DomainName owner) {
+  public Optional<FollowedZone> zoneOf(DomainName owner) {
     List<FollowedZone> over = zonesOver(owner);
     over.removeIf(zone -> !files.folder().zones().containsKey(zone.name()));
     return over.size() > 1
@@ -578,7 +578,7 @@ final class FollowedHeads {
 
   /// Whether a planner of an earlier release had a report on the zone when this one joined its
   /// source.
-  boolean hadEarlierPlanner(FollowedZone zone) {
+  public boolean hadEarlierPlanner(FollowedZone zone) {
     return ofEarlierPlanners.contains(zone.name());
   }
 

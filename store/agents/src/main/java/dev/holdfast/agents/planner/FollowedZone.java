@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /// A planner's files of one zone, beside the head that the store has for them. It finds what has to
 /// be compared before the files can be offered, and what the offer must say.
-final class FollowedZone {
+public final class FollowedZone {
 
   /// The files that were the head when the planner last had it. Each name is as they say, or is in
   /// `unsettled`.
@@ -62,12 +62,12 @@ final class FollowedZone {
     return name;
   }
 
-  Optional<HeadStatus> head() {
+  public Optional<HeadStatus> head() {
     return head;
   }
 
   /// It is empty if the zone has no files, or their commit is not known.
-  Optional<Version> version() {
+  public Optional<Version> version() {
     return version;
   }
 
@@ -84,7 +84,7 @@ final class FollowedZone {
     return version.isPresent() && standing == Standing.BEHIND && saysWhatHeadSays();
   }
 
-  boolean hasChangedSinceStart() {
+  public boolean hasChangedSinceStart() {
     return hasChangedSinceStart;
   }
 

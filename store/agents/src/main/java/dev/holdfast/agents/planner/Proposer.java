@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.agents.legacy.EarlierPlanners;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.agents.planner.Verdict.Action;
 import dev.holdfast.contract.Limits;

@@ -1,12 +1,12 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.agents.legacy.EarlierPlanners;
 import dev.holdfast.agents.planfile.contents.AliasTargets;
 import dev.holdfast.agents.planner.Verdict.Action;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift.Cause;
 import dev.holdfast.endpoint.HandEdits;
 import dev.holdfast.endpoint.Provenance;
-import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.reports.EndpointStatus.Waiting;
 import dev.holdfast.protocol.state.Command;
@@ -194,13 +194,9 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
           && (plan.intent().endsHandEdit() || !intent.endsHandEdit());
     }
     // The store ignores the fail-over of an earlier release at a name with a definition.
-    boolean isIgnored = isFailOver(plan) && !name.definition().isEmpty();
+    boolean isIgnored = EarlierPlanners.isFailOver(plan) && !name.definition().isEmpty();
     return isSame(
         name, wanted, isIgnored ? name.wanted() : name.wanted().overwrittenBy(plan.contents()));
-  }
-
-  static boolean isFailOver(Waiting plan) {
-    return plan.origin().source() == PlanOrigin.Source.HEALTH;
   }
 
   /// The verdict on a name that other files decide.

@@ -3,6 +3,7 @@ package dev.holdfast.agents.outside;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.agents.legacy.OldMarkerText;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.dns.message.DnsjavaRecords;
 import dev.holdfast.dns.text.RdataText;
@@ -135,7 +136,7 @@ class DnsUpdateTargetTest {
         .forEach((owner, generation) ->
             DnsjavaRecords.records(
                     EndpointMarker.of(owner, Samples.ZONE).orElseThrow(),
-                    EndpointMarker.recordSet(owner, generation))
+                    OldMarkerText.recordSet(owner, generation))
                 .forEach(earlier::add));
     send(earlier);
     TargetZone held = target.read(Samples.ZONE);

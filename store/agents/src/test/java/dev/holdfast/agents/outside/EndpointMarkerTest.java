@@ -2,6 +2,7 @@ package dev.holdfast.agents.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.agents.legacy.OldMarkerText;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -38,19 +39,19 @@ class EndpointMarkerTest {
   void readsTheGenerationItWrites() {
     DomainName owner = DomainName.of("api.example.");
 
-    assertThat(EndpointMarker.generation(owner, EndpointMarker.recordSet(owner, 17))).isEqualTo(17);
-    assertThat(EndpointMarker.generation(ZONE, EndpointMarker.recordSet(owner, 17))).isZero();
+    assertThat(OldMarkerText.generation(owner, OldMarkerText.recordSet(owner, 17))).isEqualTo(17);
+    assertThat(OldMarkerText.generation(ZONE, OldMarkerText.recordSet(owner, 17))).isZero();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"17", "generation=0", "generation=17", "generation=18 check=%s", "other"})
   void ignoresTextThatWasEdited(String edited) {
     DomainName owner = DomainName.of("api.example.");
-    String check = EndpointMarker.text(owner, 17).replaceFirst(".*=", "");
+    String check = OldMarkerText.text(owner, 17).replaceFirst(".*=", "");
     String text = '"' + edited.replace("%s", check) + '"';
 
     RecordSet marker = RecordSet.of(RecordType.TXT, 60, RdataText.parse(RecordType.TXT, text));
 
-    assertThat(EndpointMarker.generation(owner, marker)).isZero();
+    assertThat(OldMarkerText.generation(owner, marker)).isZero();
   }
 }

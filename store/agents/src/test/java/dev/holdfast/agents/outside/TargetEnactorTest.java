@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agents.legacy.OldMarkerText;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.agents.planfile.PlanFolder;
@@ -500,7 +501,7 @@ class TargetEnactorTest {
         .forEach((owner, held) ->
             DnsjavaRecords.records(
                     EndpointMarker.of(owner, zone).orElseThrow(),
-                    EndpointMarker.recordSet(owner, held))
+                    OldMarkerText.recordSet(owner, held))
                 .forEach(adoption::add));
     Update late = new Update(DnsjavaRecords.name(zone));
     late.present(DnsjavaRecords.name(EndpointMarker.root(zone)), Type.TXT);

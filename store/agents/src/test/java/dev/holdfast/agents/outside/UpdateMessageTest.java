@@ -2,6 +2,7 @@ package dev.holdfast.agents.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.agents.legacy.OldMarkerText;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.record.DomainName;
@@ -90,7 +91,7 @@ class UpdateMessageTest {
 
   @Test
   void movesTheMarkerOfAnEarlierVersionAndLeavesTheRecords() {
-    RecordSet own = EndpointMarker.recordSet(Samples.ZONE, 17);
+    RecordSet own = OldMarkerText.recordSet(Samples.ZONE, 17);
     Endpoint held = new Endpoint(17, RecordSets.NONE, Optional.of(own));
 
     Update update =
@@ -98,7 +99,7 @@ class UpdateMessageTest {
 
     assertThat(lines(update, Section.PREREQ))
         .containsExactly(
-            "_holdfast.example. IN TXT \"" + EndpointMarker.text(Samples.ZONE, 17) + "\"",
+            "_holdfast.example. IN TXT \"" + OldMarkerText.text(Samples.ZONE, 17) + "\"",
             "_holdfast._holdfast.example. NONE TXT");
     assertThat(lines(update, Section.UPDATE))
         .containsExactly(

@@ -28,21 +28,22 @@ import java.util.function.Supplier;
 
 /// Finds out what a drain does to some names. It runs the store's own refresh on a copy of the
 /// state, and so has no rule of its own. For one thread.
-final class DrainCauses {
+public final class DrainCauses {
 
   /// @param detail is only put into words for names that are listed
   /// @param expected the values that the name is going to have; none if it stays as it is
-  record Finding(DrainCause cause, String rule, Supplier<String> detail, List<String> expected) {
+  public record Finding(
+      DrainCause cause, String rule, Supplier<String> detail, List<String> expected) {
 
-    static Finding of(DrainCause cause, Supplier<String> detail) {
+    public static Finding of(DrainCause cause, Supplier<String> detail) {
       return new Finding(cause, "", detail, List.of());
     }
 
-    static Finding frozen(Freeze freeze) {
+    public static Finding frozen(Freeze freeze) {
       return of(DrainCause.DRAIN_CAUSE_FROZEN, () -> by(freeze.by()));
     }
 
-    static Finding changedByHand(NameState name) {
+    public static Finding changedByHand(NameState name) {
       return of(
           DrainCause.DRAIN_CAUSE_CHANGED_BY_HAND,
           () -> by(name.endpoint().orElseThrow().lastEdit().change()));

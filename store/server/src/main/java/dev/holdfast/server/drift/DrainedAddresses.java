@@ -5,9 +5,9 @@ import dev.holdfast.record.Rdata;
 import java.util.List;
 
 /// The addresses in some networks. A test allocates nothing, because a survey makes millions.
-record DrainedAddresses(List<Network> networks) {
+public record DrainedAddresses(List<Network> networks) {
 
-  boolean has(Rdata address) {
+  public boolean has(Rdata address) {
     for (int i = 0; i < networks.size(); i++) {
       if (networks.get(i).holds(address)) {
         return true;
@@ -16,7 +16,7 @@ record DrainedAddresses(List<Network> networks) {
     return false;
   }
 
-  boolean hasAny(List<Rdata> addresses) {
+  public boolean hasAny(List<Rdata> addresses) {
     for (int i = 0; i < addresses.size(); i++) {
       if (has(addresses.get(i))) {
         return true;
@@ -25,7 +25,7 @@ record DrainedAddresses(List<Network> networks) {
     return false;
   }
 
-  List<Rdata> among(List<Rdata> addresses) {
+  public List<Rdata> among(List<Rdata> addresses) {
     return addresses.stream().filter(this::has).toList();
   }
 }

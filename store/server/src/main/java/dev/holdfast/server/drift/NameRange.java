@@ -25,7 +25,7 @@ import java.util.function.Function;
 /// @param differing the names that their newest plan would change, by its generation
 /// @param hasReports whether a planner reports a name here, even if that report does not count
 /// @param branches see [NameLinks#plannedBranches]
-record NameRange(
+public record NameRange(
     DomainName start,
     Set<Long> readPlans,
     Map<Long, OfPlan> plans,
@@ -43,7 +43,7 @@ record NameRange(
   /// @param unheld those of `own` that are in a zone and not frozen
   /// @param newer the plans that have the other names
   /// @param trial the last dry run of `unheld`, which ends with this range
-  record OfPlan(
+  public record OfPlan(
       List<DomainName> waiting,
       List<DomainName> own,
       List<DomainName> unheld,

@@ -78,7 +78,7 @@ public final class NameRanges {
   }
 
   /// What each range has of a plan, in the order of the names.
-  Stream<NameRange.OfPlan> partsOf(long generation) {
+  public Stream<NameRange.OfPlan> partsOf(long generation) {
     return byStart.values().stream().map(it -> it.plans().get(generation)).filter(Objects::nonNull);
   }
 

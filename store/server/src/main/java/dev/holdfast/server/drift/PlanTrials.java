@@ -16,7 +16,7 @@ import java.util.function.LongFunction;
 
 /// The [PlanPreview]s of waiting plans, in the slices that an enactor with default options writes.
 /// A slice is tried when one of its names is first asked for, and only once.
-final class PlanTrials {
+public final class PlanTrials {
 
   private final NameRanges ranges;
   private final LongFunction<List<List<DomainName>>> names;
@@ -28,7 +28,7 @@ final class PlanTrials {
 
   /// @param names gives the names that an enactor writes of a plan, in their order, in parts of any
   ///   size
-  PlanTrials(NameRanges ranges, LongFunction<List<List<DomainName>>> names) {
+  public PlanTrials(NameRanges ranges, LongFunction<List<List<DomainName>>> names) {
     this.ranges = ranges;
     this.names = names;
   }
@@ -49,7 +49,7 @@ final class PlanTrials {
 
   /// The refusal that keeps the plan from going live at this name: its own, or else one of the
   /// whole slice, that of its own zone first.
-  Optional<Refusal> refusal(long generation, DomainName listedAs) {
+  public Optional<Refusal> refusal(long generation, DomainName listedAs) {
     PlanPreview preview = preview(generation, listedAs);
     List<Refusal> whole = preview.refusalsOfWholeChange();
     Optional<DomainName> apex = ranges.state().zones().enclosing(listedAs).map(Zone::name);

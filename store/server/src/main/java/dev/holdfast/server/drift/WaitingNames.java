@@ -114,7 +114,7 @@ public final class WaitingNames {
     work.add(names);
   }
 
-  NameRanges at(State state, Instant now) {
+  public NameRanges at(State state, Instant now) {
     State current = state.at(now);
     lock.lock();
     try {

@@ -3,6 +3,7 @@ package dev.holdfast.server.translation;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.protocol.state.AuditEntry.Facts;
 import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.server.legacy.OldAuditEntries;
 import dev.holdfast.v1.AuditEntry;
 import java.util.List;
 import java.util.Set;
@@ -17,9 +18,6 @@ public final class AuditMessages {
   /// The commands whose subjects are record sets, with the type as a number where the state machine
   /// has no mnemonic for it.
   private static final Set<String> OF_RECORD_SETS = Set.of("PutRecordSets", "DeleteRecordSets");
-
-  private static final Set<String> ENACTING = Set.of("EnactPlan", "ImportZone");
-  private static final String PLAN = "plan ";
 
   private AuditMessages() {}
 
@@ -38,7 +36,9 @@ public final class AuditMessages {
             .clearSubjects()
             .addAllSubjects(entry.subjects().stream().map(TypeText::withMnemonics).toList());
       }
-      entry.facts().ifPresentOrElse(facts -> add(facts, message), () -> addFromText(message));
+      entry
+          .facts()
+          .ifPresentOrElse(facts -> add(facts, message), () -> OldAuditEntries.addFacts(message));
       return message;
     } catch (RuntimeException failure) {
       LOG.error("Audit entry {} cannot be shown in full", entry.sequence(), failure);
@@ -77,19 +77,5 @@ public final class AuditMessages {
     }
     facts.causes().forEach(cause -> message.addCauses(EndpointMessages.cause(cause)));
     message.setUnchanged(!facts.changed()).setEnactedPlan(facts.enactedPlan());
-  }
-
-  /// Entries from before format 6 have nothing but text, whose wording is fixed for good. The
-  /// result of a command that found nothing to change begins with its count.
-  private static void addFromText(AuditEntry.Builder message) {
-    boolean isEnacting = ENACTING.contains(message.getCommand());
-    boolean hasCount = isEnacting || OF_RECORD_SETS.contains(message.getCommand());
-    message.setUnchanged(
-        !message.getAccepted() || hasCount && message.getResult().startsWith("0 "));
-    for (String subject : message.getSubjectsList()) {
-      if (isEnacting && subject.startsWith(PLAN)) {
-        message.setEnactedPlan(Long.parseLong(subject.substring(PLAN.length())));
-      }
-    }
   }
 }

@@ -8,11 +8,11 @@ import dev.holdfast.backend.Verdict;
 import dev.holdfast.backend.Vote;
 import dev.holdfast.backend.Votes;
 import dev.holdfast.format.Feature;
-import dev.holdfast.protocol.legacy.BackendHealth;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.server.legacy.OldVerdicts;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.PlannerResult;
 import dev.holdfast.v1.VoteState;
@@ -37,13 +37,13 @@ import java.util.stream.Stream;
 public final class BackendVerdicts {
   private final State state;
   private final Instant now;
-  private final BackendHealth reported;
+  private final OldVerdicts reported;
   private final Map<String, PlannerScope> scopes = new HashMap<>();
 
   public BackendVerdicts(State state, Instant now) {
     this.state = state;
     this.now = now;
-    this.reported = new BackendHealth(state, now);
+    this.reported = new OldVerdicts(state, now);
   }
 
   /// The checks with a verdict or a report that follow `check`, in their order.
@@ -87,7 +87,7 @@ public final class BackendVerdicts {
   /// @param definedPools pools with this backend, beside those that the reports name
   public Optional<Ballot> ballot(String check, Collection<String> definedPools) {
     if (!state.has(Feature.VERDICTS)) {
-      return ballotOf(reported.votes(check));
+      return reported.ballot(check);
     }
     List<Ballot> all = state.verdicts().ballots(check);
     SortedMap<String, CheckResult> results = state.backends().results(check, now);
@@ -106,14 +106,9 @@ public final class BackendVerdicts {
   /// The ballot to show for these pools alone.
   public Optional<Ballot> ballotOfPools(String check, Collection<String> pools) {
     List<DomainName> owners = owners(pools);
-    if (state.has(Feature.VERDICTS)) {
-      return worst(ballotsAt(check, owners).stream());
-    }
-    SortedMap<String, CheckResult> results = state.backends().results(check, now);
-    results
-        .keySet()
-        .removeIf(key -> owners.stream().noneMatch(it -> plans(Reporter.of(key).caller(), it)));
-    return ballotOf(new Votes(results));
+    return state.has(Feature.VERDICTS)
+        ? worst(ballotsAt(check, owners).stream())
+        : reported.ballot(check, caller -> owners.stream().anyMatch(it -> plans(caller, it)));
   }
 
   private List<Ballot> ballotsAt(String check, List<DomainName> owners) {
@@ -126,17 +121,6 @@ public final class BackendVerdicts {
     return ballots.max(
         Comparator.comparing((Ballot it) -> it.verdict().isDown())
             .thenComparing(it -> it.votes().size()));
-  }
-
-  private static Optional<Ballot> ballotOf(Votes count) {
-    List<Vote> votes =
-        count.results().entrySet().stream().map(it -> Vote.of(it.getKey(), it.getValue())).toList();
-    List<String> callers = votes.stream().map(Vote::caller).distinct().sorted().toList();
-    return count.results().values().stream()
-        .filter(it -> it.isDown() == count.isDown())
-        .min(Comparator.comparing(CheckResult::since))
-        .map(it -> new Verdict(it.problem(), count.weight(), count.found(), it.since()))
-        .map(verdict -> new Ballot(callers, votes, verdict, 0));
   }
 
   private boolean plans(String caller, DomainName owner) {
@@ -160,19 +144,9 @@ public final class BackendVerdicts {
     }
   }
 
-  /// The majority of the present reports, from which planners of release 0.2.0 and earlier select
-  /// answers by themselves. Other planners' results that have not counted are left out.
-  ///
-  /// @param reporter the key of a planner whose report has the check
+  /// See [OldVerdicts#agreed].
   public Votes agreed(String check, String reporter) {
-    SortedMap<String, CheckResult> results =
-        new TreeMap<>(reported.votes(check, reporter).results());
-    results
-        .entrySet()
-        .removeIf(it ->
-            !it.getKey().equals(reporter)
-                && !state.verdicts().counts(it.getKey(), check, it.getValue()));
-    return new Votes(results);
+    return reported.agreed(check, reporter);
   }
 
   /// The message for a backend, with only those planners that may vote in `ballot`, and their

@@ -1,4 +1,4 @@
-package dev.holdfast.server.drift;
+package dev.holdfast.server.legacy;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.drift.Drift;
@@ -23,6 +23,10 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.drift.DrainCauses.Finding;
+import dev.holdfast.server.drift.DrainedAddresses;
+import dev.holdfast.server.drift.NameRanges;
+import dev.holdfast.server.drift.PlanTrials;
+import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.v1.DrainCause;
 import dev.holdfast.zone.NameState;
 import java.time.Instant;
@@ -38,7 +42,7 @@ import java.util.stream.Stream;
 /// Finds out why a name of a planner of release 0.2.0 answers with a drained address. Such a name
 /// has pools but no definition, and its planner selects its answer. So this class has to predict
 /// that planner's decision from the stored pools and guards. For one thread.
-final class OldDrainCauses {
+public final class OldDrainCauses {
 
   private record Planned(long generation, DomainName listedAs, PlanTrials trials) {}
 
@@ -59,7 +63,7 @@ final class OldDrainCauses {
   private final Map<DomainName, Planned> planned = new HashMap<>();
 
   /// @param isPreview whether the drain has not started, so that no plan can be meant for it
-  OldDrainCauses(
+  public OldDrainCauses(
       WaitingNames waiting, State state, Instant now, DrainedAddresses drained, boolean isPreview) {
     this.state = state;
     this.now = now;
@@ -104,7 +108,7 @@ final class OldDrainCauses {
   }
 
   /// @param tryPlan whether to make a dry run of a waiting plan, which costs as much as enacting it
-  Finding of(NameState name, boolean tryPlan) {
+  public Finding of(NameState name, boolean tryPlan) {
     List<Rdata> live = addresses(name.contents());
     Predicate<Rdata> isFree = address -> isFree(name.owner(), address);
     List<Rdata> expected = new ArrayList<>();

@@ -1,8 +1,12 @@
-package dev.holdfast.agents.planner;
+package dev.holdfast.agents.legacy;
 
+import dev.holdfast.agents.planner.FilesInForce;
+import dev.holdfast.agents.planner.FollowedHeads;
+import dev.holdfast.agents.planner.FollowedZone;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.HandEdits;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.record.RecordSets;
@@ -17,11 +21,11 @@ import java.util.Set;
 /// no head, so a name may come from newer files than the head.
 ///
 /// @param earlierDigests of the files that this planner has had
-record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlierDigests) {
+public record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlierDigests) {
 
   /// Whether such a planner has planned the name last, and this planner's files are not known to be
   /// later.
-  boolean mayBeAhead(EndpointStatus name, RecordSets stated, Intent intent) {
+  public boolean mayBeAhead(EndpointStatus name, RecordSets stated, Intent intent) {
     FilesVersion other = lastFiles(name);
     if (other.hasSource()
         || other.equals(FilesVersion.UNKNOWN)
@@ -58,13 +62,17 @@ record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlie
 
   /// Whether a plan without a source is from files that this planner has left behind. A planner
   /// that has opened it later still has those files, and would only repeat it.
-  boolean isPast(EndpointStatus.Waiting plan) {
+  public boolean isPast(EndpointStatus.Waiting plan) {
     return earlierDigests.contains(plan.origin().files().digest())
         && plan.openedAt() <= files.version().since();
   }
 
+  public static boolean isFailOver(EndpointStatus.Waiting plan) {
+    return plan.origin().source() == PlanOrigin.Source.HEALTH;
+  }
+
   /// The files from which the name was planned last.
-  static FilesVersion lastFiles(EndpointStatus name) {
+  public static FilesVersion lastFiles(EndpointStatus name) {
     return name.waiting().map(plan -> plan.origin().files()).orElse(name.provenance().files());
   }
 
@@ -75,7 +83,7 @@ record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlie
   /// Release 0.2.0 computes another digest of the same files. The records and pools that it has
   /// planned last show that they are the same here.
   private static boolean hasSameEntry(EndpointStatus name, RecordSets stated, Intent intent) {
-    Optional<EndpointStatus.Waiting> edit = name.waiting().filter(it -> !Reconciler.isFailOver(it));
+    Optional<EndpointStatus.Waiting> edit = name.waiting().filter(it -> !isFailOver(it));
     if (edit.map(it -> it.origin().statesDefinitions()).orElse(!hasOnlyPools(name))) {
       return false;
     }
@@ -93,7 +101,7 @@ record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlie
 
   /// Whether a name of release 0.2.0 needs a plan although that would change no record. The store
   /// takes over its fail-over and its drains only once it has seen what the files define.
-  static boolean needsChecksOfFiles(EndpointStatus name, Intent intent) {
+  public static boolean needsChecksOfFiles(EndpointStatus name, Intent intent) {
     return hasOnlyPools(name)
         && name.waiting()
             .map(plan -> !plan.origin().statesDefinitions())
