@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TargetZonesIT {
 
   private static final String ZONE = "adopted.test.";
+  private static final String GUARDED = "guarded-adoption.test.";
 
   @TempDir Path folder;
 
@@ -25,7 +26,8 @@ class TargetZonesIT {
 
   @BeforeEach
   void start() throws Exception {
-    server = NameServer.start(NameServer.Kind.KNOT, folder, List.of(ZONE), "api A 192.0.2.99");
+    server =
+        NameServer.start(NameServer.Kind.KNOT, folder, List.of(ZONE, GUARDED), "api A 192.0.2.99");
     key = Files.writeString(folder.resolve("edge.key"), NameServer.KEY);
   }
 
@@ -35,6 +37,10 @@ class TargetZonesIT {
   }
 
   private Cli run(String command, String... more) {
+    return runIn(ZONE, command, more);
+  }
+
+  private Cli runIn(String zone, String command, String... more) {
     String[] arguments = {
       "target",
       command,
@@ -44,7 +50,7 @@ class TargetZonesIT {
       "--tsig-key",
       key.toString(),
       "--zone",
-      ZONE
+      zone
     };
     return SharedNode.run(Cli.with(arguments, more));
   }
@@ -78,5 +84,22 @@ class TargetZonesIT {
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains("Target edge-9 (127.0.0.1:", "zone adopted.test.", "key other");
+  }
+
+  @Test
+  void anAdoptionExitsWithOneWhileAGuardRefusesAName() {
+    String api = "api." + GUARDED;
+    SharedNode.done("zone", "create", GUARDED, "--name-server", "ns1.test.");
+    SharedNode.done("records", "put", api, "60", "TXT", "moved");
+
+    Cli shown = runIn(GUARDED, "adopt");
+    Cli adopted = runIn(GUARDED, "adopt", "--yes");
+
+    assertThat(shown.out()).contains("never-empty", "1 would be refused");
+    assertThat(shown.exitCode()).isOne();
+    assertThat(adopted.exitCode()).isOne();
+    assertThat(runIn(GUARDED, "adopt").out()).contains("- 60 A 192.0.2.99");
+    SharedNode.done("records", "put", api, "60", "A", "192.0.2.1");
+    runIn(GUARDED, "adopt", "--yes").succeeded();
   }
 }
