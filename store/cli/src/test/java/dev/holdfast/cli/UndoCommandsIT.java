@@ -126,7 +126,24 @@ class UndoCommandsIT {
     assertThat(act("records", "give-back", "--plan", plan)).contains("The rejection ends");
     submit(hosts(66, "www")).succeeded();
     awaitAnswer(WWW, WRONG);
+    assertThat(run("records", "give-back", "--plan", plan, "--dry-run").exitCode()).isOne();
     assertThat(run("records", "give-back", "--plan", plan).exitCode()).isOne();
+  }
+
+  @Test
+  void theDryRunOfAGiveBackExitsAsTheRealRunDoes() throws IOException {
+    submit(hosts(1, "www db")).succeeded();
+    submit(hosts(66, "www")).succeeded();
+    done("plan", "rollback", WWW, "--reason", "wrong address");
+    String[] both = {"records", "give-back", WWW, "db." + ZONE};
+
+    done("records", "give-back", WWW, "--dry-run");
+    Cli dry = run(Cli.with(both, "--dry-run"));
+    Cli real = run(both);
+
+    assertThat(dry.exitCode()).isEqualTo(real.exitCode()).isOne();
+    assertThat(dry.err()).isEqualTo(real.err()).contains("db." + ZONE);
+    assertThat(real.out()).startsWith("Gave 1 name back.");
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.GiveBackRequest;
 import dev.holdfast.v1.GiveBackResponse;
 import dev.holdfast.v1.OperatorAction;
+import dev.holdfast.v1.PreviewActionResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Lets names follow their plans again after a change by hand or a roll-back.",
       "The planner then plans what its files have for the names, with their health checks, and also the values that a roll-back has rejected. Freezes,"
-          + " guards and stages apply to that plan. The exit code is 1 if a name had nothing to give back."
+          + " guards and stages apply to that plan. The exit code is 1 if a name has nothing to give back, also with --dry-run."
     },
     footer = {
       "  holdfast records give-back api.eu.example. --reason 'the incident is over'",
@@ -60,7 +61,10 @@ public final class GiveBack extends ClusterCommand {
             .setRejectedOfPlan(plan.orElse(0L))
             .build();
     if (dryRun.isAsked()) {
-      return DryRun.show(client, console, OperatorAction.newBuilder().setGiveBack(request));
+      PreviewActionResponse preview =
+          client.cluster().preview(OperatorAction.newBuilder().setGiveBack(request).build());
+      ExitCode shown = DryRun.show(console, preview);
+      return preview.hasGiveBack() ? conclude(preview.getGiveBack(), console) : shown;
     }
     GiveBackResponse response = client.recordSets().giveBack(request);
     long given = plan.isPresent() ? response.getGivenCount() : response.getNamesCount();
@@ -72,7 +76,12 @@ public final class GiveBack extends ClusterCommand {
                     ? "No name was given back."
                     : "Gave %s back.".formatted(Texts.counted(given, "name")),
                 response.getHeader()));
-    if (plan.isPresent() && given == 0) {
+    return conclude(response, console);
+  }
+
+  /// Reports a plan or names that have nothing to give back.
+  private ExitCode conclude(GiveBackResponse response, Console console) {
+    if (plan.isPresent() && response.getGivenCount() == 0) {
       console.note(
           "No value of plan %d is rejected. 'holdfast drift' lists the rejected values with their plans."
               .formatted(plan.get()));

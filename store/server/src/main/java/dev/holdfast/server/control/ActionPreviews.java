@@ -70,6 +70,10 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
           .setBefore(message(update.before(), update.before().endpoint()))
           .setAfter(message(update.before(), Optional.of(update.after())));
     }
+    if (act.command() instanceof Command.GiveBack command
+        && act.outcome() instanceof Outcome.GivenBack outcome) {
+      response.setGiveBack(RecordSetService.givenBack(command, outcome));
+    }
     steeredZone(act.command())
         .flatMap(act.after().zones()::find)
         .ifPresent(

@@ -283,17 +283,22 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
   public void giveBack(GiveBackRequest request, StreamObserver<GiveBackResponse> observer) {
     Command.GiveBack command = ActionCommands.giveBack(request);
     var given = changes.make(request, command, Outcome.GivenBack.class);
-    List<DomainName> names = given.outcome().names();
-    var response =
-        GiveBackResponse.newBuilder().setHeader(given.header()).setGivenCount(names.size());
+    observer.onNext(givenBack(command, given.outcome()).setHeader(given.header()).build());
+    observer.onCompleted();
+  }
+
+  /// The response to a give-back or to its preview, without a header.
+  public static GiveBackResponse.Builder givenBack(
+      Command.GiveBack command, Outcome.GivenBack outcome) {
+    List<DomainName> names = outcome.names();
+    var response = GiveBackResponse.newBuilder().setGivenCount(names.size());
     names.stream()
         .limit(Limits.NAMES_PER_CALL)
         .forEach(owner -> response.addNames(owner.toString()));
     command.names().stream()
         .filter(owner -> !names.contains(owner))
         .forEach(owner -> response.addUnchanged(owner.toString()));
-    observer.onNext(response.build());
-    observer.onCompleted();
+    return response;
   }
 
   @Override
