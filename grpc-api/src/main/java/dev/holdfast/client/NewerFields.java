@@ -42,6 +42,7 @@ final class NewerFields {
           field("SigningSettings.ignore_targets", 6),
           field("SigningSettings.nxdomain", 6),
           field("UnsignZoneRequest.ds_ttl", 6),
+          field("ImportZoneRequest.seal", 8),
           field("ListBackendsRequest.name", 8),
           field("ListDriftRequest.name", 8),
           field("OpenPlanRequest.files", 8),

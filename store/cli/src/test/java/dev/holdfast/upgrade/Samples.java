@@ -71,7 +71,8 @@ final class Samples {
               "ImportZone",
               List.of(
                   "zone: '$zone' $soa serial: 7 generation: $plan",
-                  "zone: '$zone' $soa serial: 7 " + PLANNED)),
+                  "zone: '$zone' $soa serial: 7 " + PLANNED,
+                  "zone: '$zone' $soa serial: 7 generation: $open seal {digest: '$digest' endpoint_count: 1 record_set_count: 1}")),
           entry("JoinSource", List.of("planner: 'one' files {name_count: 1}")),
           entry("OfferVersions", List.of(OFFER)),
           entry(

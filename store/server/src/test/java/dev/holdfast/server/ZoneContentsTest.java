@@ -5,10 +5,14 @@ import static dev.holdfast.server.Planner.endpoint;
 import static dev.holdfast.server.Planner.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.ImportZoneResponse;
 import dev.holdfast.v1.PlannedEndpoint;
@@ -105,5 +109,32 @@ class ZoneContentsTest {
     assertThat(again.getHeader().getRepeat()).isTrue();
     assertThat(again.getGeneration()).isEqualTo(first.getGeneration());
     assertThat(state().lastGeneration()).isEqualTo(last);
+  }
+
+  @Test
+  void refusesAnOpenPlanWithOtherContentsThanItsSealStates() {
+    long generation = one.planner().open();
+    var stage = new Command.StageRecordSets(generation, 0, PlanRequests.endpoints(List.of(TOP)));
+    one.replica().submit(Request.of("tester", stage)).join();
+    var request =
+        ImportZoneRequest.newBuilder()
+            .setZone("example.")
+            .setSoa(Planner.SOA)
+            .setGeneration(generation);
+    request
+        .getSealBuilder()
+        .setDigest(ByteString.copyFrom(plan(generation).digest().toBytes()))
+        .setEndpointCount(2)
+        .setRecordSetCount(2);
+
+    Failure.Refused refused =
+        Failures.of(
+            Failure.Refused.class,
+            () ->
+                ZoneServiceGrpc.newBlockingStub(one.node().channel()).importZone(request.build()));
+
+    assertThat(refused.refusals().getFirst().getRule()).isEqualTo("count-mismatch");
+    assertThat(state().zones().all()).isEmpty();
+    assertThat(plan(generation)).isInstanceOf(Plan.Cleaned.class);
   }
 }

@@ -9,10 +9,12 @@ import dev.holdfast.client.HoldfastException;
 import dev.holdfast.client.InvalidInputException;
 import dev.holdfast.client.OutcomeUnknownException;
 import dev.holdfast.client.RefusedException;
+import dev.holdfast.client.StagedPlan;
 import dev.holdfast.client.UnreachableException;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.v1.ImportSeal;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.ImportZoneResponse;
 import dev.holdfast.v1.PlannedEndpoint;
@@ -110,14 +112,34 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
       UnaryOperator<PlannedEndpoint> named = namedIn(DomainName.of(request.getZone()));
       Iterable<PlannedEndpoint> planned =
           () -> StreamSupport.stream(endpoints.spliterator(), false).map(named).iterator();
-      client.plans().seal(reason, client.plans().stage(generation, planned));
-      return imported(request.setGeneration(generation), waits);
+      return sealAndImport(
+          request.setGeneration(generation), client.plans().stage(generation, planned), waits);
     } catch (UnreachableException | OutcomeUnknownException lost) {
       throw lost;
     } catch (HoldfastException refused) {
       abandon(generation);
       throw refused;
     }
+  }
+
+  /// The leader seals the plan together with its import, so that no enactor takes the plan first.
+  /// Nodes of release 0.3.0 and earlier need a plan that is already sealed.
+  private ImportZoneResponse sealAndImport(
+      ImportZoneRequest.Builder request, StagedPlan staged, int waits) {
+    ImportSeal.Builder seal =
+        ImportSeal.newBuilder()
+            .setDigest(staged.digest())
+            .setEndpointCount(staged.endpointCount())
+            .setRecordSetCount(staged.recordSetCount());
+    try {
+      return imported(request.clone().setSeal(seal), waits);
+    } catch (RefusedException refused) {
+      if (!refused.names("format-not-yet")) {
+        throw refused;
+      }
+    }
+    client.plans().seal(request.getHeader().getReason(), staged);
+    return imported(request, waits);
   }
 
   /// Names as `zone` has them where a zone within it answers for them. An enactor may see the plan

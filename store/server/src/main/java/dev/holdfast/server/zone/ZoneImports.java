@@ -1,19 +1,29 @@
 package dev.holdfast.server.zone;
 
+import dev.holdfast.contract.Failure;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.change.Changes;
+import dev.holdfast.server.effect.Act;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.PlanRequests;
+import dev.holdfast.v1.ImportSeal;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.RequestHeader;
@@ -21,6 +31,7 @@ import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
+import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,11 +41,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Imports zones, either from a sealed plan or from contents in the request.
+/// Imports zones from a sealed plan, from an open plan, or from contents in the request, which also
+/// become a plan.
 ///
-/// Contents in the request also become a plan. The commands that stage, seal and import it are
-/// submitted without waiting in between, so they usually share a log entry. Enactors then never see
-/// the plan sealed but not yet imported, and cannot enact parts of an import that is refused.
+/// Enactors take every sealed plan, and would enact the allowed names of a refused import. So the
+/// commands that seal, import and abandon a plan are submitted without waiting in between. They
+/// keep their order, and are all queued before an enactor can read the plan. Only a leader that
+/// fails between them leaves the plan sealed.
 final class ZoneImports {
 
   private final Changes changes;
@@ -55,8 +68,11 @@ final class ZoneImports {
       long generation = request.getEndpointsCount() == 0 ? 0 : 1;
       return begin(request, Math.max(generation, request.getGeneration())).get();
     }
+    if (request.hasSeal()) {
+      return ofOpenPlan(request);
+    }
     if (request.getEndpointsCount() == 0) {
-      List<String> warnings = check(request, sealed(request.getGeneration()));
+      List<String> warnings = check(request, planned(request.getGeneration()));
       return begin(request, request.getGeneration()).get().withWarnings(warnings);
     }
     List<Command.Desired> endpoints = endpoints(request);
@@ -83,12 +99,39 @@ final class ZoneImports {
     return ImportedSignatures.warnings(zone, changes.now());
   }
 
-  /// The contents of the sealed plan. If there is no such plan they are empty, and the state
-  /// machine refuses the request.
-  private PlanContents sealed(long generation) {
-    return changes.state().plans().find(generation).orElse(null) instanceof Plan.Sealed plan
-        ? plan.contents()
-        : PlanContents.NONE;
+  /// The contents of a plan. If there is no such plan they are empty, and the state machine refuses
+  /// the request.
+  private PlanContents planned(long generation) {
+    return switch (changes.state().plans().find(generation).orElse(null)) {
+      case Plan.Open plan -> plan.contents();
+      case Plan.Sealed plan -> plan.contents();
+      case Plan.Cleaned _ -> PlanContents.NONE;
+      case null -> PlanContents.NONE;
+    };
+  }
+
+  /// The plan is abandoned whatever the outcome, because trying a large import first would take as
+  /// long as the import.
+  private Changes.Accepted<Outcome.ZoneImported> ofOpenPlan(ImportZoneRequest request) {
+    long generation = request.getGeneration();
+    Command.SealPlan seal = seal(request);
+    Request load = changes.request(request, request.getHeader(), command(request, generation));
+    changes.judge(load);
+    List<String> warnings = check(request, planned(generation));
+    var sealed = changes.begin(seal, Outcome.PlanSealed.class);
+    var imported = changes.begin(load, Outcome.ZoneImported.class);
+    abandon(generation);
+    try {
+      var _ = sealed.get();
+    } catch (StatusRuntimeException failed) {
+      // An earlier attempt of this request may have abandoned the plan. The import then has that
+      // attempt's outcome.
+      if (!(Failure.of(failed) instanceof Failure.Refused refused
+          && refused.refusals().getFirst().getRule().equals(Rule.PLAN_CLEANED))) {
+        throw failed;
+      }
+    }
+    return imported.get().withWarnings(warnings);
   }
 
   private List<Command.Desired> endpoints(ImportZoneRequest request) {
@@ -107,18 +150,19 @@ final class ZoneImports {
 
   private Changes.Accepted<Outcome.ZoneImported> withContents(
       ImportZoneRequest request, List<Command.Desired> endpoints, PlanContents contents) {
-    boolean isNew = !changes.hasZone(zone(request));
+
     long generation =
         request.getGeneration() == 0 ? open(request.getHeader()) : request.getGeneration();
     boolean leftOver = true;
     try {
-      var staged =
-          changes.begin(
-              new Command.StageRecordSets(generation, 0, endpoints),
-              Outcome.RecordSetsStaged.class);
-      var sealed = changes.begin(seal(generation, contents), Outcome.PlanSealed.class);
+      var stage = new Command.StageRecordSets(generation, 0, endpoints);
+      var seal = seal(generation, contents);
+      boolean keepsPlan =
+          changes.hasZone(zone(request)) && wouldAccept(stage, seal, command(request, generation));
+      var staged = changes.begin(stage, Outcome.RecordSetsStaged.class);
+      var sealed = changes.begin(seal, Outcome.PlanSealed.class);
       var imported = begin(request, generation);
-      if (isNew) {
+      if (!keepsPlan) {
         abandon(generation);
         leftOver = false;
       }
@@ -132,6 +176,26 @@ final class ZoneImports {
         abandon(generation);
       }
     }
+  }
+
+  /// Tries the commands on a copy of the state. Waiting for the real refusal would give enactors
+  /// the time to take the plan.
+  private boolean wouldAccept(Command... commands) {
+    SerialExecutor.pass();
+    State state = changes.state();
+    int format = state.rules().format();
+    for (Command asked : commands) {
+      Command command = Formats.fitted(asked, format);
+      if (Formats.of(command) > format) {
+        return false;
+      }
+      Act act = Act.tried(state, CallerInterceptor.name(), command, changes.now());
+      if (act.outcome() instanceof Outcome.Refused) {
+        return false;
+      }
+      state = act.after();
+    }
+    return true;
   }
 
   /// A failure here does not matter to the import: clean-up deletes the plan later.
@@ -148,6 +212,19 @@ final class ZoneImports {
             Outcome.PlanOpened.class)
         .outcome()
         .generation();
+  }
+
+  private static Command.SealPlan seal(ImportZoneRequest request) {
+    Field field = Field.of("seal");
+    if (request.getEndpointsCount() > 0) {
+      throw field.invalid("is given beside endpoints; give one of them");
+    }
+    ImportSeal seal = request.getSeal();
+    return new Command.SealPlan(
+        Field.of("generation").generation(request.getGeneration()),
+        field.child("digest").read(() -> Digest.of(seal.getDigest().toByteArray())),
+        field.child("endpoint_count").number(seal.getEndpointCount(), 0, Long.MAX_VALUE),
+        field.child("record_set_count").number(seal.getRecordSetCount(), 0, Long.MAX_VALUE));
   }
 
   private static Command.SealPlan seal(long generation, PlanContents contents) {
