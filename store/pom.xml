@@ -20,6 +20,7 @@
     <module>testing</module>
     <module>protocol</module>
     <module>dns</module>
+    <module>mapping</module>
     <module>replica</module>
     <module>server</module>
     <module>agents</module>

@@ -3,6 +3,7 @@ package dev.holdfast.client;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.holdfast.contract.HeaderField;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.ResponseHeader;
 import java.time.Duration;
@@ -43,16 +44,13 @@ final class Headers {
     FieldDescriptor field = HeaderField.of(request).orElseThrow();
     RequestHeader header = (RequestHeader) request.getField(field);
     Duration since =
-        more.plusSeconds(header.getTriedFor().getSeconds())
-            .plusNanos(header.getTriedFor().getNanos());
+        more.plus(TimeMessages.duration(header.getTriedFor()));
     return with(
         request,
         field,
         header.toBuilder()
             .setTriedFor(
-                com.google.protobuf.Duration.newBuilder()
-                    .setSeconds(since.toSeconds())
-                    .setNanos(since.toNanosPart()))
+                TimeMessages.message(since))
             .build());
   }
 

@@ -170,9 +170,7 @@ final class FailureStatus {
   private static RetryInfo retryInfo(Duration after) {
     return RetryInfo.newBuilder()
         .setRetryDelay(
-            com.google.protobuf.Duration.newBuilder()
-                .setSeconds(after.toSeconds())
-                .setNanos(after.toNanosPart()))
+            TimeMessages.message(after))
         .build();
   }
 

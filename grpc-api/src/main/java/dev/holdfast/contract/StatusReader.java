@@ -171,7 +171,7 @@ final class StatusReader {
   private Optional<Duration> retryAfter() {
     return detail(RetryInfo.class)
         .map(RetryInfo::getRetryDelay)
-        .map(delay -> Duration.ofSeconds(delay.getSeconds(), delay.getNanos()));
+        .map(TimeMessages::duration);
   }
 
   private boolean neverConnected() {

@@ -1,9 +1,9 @@
 package dev.holdfast.chaos.bench;
 
-import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.dns.zonefile.ZoneGenerator;
+import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.Soa;

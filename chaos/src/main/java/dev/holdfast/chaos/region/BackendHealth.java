@@ -2,6 +2,7 @@ package dev.holdfast.chaos.region;
 
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendChange;
 import dev.holdfast.v1.ListBackendsRequest;
@@ -133,7 +134,7 @@ final class BackendHealth implements AutoCloseable {
   }
 
   private static Instant at(BackendChange change) {
-    return Instant.ofEpochSecond(change.getAt().getSeconds(), change.getAt().getNanos());
+    return TimeMessages.instant(change.getAt());
   }
 
   @Override

@@ -4,6 +4,7 @@ import static dev.holdfast.server.PooledNames.pooled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
@@ -13,7 +14,6 @@ import dev.holdfast.server.drift.PlanObstacles;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.RestoredBackends;
 import dev.holdfast.server.translation.PlanRequests;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
@@ -92,7 +92,7 @@ class DeadBackendsTest {
                 .addRules("dead-answer")
                 .addEndpoints(WEB)
                 .setForEnactors(true)
-                .setExpiresIn(Times.message(Duration.ofHours(1)))
+                .setExpiresIn(TimeMessages.message(Duration.ofHours(1)))
                 .build());
     one.node().plans().enactPlan(enact);
     assertThat(names.answer(WEB)).containsExactly(NEW);

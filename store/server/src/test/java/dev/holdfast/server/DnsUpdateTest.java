@@ -3,8 +3,8 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.process.Program;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.AddTokenRequest;
@@ -207,8 +207,8 @@ class DnsUpdateTest {
     permission
         .getTermsBuilder()
         .setBudget(1)
-        .setDelay(Times.message(Duration.ofHours(1)))
-        .setWindow(Times.message(Duration.ofDays(1)));
+        .setDelay(TimeMessages.message(Duration.ofHours(1)))
+        .setWindow(TimeMessages.message(Duration.ofDays(1)));
     RetirementServiceGrpc.newBlockingStub(leader.channel()).setRetirement(permission.build());
     nsupdate(leader, "update add a.apps.updated. 60 A 192.0.2.1");
     nsupdate(leader, "update add b.apps.updated. 60 A 192.0.2.1");
@@ -245,7 +245,7 @@ class DnsUpdateTest {
                 .setHeader(RequestHeader.newBuilder().setReason("a move"))
                 .addRules("max-endpoints-changed")
                 .addEndpoints("budget.")
-                .setExpiresIn(Times.message(Duration.ofHours(1)))
+                .setExpiresIn(TimeMessages.message(Duration.ofHours(1)))
                 .build());
 
     assertThat(program.send(leader, Updater.put("b.budget.", "A", "192.0.2.3")))

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.state.Command;
@@ -20,7 +21,6 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.write.AnswerWriter;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.NotLeaderException;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.AccessServiceGrpc;
@@ -167,7 +167,7 @@ class DrainTest {
 
     DrainInForce expiring =
         admin
-            .drain(request().toBuilder().setValidFor(Times.message(Duration.ofMinutes(10))).build())
+            .drain(request().toBuilder().setValidFor(TimeMessages.message(Duration.ofMinutes(10))).build())
             .getDrain();
     readUntil(watch, List.of(lasting, expiring.getId()));
     // The command wakes the watch shortly before the expiry, which it must then notice by itself.
@@ -214,7 +214,7 @@ class DrainTest {
             "networks", request().toBuilder().clearNetworks(),
             "networks[1]", request().toBuilder().addNetworks("192.0.2.1/24"),
             "networks[0]", request().toBuilder().setNetworks(0, "192.0.2"),
-            "valid_for", request().toBuilder().setValidFor(Times.message(Duration.ZERO)))
+            "valid_for", request().toBuilder().setValidFor(TimeMessages.message(Duration.ZERO)))
         .forEach((field, wrong) ->
             assertThat(
                     Failures.of(Failure.InvalidInput.class, () -> admin.drain(wrong.build()))

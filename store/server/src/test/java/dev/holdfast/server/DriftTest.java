@@ -15,11 +15,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.DeleteZoneRequest;
@@ -222,7 +222,7 @@ class DriftTest {
         one.node(),
         GuardSettings.newBuilder()
             .setMaxEndpointsChangedPercent(10)
-            .setMaxEndpointsChangedWindow(Times.message(Duration.ofHours(1))));
+            .setMaxEndpointsChangedWindow(TimeMessages.message(Duration.ofHours(1))));
     one.planner().enactAll(one.planner().seal(address("a.example.", "192.0.2.7")));
     planned(address("b.example.", "192.0.2.2"));
 

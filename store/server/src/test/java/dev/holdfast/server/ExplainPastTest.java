@@ -6,9 +6,9 @@ import static dev.holdfast.server.Planner.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
@@ -54,7 +54,7 @@ class ExplainPastTest {
             ExplainRequest.newBuilder()
                 .setName(name)
                 .setType("A")
-                .setAt(Times.message(time))
+                .setAt(TimeMessages.message(time))
                 .build());
   }
 

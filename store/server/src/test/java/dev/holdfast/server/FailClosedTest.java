@@ -4,10 +4,10 @@ import static dev.holdfast.server.PooledNames.failingClosed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
@@ -114,7 +114,7 @@ class FailClosedTest {
                 permission(WEB)
                     .setRules(0, "never-empty")
                     .setWithoutEnd(false)
-                    .setExpiresIn(Times.message(Duration.ofHours(1)))
+                    .setExpiresIn(TimeMessages.message(Duration.ofHours(1)))
                     .build())
             .getOverride()
             .getId();

@@ -20,10 +20,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.ConditionCount;
 import dev.holdfast.v1.ConditionServiceGrpc;
@@ -90,7 +90,7 @@ class FailOverTest {
             DrainRequest.newBuilder()
                 .setHeader(RequestHeader.newBuilder().setReason("power work"))
                 .addNetworks(SECOND)
-                .setValidFor(Times.message(Duration.ofHours(1)))
+                .setValidFor(TimeMessages.message(Duration.ofHours(1)))
                 .build());
     names.awaitAnswer(WEB, FIRST);
 

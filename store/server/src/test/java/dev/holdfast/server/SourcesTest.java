@@ -19,7 +19,9 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.guard.Retirement;
+import dev.holdfast.mapping.HeadMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Rules;
@@ -29,8 +31,6 @@ import dev.holdfast.replica.OverloadedException;
 import dev.holdfast.server.drift.CommitProgress;
 import dev.holdfast.server.drift.HeadSurvey;
 import dev.holdfast.server.drift.WaitingNames;
-import dev.holdfast.server.translation.SourceRequests;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AcceptVersionsRequest;
 import dev.holdfast.v1.AcceptedVersion;
@@ -192,7 +192,7 @@ class SourcesTest {
             DrainRequest.newBuilder()
                 .setHeader(RequestHeader.newBuilder().setReason("repair"))
                 .addNetworks("192.0.2.9")
-                .setValidFor(Times.message(Duration.ofMinutes(10)))
+                .setValidFor(TimeMessages.message(Duration.ofMinutes(10)))
                 .build());
 
     one.replica().setClockAhead(Duration.ofDays(365));
@@ -218,7 +218,7 @@ class SourcesTest {
     dns.offer("", "a", files(ZONE, 1).addAllAdded(NAMES));
     Command mark =
         new Command.OfferVersions(
-            SourceRequests.offer(
+            HeadMessages.offer(
                 dns.version("", "ab", files(ZONE, 2).addLeft("a.example.")).build(), "tester"));
     one.replica()
         .fail(request ->

@@ -1,11 +1,11 @@
 package dev.holdfast.agents.enactor;
 
-import com.google.protobuf.Timestamp;
 import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.contract.RepeatedWork;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.v1.GateAnswer;
@@ -22,7 +22,6 @@ import dev.holdfast.v1.ZoneRollOut;
 import io.grpc.Status;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -199,7 +198,7 @@ final class GatePoller implements AutoCloseable {
     RollOut rollOut = zone.getRollout();
     GateVerdict verdict = answer.getVerdict();
     Report report = new Report(rollOut.getId(), rollOut.getStage(), zone.getPolicy(), verdict);
-    boolean isDue = !instant(zone.getReadAt()).isBefore(instant(rollOut.getDueAt()));
+    boolean isDue = !TimeMessages.instant(zone.getReadAt()).isBefore(TimeMessages.instant(rollOut.getDueAt()));
     boolean decides =
         verdict == GateVerdict.GATE_VERDICT_FAILED
             || verdict == GateVerdict.GATE_VERDICT_PASSED && isDue;
@@ -258,9 +257,6 @@ final class GatePoller implements AutoCloseable {
     }
   }
 
-  private static Instant instant(Timestamp time) {
-    return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
-  }
 
   @Override
   public synchronized void close() {

@@ -1,10 +1,8 @@
 package dev.holdfast.agents.outside;
 
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
@@ -71,18 +69,9 @@ public final class Adoption {
   }
 
   private static List<dev.holdfast.v1.RecordSet> messages(String owner, RecordSets contents) {
-    return contents.asList().stream().map(set -> message(owner, set)).toList();
+    return contents.asList().stream().map(set -> RecordSetMessages.message(owner, set).toBuilder().clearWeights().build()).toList();
   }
 
-  private static dev.holdfast.v1.RecordSet message(String owner, RecordSet set) {
-    return dev.holdfast.v1.RecordSet.newBuilder()
-        .setName(owner)
-        .setType(TypeText.print(set.type()))
-        .setTtlSeconds(set.ttlSeconds())
-        .addAllValues(
-            set.rdata().stream().map(value -> RdataText.print(set.type(), value)).toList())
-        .build();
-  }
 
   /// Marks the zone as Holdfast's and writes all that the store has in it. Names that only the
   /// target has stay as they are.

@@ -4,12 +4,11 @@ import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.ZoneExport;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.ExportZoneRequest;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GetSigningRequest;
@@ -178,13 +177,7 @@ final class StoreReader {
 
   /// Outside targets get only the catch-all, and one target of a CNAME.
   private static RecordSet recordSet(dev.holdfast.v1.RecordSet set) {
-    RecordType type = TypeText.parse(set.getType());
-    RecordSet catchAll =
-        new RecordSet(
-            type,
-            set.getTtlSeconds(),
-            set.getValuesList().stream().map(value -> RdataText.parse(type, value)).toList(),
-            set.getWeightsList());
-    return type.isAddress() ? catchAll : catchAll.flattened();
+    RecordSet catchAll = RecordSetMessages.recordSet(Field.FROM_NODE, set).variant(0);
+return catchAll.type().isAddress() ? catchAll : catchAll.flattened();
   }
 }

@@ -1,6 +1,5 @@
 package dev.holdfast.agents.outside;
 
-import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.guard.Guard;
@@ -11,7 +10,9 @@ import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Velocity;
-import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.mapping.DefinitionMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.GuardSettingsMessages;
 import dev.holdfast.protocol.state.FixedTexts;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -24,13 +25,11 @@ import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Wanted;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /// The rules for changes at a target: no return to an older generation, and the guards against
@@ -265,25 +264,11 @@ final class TargetGuard {
     }
 
     private static GuardSettings settings(GuardsSet set) {
-      dev.holdfast.v1.GuardSettings message = set.getSettings();
-      return new GuardSettings(
-          optional(message.hasMinAddresses(), message.getMinAddresses()),
-          optional(message.hasMaxRemovalPercent(), message.getMaxRemovalPercent()),
-          Optional.of(message)
-              .filter(dev.holdfast.v1.GuardSettings::hasVelocity)
-              .map(given -> given.getVelocity())
-              .map(limit ->
-                  new VelocityLimit(
-                      limit.getPercent(), Duration.ofSeconds(limit.getWindow().getSeconds()))),
-          optional(
-              message.hasMaxEndpointsChangedPercent(), message.getMaxEndpointsChangedPercent()),
-          Optional.empty(),
+      GuardSettings all = GuardSettingsMessages.settings(Field.FROM_NODE, set.getSettings());
+return new GuardSettings(all.minAddresses(), all.maxRemovalPercent(), all.velocity(), all.maxEndpointsChangedPercent(), Optional.empty(),
           Optional.empty(),
           Optional.empty());
     }
 
-    private static OptionalInt optional(boolean set, int value) {
-      return set ? OptionalInt.of(value) : OptionalInt.empty();
-    }
   }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.client.ThrottledException;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.Claim;
@@ -98,7 +99,7 @@ final class TargetReports {
             .setHeader(header(reason))
             .setTarget(target)
             .setGeneration(generation)
-            .setValidFor(message(time))
+            .setValidFor(TimeMessages.message(time))
             .build();
     unlessRefused(() -> client.targets().claim(request));
   }
@@ -146,7 +147,7 @@ final class TargetReports {
   private void report(long generation, List<DomainName> owners, Optional<Duration> delay) {
     ReportEnactmentRequest.Builder request =
         ReportEnactmentRequest.newBuilder().setTarget(target).setGeneration(generation);
-    delay.ifPresent(time -> request.setDelay(message(time)));
+    delay.ifPresent(time -> request.setDelay(TimeMessages.message(time)));
     String why =
         delay
             .map(time -> "%s, name servers had it after %d s".formatted(reason, time.toSeconds()))
@@ -170,12 +171,6 @@ final class TargetReports {
         .build();
   }
 
-  private static com.google.protobuf.Duration message(Duration time) {
-    return com.google.protobuf.Duration.newBuilder()
-        .setSeconds(time.toSeconds())
-        .setNanos(time.toNanosPart())
-        .build();
-  }
 
   private void load() {
     if (loaded) {

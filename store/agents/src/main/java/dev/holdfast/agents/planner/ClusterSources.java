@@ -2,6 +2,8 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.HeadMessages;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.sources.PlannerHeads;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.FilesSample;
@@ -66,7 +68,7 @@ public record ClusterSources(HoldfastClient client) implements SourceStore {
         first.getHeader().getRevision(),
         pages.stream()
             .flatMap(it -> it.getHeadsList().stream())
-            .map(VersionMessages::head)
+            .map(HeadMessages::head)
             .toList(),
         first.getHeadCount(),
         first.getZonesOfEarlierPlannersList().stream()
@@ -77,16 +79,16 @@ public record ClusterSources(HoldfastClient client) implements SourceStore {
   @Override
   public List<Standing> judge(Offer offer) {
     var request =
-        JudgeVersionsRequest.newBuilder().setOffer(VersionMessages.message(offer)).build();
+        JudgeVersionsRequest.newBuilder().setOffer(HeadMessages.message(offer)).build();
     return ClusterStore.accepted(() -> client.sources().judge(request)).getStandingsList().stream()
-        .map(VersionMessages::standing)
+        .map(HeadMessages::standing)
         .toList();
   }
 
   @Override
   public long offer(Offer offer) {
     var request =
-        OfferVersionsRequest.newBuilder().setOffer(VersionMessages.message(offer)).build();
+        OfferVersionsRequest.newBuilder().setOffer(HeadMessages.message(offer)).build();
     OfferVersionsResponse response = ClusterStore.accepted(() -> client.sources().offer(request));
     return response.getRefusedCount() > 0 ? 0 : response.getHeader().getRevision();
   }

@@ -1,10 +1,7 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.health.TargetResolver;
-import dev.holdfast.agents.planfile.contents.DefinitionMessages;
-import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
-import dev.holdfast.agents.planfile.contents.PoolMessages;
 import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
@@ -14,21 +11,20 @@ import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.client.ThrottledException;
-import dev.holdfast.dns.text.TypeText;
-import dev.holdfast.drift.Drift;
-import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.mapping.DefinitionMessages;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.EndpointStatusMessages;
+import dev.holdfast.mapping.HeadMessages;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.source.Offer;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.DefinedName;
-import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.FollowDefinitionsRequest;
 import dev.holdfast.v1.FollowDefinitionsResponse;
 import dev.holdfast.v1.GetPlanRequest;
@@ -42,13 +38,8 @@ import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.ReadOptions;
-import dev.holdfast.v1.ReportPlannerRequest;
-import dev.holdfast.v1.ReportedDrift;
-import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.RequestHeader;
-import dev.holdfast.v1.WaitingPlan;
 import dev.holdfast.wanted.Definition;
-import dev.holdfast.wanted.Intent;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -58,7 +49,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -127,7 +117,7 @@ public final class ClusterStore implements PlannerStore {
       for (var status : response.getEndpointsList()) {
         DomainName owner = owners.get(done++);
         if (!status.getNotPermitted()) {
-          found.put(owner, status(owner, status));
+          found.put(owner, EndpointStatusMessages.status(owner, status));
         }
       }
     }
@@ -141,7 +131,7 @@ public final class ClusterStore implements PlannerStore {
               .planners()
               .inspect(
                   InspectEndpointsRequest.newBuilder()
-                      .addAllNames(texts(owners))
+                      .addAllNames(Names.texts(owners))
                       .setRead(read)
                       .setWithDefinitions(true)
                       .build());
@@ -160,97 +150,15 @@ public final class ClusterStore implements PlannerStore {
     }
   }
 
-  private static EndpointStatus status(DomainName owner, dev.holdfast.v1.EndpointStatus status) {
-    FilesVersion files = files(status.getFilesVersion(), status.getPlannedBySource());
-    Provenance provenance =
-        status.hasFilesVersion() ? new Provenance.Planned(files) : Provenance.UNKNOWN;
-    if (status.getInDoubt()) {
-      // The name gets a plan in any case, so only the store needs the types.
-      provenance = new Provenance.InDoubt(List.of());
-    } else if (status.hasByHand()) {
-      RecordSets planned = EndpointMessages.contents(status.getByHand().getPlannedList());
-      provenance =
-          new Provenance.ByHand(
-              files,
-              planned,
-              types(status.getByHand().getTypesList()),
-              DefinitionMessages.definition(status.getByHand().getDefinition()));
-    }
-    return new EndpointStatus(
-        owner,
-        status.getGeneration(),
-        status.getRevision(),
-        EndpointMessages.contents(status.getRecordSetsList()),
-        provenance,
-        status.hasWaiting() ? Optional.of(waiting(status.getWaiting())) : Optional.empty(),
-        status.getRemovableAddresses(),
-        types(status.getTypesOwnedByNodesList()),
-        status.getApex(),
-        PoolMessages.pools(status.getPoolsList()),
-        status.getLeastAddresses(),
-        status.hasZoneLabelCount()
-            ? Optional.of(owner.plain().ancestor(status.getZoneLabelCount()))
-            : Optional.empty(),
-        status.getStaged(),
-        PoolMessages.pools(status.getRestorablePoolsList()),
-        DefinitionMessages.definition(status.getDefinition()),
-        status.getCountsPlans(),
-        status.getSource(),
-        VersionMessages.instant(status.getEditedAt()));
-  }
 
-  private static EndpointStatus.Waiting waiting(WaitingPlan plan) {
-    boolean isHealth = plan.getSource() == PlanSource.PLAN_SOURCE_HEALTH;
-    return new EndpointStatus.Waiting(
-        plan.getGeneration(),
-        plan.getOpenedRevision(),
-        new PlanOrigin(
-            isHealth ? PlanOrigin.Source.HEALTH : PlanOrigin.Source.FILES,
-            plan.getPlanner(),
-            files(plan.getFilesVersion(), plan.hasFiles()),
-            plan.getKeepsHandEdits(),
-            plan.getStatesDefinitions(),
-            Optional.of(plan.getFiles()).filter(_ -> plan.hasFiles()).map(VersionMessages::files)),
-        EndpointMessages.contents(plan.getRecordSetsList()),
-        PoolMessages.pools(plan.getPoolsList()),
-        plan.getHeld(),
-        new Intent(
-            DefinitionMessages.definition(plan.getDefinition()),
-            types(plan.getKeptTypesList()),
-            plan.getEndsHandEdit()));
-  }
 
-  private static FilesVersion files(dev.holdfast.v1.FilesVersion version, boolean hasSource) {
-    return new FilesVersion(version.getDigest(), version.getSinceRevision(), hasSource);
-  }
 
-  private static List<RecordType> types(List<String> types) {
-    return types.isEmpty() ? List.of() : types.stream().map(TypeText::parse).toList();
-  }
 
-  static List<String> texts(List<DomainName> names) {
-    return names.stream().map(DomainName::toString).toList();
-  }
 
   @Override
   public Opened open(PlanOrigin origin, String reason) {
-    OpenPlanRequest.Builder request =
-        OpenPlanRequest.newBuilder()
-            .setHeader(RequestHeader.newBuilder().setReason(reason))
-            .setSource(
-                switch (origin.source()) {
-                  case FILES -> PlanSource.PLAN_SOURCE_FILES;
-                  case HEALTH -> PlanSource.PLAN_SOURCE_HEALTH;
-                  case OTHER -> PlanSource.PLAN_SOURCE_OTHER;
-                })
-            .setPlanner(origin.planner())
-            .setFilesVersion(
-                dev.holdfast.v1.FilesVersion.newBuilder()
-                    .setDigest(origin.files().digest())
-                    .setSinceRevision(origin.files().since()))
-            .setStatesDefinitions(origin.statesDefinitions());
-    origin.sourceFiles().map(VersionMessages::message).ifPresent(request::setFiles);
-    OpenPlanResponse opened = accepted(() -> client.plans().open(request.build()));
+    OpenPlanRequest.Builder request = PlannerMessages.request(origin).setHeader(RequestHeader.newBuilder().setReason(reason));
+OpenPlanResponse opened = accepted(() -> client.plans().open(request.build()));
     return new Opened(opened.getGeneration(), opened.getHeader().getRevision());
   }
 
@@ -303,13 +211,13 @@ public final class ClusterStore implements PlannerStore {
   @Override
   public long seal(long generation, List<Command.Desired> endpoints, String reason, Offer offer) {
     Iterable<PlannedEndpoint> messages =
-        () -> endpoints.stream().map(DefinitionMessages::planned).iterator();
+        () -> endpoints.stream().map(EndpointMessages::planned).iterator();
     return accepted(() -> {
       try {
         return client
             .plans()
             .seal(
-                reason, client.plans().stage(generation, messages), VersionMessages.message(offer))
+                reason, client.plans().stage(generation, messages), HeadMessages.message(offer))
             .getHeader()
             .getRevision();
       } catch (RefusedException refusal) {
@@ -392,29 +300,8 @@ public final class ClusterStore implements PlannerStore {
 
   @Override
   public boolean report(Command.ReportPlanner report) {
-    ReportPlannerRequest.Builder request =
-        ReportPlannerRequest.newBuilder()
-            .setPlanner(report.planner())
-            .setPart(report.isPart())
-            .setTrouble(report.summary().trouble())
-            .setUnlistedCount(report.summary().unlisted())
-            .setMissedCount(report.summary().missed())
-            .setKnowsSources(report.summary().knowsSources())
-            .addAllZonesGone(texts(report.zonesGone()))
-            .addAllResolved(texts(report.resolved()));
-    for (Command.ReportedZone zone : report.zones()) {
-      request.addZones(
-          ReportedZone.newBuilder().setName(zone.zone().toString()).setProblem(zone.problem()));
-    }
-    for (Command.ReportedDrift name : report.drifts()) {
-      request.addDrifts(
-          ReportedDrift.newBuilder()
-              .setName(name.owner().toString())
-              .setCause(cause(name.drift().cause()))
-              .setDetail(name.drift().detail()));
-    }
     try {
-      client.planners().report(request.build());
+      client.planners().report(PlannerMessages.request(report));
       return true;
     } catch (RefusedException refusal) {
       if (refusal.names(Rule.NO_SUCH_PLANNER)) {
@@ -424,17 +311,6 @@ public final class ClusterStore implements PlannerStore {
     }
   }
 
-  private static DriftCause cause(Drift.Cause cause) {
-    return switch (cause) {
-      case CHANGED_BY_HAND -> DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND;
-      case NEWER_FILES -> DriftCause.DRIFT_CAUSE_NEWER_FILES;
-      case HEALTH_UNKNOWN -> DriftCause.DRIFT_CAUSE_HEALTH_UNKNOWN;
-      case REMOVAL_LIMITED -> DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED;
-      case FILE_ERROR -> DriftCause.DRIFT_CAUSE_FILE_ERROR;
-      case NOT_PROPOSED -> DriftCause.DRIFT_CAUSE_NOT_PROPOSED;
-      case LOOKUP_FAILED -> DriftCause.DRIFT_CAUSE_LOOKUP_FAILED;
-    };
-  }
 
   @Override
   public void close() {

@@ -5,11 +5,12 @@ import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Version;
-import dev.holdfast.v1.FilesCheckout;
 import dev.holdfast.v1.FindSourceRequest;
 import dev.holdfast.v1.FindSourceResponse;
 import dev.holdfast.v1.GitCommit;
@@ -94,9 +95,7 @@ public record FoundSource(Optional<Membership> membership, List<PreviewedFiles> 
       parts.add(PreviewedFiles.newBuilder());
       for (GitCommit message : found.getHeadCommitsList()) {
         Commit head =
-            VersionMessages.checkout(FilesCheckout.newBuilder().setCommit(message).build())
-                .commit()
-                .orElseThrow();
+            VersionMessages.commit(Field.FROM_NODE, message);
         if (!head.equals(own)) {
           parts
               .getLast()

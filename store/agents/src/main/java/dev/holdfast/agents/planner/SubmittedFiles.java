@@ -1,13 +1,13 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.planfile.contents.AliasTargets;
-import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.agents.planfile.contents.Delegation;
-import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
@@ -57,7 +57,7 @@ public record SubmittedFiles(
   }
 
   private static Iterable<PlannedEndpoint> messages(List<Command.Desired> endpoints) {
-    return () -> endpoints.stream().map(DefinitionMessages::planned).iterator();
+    return () -> endpoints.stream().map(EndpointMessages::planned).iterator();
   }
 
   /// The endpoints in canonical order. Each ALIAS comes with the present addresses of its target,
@@ -123,7 +123,7 @@ public record SubmittedFiles(
     for (LiveEndpoint endpoint : endpoints(names)) {
       live.put(
           DomainName.ofEndpoint(endpoint.getName()),
-          EndpointMessages.contents(endpoint.getRecordSetsList()));
+          RecordSetMessages.contents(endpoint.getRecordSetsList()));
     }
     return live;
   }

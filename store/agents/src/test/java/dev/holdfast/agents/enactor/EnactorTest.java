@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.live.LiveZone;
-import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -142,7 +142,7 @@ class EnactorTest {
             List.of(),
             check);
     PlannedEndpoint edit =
-        DefinitionMessages.planned(
+        EndpointMessages.planned(
             new Command.Desired(
                 DomainName.of(zone.endpoint("www")),
                 RecordSets.of(set.whole()),

@@ -10,6 +10,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.BearerToken;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.AddTokenRequest;
 import dev.holdfast.v1.AddTokenResponse;
 import dev.holdfast.v1.TsigAlgorithm;
@@ -177,7 +178,7 @@ final class CreateToken extends ClusterCommand {
             .setPrincipal(principal)
             .addAllOnlyTypes(listed);
     firstLabel.ifPresent(request::setOnlyFirstLabel);
-    expiresIn.map(Times::message).ifPresent(request::setExpiresIn);
+    expiresIn.map(TimeMessages::message).ifPresent(request::setExpiresIn);
     return request.setTokenId(isKey() ? idOfKey(id) : id);
   }
 

@@ -11,6 +11,7 @@ import dev.holdfast.cli.console.SourceName;
 import dev.holdfast.cli.plan.PlanFileOptions;
 import dev.holdfast.cli.plan.ResolverOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.DefinitionLimits;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.Network;
 import java.io.IOException;
@@ -46,7 +47,6 @@ import picocli.CommandLine.Parameters;
     })
 public final class RunPlanner extends ClusterCommand {
 
-  private static final Duration SHORTEST_CHECK_INTERVAL = Duration.ofMillis(100);
 
   @Parameters(
       paramLabel = "FOLDER",
@@ -139,8 +139,8 @@ public final class RunPlanner extends ClusterCommand {
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
-    if (checkInterval.compareTo(SHORTEST_CHECK_INTERVAL) < 0) {
-      throw CommandException.usage("--check-every must be at least 100ms");
+    if (checkInterval.compareTo(DefinitionLimits.SHORTEST_INTERVAL) < 0) {
+      throw CommandException.usage("--check-every must be at least %dms".formatted(DefinitionLimits.SHORTEST_INTERVAL.toMillis()));
     }
     List<Network> networks = networks();
     HealthChecks checks =

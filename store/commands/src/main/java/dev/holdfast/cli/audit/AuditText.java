@@ -1,9 +1,9 @@
 package dev.holdfast.cli.audit;
 
-import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.console.WeightedValues;
+import dev.holdfast.mapping.DefinitionMessages;
 import dev.holdfast.server.translation.DefinitionText;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.DownBackend;

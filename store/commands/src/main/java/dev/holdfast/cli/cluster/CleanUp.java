@@ -6,8 +6,8 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
-import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.CleanUpRequest;
 import dev.holdfast.v1.CleanUpResponse;
 import dev.holdfast.v1.SparedPlan;
@@ -66,8 +66,8 @@ public final class CleanUp extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) {
     CleanUpRequest.Builder request =
         CleanUpRequest.newBuilder().setHeader(change.header()).setKeepNewest(keep);
-    openOlderThan.map(Times::message).ifPresent(request::setOpenOlderThan);
-    deletedOlderThan.map(Times::message).ifPresent(request::setDeletedOlderThan);
+    openOlderThan.map(TimeMessages::message).ifPresent(request::setOpenOlderThan);
+    deletedOlderThan.map(TimeMessages::message).ifPresent(request::setDeletedOlderThan);
     CleanUpResponse response = client.cleanUp(request.build());
     console.show(response, () -> text(response) + forgotten(response));
     return ExitCode.DONE;

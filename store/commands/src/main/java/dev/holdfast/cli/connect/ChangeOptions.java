@@ -1,5 +1,6 @@
 package dev.holdfast.cli.connect;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.state.DatedId;
 import dev.holdfast.v1.RequestHeader;
 import java.time.Duration;
@@ -46,8 +47,7 @@ public final class ChangeOptions {
     DatedId.madeAt(requestId)
         .filter(made -> made.isBefore(now))
         .map(made -> Duration.between(made, now))
-        .ifPresent(age ->
-            header.getTriedForBuilder().setSeconds(age.toSeconds()).setNanos(age.toNanosPart()));
+        .map(TimeMessages::message).ifPresent(header::setTriedFor);
     return header.build();
   }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.console;
 
 import com.google.protobuf.Timestamp;
+import dev.holdfast.contract.TimeMessages;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -16,10 +17,7 @@ public final class PastTimes implements ITypeConverter<Timestamp> {
           text.contains("T")
               ? OffsetDateTime.parse(text).toInstant()
               : Instant.now().minus(new Durations().convert(text));
-      return Timestamp.newBuilder()
-          .setSeconds(time.getEpochSecond())
-          .setNanos(time.getNano())
-          .build();
+      return TimeMessages.message(time);
     } catch (DateTimeException | TypeConversionException _) {
       throw new TypeConversionException(
           "'%s' is not a time; write an age such as 1h30m, or a time such as 2026-01-31T12:00:00Z"

@@ -2,6 +2,7 @@ package dev.holdfast.cli.console;
 
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
+import dev.holdfast.contract.TimeMessages;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
@@ -18,10 +19,7 @@ public final class Times {
   }
 
   public static String print(Duration time) {
-    return Durations.print(java.time.Duration.ofSeconds(time.getSeconds(), time.getNanos()));
+    return Durations.print(TimeMessages.duration(time));
   }
 
-  public static Duration message(java.time.Duration time) {
-    return Duration.newBuilder().setSeconds(time.toSeconds()).setNanos(time.toNanosPart()).build();
-  }
 }

@@ -7,9 +7,9 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.drain.NetworkText;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.Network;
@@ -128,7 +128,7 @@ public final class StartDrain extends ClusterCommand {
             .addAllNetworks(checked)
             .addAllScopes(scopes())
             .setForce(force);
-    validFor.map(Times::message).ifPresent(request::setValidFor);
+    validFor.map(TimeMessages::message).ifPresent(request::setValidFor);
     if (dryRun) {
       return survey.preview(
           client,

@@ -1,10 +1,12 @@
 package dev.holdfast.cli.export;
 
-import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.ZoneExport;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.ZoneFile;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.RecordSetMessages;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
@@ -12,7 +14,6 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Zone;
 import dev.holdfast.wanted.Placeholder;
-import dev.holdfast.zone.Soa;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public final class ExportedZone {
     Zone zone = export.zone();
     return new ZoneFile(
         DomainName.of(zone.getName()),
-        soa(zone.getSoa()),
+        SoaMessages.soa(Field.FROM_NODE, zone.getSoa()),
         Integer.toUnsignedLong(zone.getSerial()),
         endpoints);
   }
@@ -61,17 +62,7 @@ public final class ExportedZone {
   }
 
   public static RecordSets contents(LiveEndpoint endpoint) {
-    return EndpointMessages.contents(endpoint.getRecordSetsList());
+    return RecordSetMessages.contents(endpoint.getRecordSetsList());
   }
 
-  public static Soa soa(dev.holdfast.v1.Soa soa) {
-    return new Soa(
-        soa.getTtlSeconds(),
-        DomainName.of(soa.getPrimaryNameServer()),
-        DomainName.of(soa.getResponsibleMailbox()),
-        soa.getRefreshSeconds(),
-        soa.getRetrySeconds(),
-        soa.getExpireSeconds(),
-        soa.getMinimumSeconds());
-  }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.guard;
 
 import dev.holdfast.cli.console.Durations;
-import dev.holdfast.cli.console.Times;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.VelocityLimit;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -18,7 +18,7 @@ final class Velocities implements ITypeConverter<VelocityLimit> {
     }
     return VelocityLimit.newBuilder()
         .setPercent(new Percentages().convert(parts[0]))
-        .setWindow(Times.message(new Durations().convert(parts[1])))
+        .setWindow(TimeMessages.message(new Durations().convert(parts[1])))
         .build();
   }
 }

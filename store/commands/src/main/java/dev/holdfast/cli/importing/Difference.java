@@ -1,11 +1,13 @@
 package dev.holdfast.cli.importing;
 
-import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.cli.export.ExportedZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotFoundException;
 import dev.holdfast.client.ZoneExport;
 import dev.holdfast.dns.zonefile.ZoneFile;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.v1.EndpointDiff;
@@ -82,7 +84,7 @@ record Difference(
     return new Difference(
         Optional.of(zone),
         export.revision(),
-        ahead || !ExportedZone.soa(zone.getSoa()).equals(file.soa()),
+        ahead || !SoaMessages.soa(Field.FROM_NODE, zone.getSoa()).equals(file.soa()),
         changed,
         missing,
         details);

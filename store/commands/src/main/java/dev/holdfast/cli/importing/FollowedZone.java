@@ -8,6 +8,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.InvalidInputException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.FileSignatures;
 import dev.holdfast.dns.zonefile.ZoneFile;
@@ -211,7 +212,7 @@ public record FollowedZone(HoldfastClient client, DomainName name) {
                 .addRules(NEVER_EMPTY)
                 .addAllEndpoints(names)
                 .setExpiresIn(
-                    com.google.protobuf.Duration.newBuilder().setSeconds(OVERRIDE.toSeconds()))
+                    TimeMessages.message(OVERRIDE))
                 .build())
         .getOverride()
         .getId();

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.importing;
 
-import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.agents.planfile.contents.PlanSize;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Texts;
@@ -13,6 +12,8 @@ import dev.holdfast.client.StagedPlan;
 import dev.holdfast.client.UnreachableException;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.zonefile.ZoneFile;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.ImportSeal;
 import dev.holdfast.v1.ImportZoneRequest;
@@ -20,7 +21,6 @@ import dev.holdfast.v1.ImportZoneResponse;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RequestHeader;
-import dev.holdfast.v1.Soa;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
         ImportZoneRequest.newBuilder()
             .setHeader(header.toBuilder().setReason(reason(what)))
             .setZone(zone.apex().toString())
-            .setSoa(soa(zone.soa()))
+            .setSoa(SoaMessages.message(zone.soa()))
             .setSerial((int) zone.serial())
             .setGeneration(generation)
             .addAllOverrideIds(overrideIds);
@@ -209,15 +209,4 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
             .map(name -> PlannedEndpoint.newBuilder().setName(name.toString()).build()));
   }
 
-  private static Soa soa(dev.holdfast.zone.Soa soa) {
-    return Soa.newBuilder()
-        .setPrimaryNameServer(soa.primary().toString())
-        .setResponsibleMailbox(soa.mailbox().toString())
-        .setRefreshSeconds(soa.refreshSeconds())
-        .setRetrySeconds(soa.retrySeconds())
-        .setExpireSeconds(soa.expireSeconds())
-        .setMinimumSeconds(soa.minimumSeconds())
-        .setTtlSeconds(soa.ttlSeconds())
-        .build();
-  }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.ClaimEnactmentRequest;
 import dev.holdfast.v1.ClaimEnactmentResponse;
 import java.time.Duration;
@@ -58,7 +59,7 @@ final class ClaimEnactment extends ClusterCommand {
                     .setHeader(change.header())
                     .setTarget(name)
                     .setGeneration(plan)
-                    .setValidFor(Times.message(time))
+                    .setValidFor(TimeMessages.message(time))
                     .build());
     console.show(
         response,

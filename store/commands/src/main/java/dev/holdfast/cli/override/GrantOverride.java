@@ -9,6 +9,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.v1.GrantOverrideRequest;
@@ -145,7 +146,7 @@ final class GrantOverride extends ClusterCommand {
     if (isWithoutEnd()) {
       request.setWithoutEnd(true);
     } else {
-      request.setExpiresIn(Times.message(time.orElseThrow()));
+      request.setExpiresIn(TimeMessages.message(time.orElseThrow()));
     }
     GrantOverrideResponse response = client.overrides().grant(request.build());
     console.show(response, () -> text(response.getOverride()));

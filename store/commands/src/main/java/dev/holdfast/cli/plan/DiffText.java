@@ -1,6 +1,5 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.WeightedValues;
@@ -8,6 +7,7 @@ import dev.holdfast.cli.plan.ReviewComment.Entry;
 import dev.holdfast.cli.plan.ReviewComment.Kind;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.mapping.DefinitionMessages;
 import dev.holdfast.server.translation.DefinitionText;
 import dev.holdfast.v1.Definition;
 import dev.holdfast.v1.DiffPlanResponseOrBuilder;

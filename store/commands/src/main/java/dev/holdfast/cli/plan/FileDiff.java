@@ -1,11 +1,12 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.contents.DefinitionMessages;
-import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.endpoint.HandEdits;
+import dev.holdfast.mapping.DefinitionMessages;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.DiffPlanResponse;
@@ -73,7 +74,7 @@ final class FileDiff {
     }
     Wanted before =
         new Wanted(
-            EndpointMessages.contents(diff.getLive().getRecordSetsList()),
+            RecordSetMessages.contents(diff.getLive().getRecordSetsList()),
             DefinitionMessages.definition(diff.getLive().getDefinition()));
     if (live != null && before.contents().isEmpty()) {
       // The placeholder of a name that has failed closed is no difference from the files.
@@ -90,7 +91,7 @@ final class FileDiff {
     Wanted after = before.taking(before.differing(stated), stated).orElseThrow();
     boolean changes = !after.isSameAs(before);
     return diff.setPlanned(
-            DefinitionMessages.planned(
+            EndpointMessages.planned(
                 new Command.Desired(owner, after.contents(), Intent.of(after.definition()))))
         .setChangesContent(!after.contents().equals(before.contents()))
         .setChangesPools(!after.definition().equals(before.definition()))

@@ -1,11 +1,11 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.OverLimitException;
+import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
@@ -52,7 +52,7 @@ record FileReview(DiffPlanResponse diff, Optional<String> unjudged) {
                   () ->
                       endpoints.stream()
                           .filter(it -> differing.contains(it.owner()))
-                          .map(DefinitionMessages::planned)
+                          .map(EndpointMessages::planned)
                           .iterator(),
                   lacking.lists(),
                   source.described(),

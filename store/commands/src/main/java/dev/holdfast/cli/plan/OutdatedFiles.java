@@ -2,9 +2,11 @@ package dev.holdfast.cli.plan;
 
 import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.agents.planner.SourceSubmission.Refused;
-import dev.holdfast.agents.planner.VersionMessages;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.HeadMessages;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Version;
 import dev.holdfast.v1.DiffPlanResponse;
@@ -27,9 +29,9 @@ record OutdatedFiles(String source, List<Refused> zones) {
             .map(it ->
                 new Refused(
                     DomainName.of(it.getZone()),
-                    VersionMessages.standing(it.getStanding()),
-                    VersionMessages.version(it.getOwn()),
-                    Optional.of(VersionMessages.version(it.getHead()))))
+                    HeadMessages.standing(it.getStanding()),
+                    VersionMessages.version(Field.FROM_NODE, it.getOwn()),
+                    Optional.of(VersionMessages.version(Field.FROM_NODE, it.getHead()))))
             .toList());
   }
 

@@ -1,7 +1,8 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planner.VersionMessages;
 import dev.holdfast.cli.source.SourceText;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.v1.Plan;
 
 /// Prints the states and sources of plans.
@@ -36,7 +37,7 @@ final class PlanTexts {
   /// The plan's commit and its reason. A planner gives the commit as its reason, but a person may
   /// give another.
   static String reason(Plan plan) {
-    if (!VersionMessages.checkout(plan.getFiles().getCheckout()).isOrdered()) {
+    if (!VersionMessages.checkout(Field.FROM_NODE, plan.getFiles().getCheckout()).isOrdered()) {
       return plan.getReason();
     }
     String files = SourceText.of(plan.getFiles());

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
 import dev.holdfast.cli.console.Console;
@@ -10,6 +9,7 @@ import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.DefinitionMessages;
 import dev.holdfast.server.translation.DefinitionText;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GetPlanResponse;

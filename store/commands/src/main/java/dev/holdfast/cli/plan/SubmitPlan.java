@@ -1,6 +1,5 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.contents.EndpointMessages;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planner.SourceSubmission;
@@ -15,6 +14,7 @@ import dev.holdfast.cli.console.SourceName;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.OverLimitException;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -283,7 +283,7 @@ final class SubmitPlan extends ClusterCommand {
 
   private static Set<DomainName> liveServers(HoldfastClient client, DomainName zone) {
     return servers(
-        EndpointMessages.contents(
+        RecordSetMessages.contents(
             client
                 .recordSets()
                 .read(GetRecordSetsRequest.newBuilder().addNames(zone.toString()).build())

@@ -2,12 +2,12 @@ package dev.holdfast.cli.records;
 
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
-import dev.holdfast.agents.planfile.contents.DefinitionMessages;
 import dev.holdfast.cli.audit.AuditText;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.contract.JournalOrder;
+import dev.holdfast.mapping.DefinitionMessages;
 import dev.holdfast.server.translation.DefinitionText;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.ChangeCause;

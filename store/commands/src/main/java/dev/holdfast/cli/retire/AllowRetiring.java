@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.RetirementTerms;
 import dev.holdfast.v1.SetRetirementRequest;
 import java.time.Duration;
@@ -68,14 +69,14 @@ final class AllowRetiring extends ClusterCommand {
       }
       return RetirementTerms.newBuilder()
           .setBudget(Integer.parseInt(parts.group(1)))
-          .setWindow(Times.message(new Durations.Positive().convert(parts.group(2))))
+          .setWindow(TimeMessages.message(new Durations.Positive().convert(parts.group(2))))
           .build();
     }
   }
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
-    RetirementTerms terms = budget.toBuilder().setDelay(Times.message(delay)).build();
+    RetirementTerms terms = budget.toBuilder().setDelay(TimeMessages.message(delay)).build();
     console.show(
         client
             .retirements()

@@ -1,11 +1,12 @@
 package dev.holdfast.cli.rollout;
 
-import dev.holdfast.agents.planner.VersionMessages;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.drift.Drift;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.v1.GateAnswer;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.PendingPlan;
@@ -179,7 +180,7 @@ final class RollOutText {
   }
 
   private static String commit(PlanFiles files) {
-    return VersionMessages.checkout(files.getCheckout()).isOrdered()
+    return VersionMessages.checkout(Field.FROM_NODE, files.getCheckout()).isOrdered()
         ? " (%s)".formatted(SourceText.of(files))
         : "";
   }

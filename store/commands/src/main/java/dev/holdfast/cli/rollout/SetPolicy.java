@@ -7,8 +7,8 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.RollOutPolicy;
 import dev.holdfast.v1.SetRollOutPolicyRequest;
@@ -140,7 +140,7 @@ final class SetPolicy extends ClusterCommand {
             stages.isEmpty()
                 ? List.of(1, 10, 100)
                 : stages.stream().map(SetPolicy::percent).toList())
-        .setWait(Times.message(time))
+        .setWait(TimeMessages.message(time))
         .setGate(approval ? GateKind.GATE_KIND_APPROVAL : ofUrl)
         .setGateUrl(url.map(URI::toString).orElse(""))
         .setGateQuery(query.orElse(""))

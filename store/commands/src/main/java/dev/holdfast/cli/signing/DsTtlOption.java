@@ -1,7 +1,7 @@
 package dev.holdfast.cli.signing;
 
 import dev.holdfast.cli.console.Durations;
-import dev.holdfast.cli.console.Times;
+import dev.holdfast.contract.TimeMessages;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -18,6 +18,6 @@ final class DsTtlOption {
   private Optional<Duration> ttl = Optional.empty();
 
   Optional<com.google.protobuf.Duration> message() {
-    return ttl.map(Times::message);
+    return ttl.map(TimeMessages::message);
   }
 }

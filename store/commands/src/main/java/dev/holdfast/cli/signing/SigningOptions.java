@@ -1,7 +1,7 @@
 package dev.holdfast.cli.signing;
 
 import dev.holdfast.cli.console.Durations;
-import dev.holdfast.cli.console.Times;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.ParentServers;
 import dev.holdfast.v1.SigningSettings;
 import java.time.Duration;
@@ -86,10 +86,10 @@ final class SigningOptions {
 
   SigningSettings message() {
     SigningSettings.Builder message = SigningSettings.newBuilder();
-    validity.map(Times::message).ifPresent(message::setValidity);
-    propagation.map(Times::message).ifPresent(message::setPropagation);
-    zskLifetime.map(Times::message).ifPresent(message::setZskLifetime);
-    kskLifetime.map(Times::message).ifPresent(message::setKskLifetime);
+    validity.map(TimeMessages::message).ifPresent(message::setValidity);
+    propagation.map(TimeMessages::message).ifPresent(message::setPropagation);
+    zskLifetime.map(TimeMessages::message).ifPresent(message::setZskLifetime);
+    kskLifetime.map(TimeMessages::message).ifPresent(message::setKskLifetime);
     Optional.ofNullable(nsec3).ifPresent(message::setNsec3);
     Optional.ofNullable(nxdomain).ifPresent(message::setNxdomain);
     Optional.ofNullable(ignoreTargets).ifPresent(message::setIgnoreTargets);

@@ -1,10 +1,11 @@
 package dev.holdfast.cli.source;
 
-import dev.holdfast.agents.planner.VersionMessages;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
-import dev.holdfast.server.translation.SourceMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.VersionMessages;
+import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.v1.PlanFiles;
 import dev.holdfast.v1.PlannerCopy;
 import dev.holdfast.v1.SourceHead;
@@ -20,11 +21,11 @@ public final class SourceText {
   private SourceText() {}
 
   public static String of(PlanFiles files) {
-    return VersionMessages.files(files).text();
+    return VersionMessages.files(Field.FROM_NODE, files).text();
   }
 
   public static String of(ZoneVersion version) {
-    return VersionMessages.version(version).text();
+    return VersionMessages.version(Field.FROM_NODE, version).text();
   }
 
   static String planner(PlannerCopy copy) {
@@ -44,7 +45,7 @@ public final class SourceText {
           head.getSource(),
           head.getZone().isEmpty() ? "-" : head.getZone(),
           head.getNameCount(),
-          SourceMessages.text(head.getState()),
+          DriftMessages.text(head.getState()),
           Times.print(head.getAcceptedAt()),
           head.hasVersion() ? of(head.getVersion()) : "-");
       head.getCopiesList().stream()

@@ -9,6 +9,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.OutputFormat;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.NodeTraffic;
 import dev.holdfast.v1.ReadOptions;
@@ -16,7 +17,6 @@ import dev.holdfast.v1.ReadTrafficRequest;
 import dev.holdfast.v1.ReadTrafficResponse;
 import dev.holdfast.v1.TrafficCount;
 import dev.holdfast.v1.TrafficState;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -137,7 +137,7 @@ public final class ShowTraffic extends ClusterCommand {
             rate(node.getPerSecond()),
             node.getNodeId(),
             Durations.print(
-                Duration.ofSeconds(node.getCovered().getSeconds(), node.getCovered().getNanos())));
+                TimeMessages.duration(node.getCovered())));
       } else {
         nodes.row("-", "-", node.getNodeId(), "missing");
       }

@@ -3,6 +3,9 @@ package dev.holdfast.server.backend;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
@@ -14,9 +17,6 @@ import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.translation.BackendMessages;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendChange;
 import dev.holdfast.v1.BackendServiceGrpc;
@@ -167,7 +167,7 @@ public final class BackendService extends BackendServiceGrpc.BackendServiceImplB
 
   private static BackendChange message(BackendHistory.Change change) {
     return BackendChange.newBuilder()
-        .setAt(Times.message(change.at()))
+        .setAt(TimeMessages.message(change.at()))
         .setDown(change.down())
         .build();
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.server.change;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.RequestTable;
 import dev.holdfast.server.read.ReadState;
@@ -7,7 +8,6 @@ import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.server.translation.RequestKeys;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AcceptedOutcome;
 import dev.holdfast.v1.GetOutcomeRequest;
 import dev.holdfast.v1.GetOutcomeResponse;
@@ -53,7 +53,7 @@ public final class OutcomeService extends OutcomeServiceGrpc.OutcomeServiceImplB
           response
               .getRefusedBuilder()
               .setRevision(entry.reply().revision())
-              .setAt(Times.message(entry.at()))
+              .setAt(TimeMessages.message(entry.at()))
               .setTotalCount(Math.toIntExact(requests.refusals(refused).count()));
       requests
           .refusals(refused)
@@ -64,14 +64,14 @@ public final class OutcomeService extends OutcomeServiceGrpc.OutcomeServiceImplB
       response.setAccepted(
           AcceptedOutcome.newBuilder()
               .setRevision(entry.reply().revision())
-              .setAt(Times.message(entry.at()))
+              .setAt(TimeMessages.message(entry.at()))
               .setResult(entry.reply().result()));
     }
   }
 
   private static UnknownRequest unknown(VisibleRequests requests, Instant now) {
     UnknownRequest.Builder unknown = UnknownRequest.newBuilder();
-    requests.forgottenBefore(now).map(Times::message).ifPresent(unknown::setForgottenBefore);
+    requests.forgottenBefore(now).map(TimeMessages::message).ifPresent(unknown::setForgottenBefore);
     return unknown.build();
   }
 }

@@ -1,6 +1,9 @@
 package dev.holdfast.server.cluster;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.SavedBackup;
 import dev.holdfast.replica.backup.BackupManifest;
@@ -10,8 +13,6 @@ import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.BackupHeader;
 import dev.holdfast.v1.BackupServiceGrpc;
 import dev.holdfast.v1.ReportBackupRequest;
@@ -96,7 +97,7 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
         BackupHeader.newBuilder()
             .setHeader(header)
             .setCluster(cluster)
-            .setTakenAt(Times.message(manifest.takenAt()))
+            .setTakenAt(TimeMessages.message(manifest.takenAt()))
             .build();
     int readable = request.getNewestFormatVersion();
     ResponseStream.start(

@@ -2,6 +2,7 @@ package dev.holdfast.server.cluster;
 
 import com.google.protobuf.ByteString;
 import dev.holdfast.access.Area;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
@@ -26,7 +27,6 @@ import dev.holdfast.server.journal.Journal;
 import dev.holdfast.server.privatezone.PrivateZoneMonitor;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.translation.FreezeMessages;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.server.update.UpdateReports;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.ConfirmRequest;
@@ -104,10 +104,10 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
             .setRevision(state.revision())
             .setDnsRevision(replica.durable().state().revision())
             .addAllSecretIds(node.secret().get().ids())
-            .setLeaderContactAge(Times.message(standing.sinceLeader()))
+            .setLeaderContactAge(TimeMessages.message(standing.sinceLeader()))
             .setVersion(node.version())
             .setCommit(node.commit())
-            .setUptime(Times.message(Duration.ofNanos(System.nanoTime() - startedNanos)));
+            .setUptime(TimeMessages.message(Duration.ofNanos(System.nanoTime() - startedNanos)));
     checkup(replica.checkup(), status);
     clock(replica.clock(), status);
     replica.heapWarning().ifPresent(status::setHeapWarning);
@@ -166,7 +166,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
     DriftMonitor.Reading reading = node.drift().read();
     reading.result().ifPresent(result -> status.setDrift(result.summary()));
     if (!reading.lag().isZero()) {
-      status.setDriftLag(Times.message(reading.lag()));
+      status.setDriftLag(TimeMessages.message(reading.lag()));
     }
   }
 
@@ -206,7 +206,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
   }
 
   private static void clock(StoreClock clock, StatusResponse.Builder status) {
-    clock.offset().map(Times::message).ifPresent(status::setClockOffset);
+    clock.offset().map(TimeMessages::message).ifPresent(status::setClockOffset);
     clock.warning().ifPresent(status::setClockWarning);
   }
 

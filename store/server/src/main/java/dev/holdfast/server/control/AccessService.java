@@ -6,6 +6,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
@@ -17,7 +18,6 @@ import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.signing.KeyEncryption;
 import dev.holdfast.server.translation.AccessMessages;
 import dev.holdfast.server.translation.AccessRequests;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.AddTokenRequest;
 import dev.holdfast.v1.AddTokenResponse;
@@ -131,7 +131,7 @@ public final class AccessService extends AccessServiceGrpc.AccessServiceImplBase
                   "Warning: the key is stored without encryption, so data folders and backups reveal it. Give all nodes the same secret_file, and then replace the key."));
     }
     AddTokenResponse.Builder response = AddTokenResponse.newBuilder().setHeader(added.header());
-    added.outcome().expiresAt().ifPresent(end -> response.setExpiresAt(Times.message(end)));
+    added.outcome().expiresAt().ifPresent(end -> response.setExpiresAt(TimeMessages.message(end)));
     observer.onNext(response.build());
     observer.onCompleted();
   }

@@ -2,6 +2,7 @@ package dev.holdfast.server.control;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
@@ -22,8 +23,6 @@ import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.refresh.RestoredBackends;
-import dev.holdfast.server.translation.DefinitionMessages;
-import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.server.translation.RollOutMessages;
@@ -158,7 +157,7 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
     DomainName apex = name.zone().orElseThrow().name();
     return endpoint
         .map(it ->
-            DefinitionMessages.with(
+            EndpointMessages.with(
                 EndpointMessages.live(apex, name.owner(), it.live()), it.live().definition()))
         .orElseGet(() -> EndpointMessages.name(apex, name.owner()));
   }

@@ -1,6 +1,9 @@
 package dev.holdfast.server.control;
 
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.GuardSettingsMessages;
+import dev.holdfast.mapping.Names;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.change.Changes;
@@ -9,10 +12,8 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.GuardMessages;
 import dev.holdfast.server.translation.GuardRequests;
-import dev.holdfast.server.translation.Names;
 import dev.holdfast.v1.GetGuardsRequest;
 import dev.holdfast.v1.GetGuardsResponse;
 import dev.holdfast.v1.GuardServiceGrpc;
@@ -54,7 +55,7 @@ public final class GuardService extends GuardServiceGrpc.GuardServiceImplBase {
     observer.onNext(
         SetGuardsResponse.newBuilder()
             .setHeader(set.header())
-            .setSettings(GuardMessages.settings(command.settings()))
+            .setSettings(GuardSettingsMessages.message(command.settings()))
             .build());
     observer.onCompleted();
   }
@@ -71,8 +72,8 @@ public final class GuardService extends GuardServiceGrpc.GuardServiceImplBase {
             .setHeader(headers.of(moment))
             .setZone(zone.name().toString())
             .addAllGuards(GuardMessages.inForce(own, around))
-            .setEndpointSettings(GuardMessages.settings(own))
-            .setZoneSettings(GuardMessages.settings(around))
+            .setEndpointSettings(GuardSettingsMessages.message(own))
+            .setZoneSettings(GuardSettingsMessages.message(around))
             .build());
     observer.onCompleted();
   }
@@ -115,7 +116,7 @@ public final class GuardService extends GuardServiceGrpc.GuardServiceImplBase {
     GuardsSet message() {
       return GuardsSet.newBuilder()
           .setEndpoint(place.owner().map(DomainName::toString).orElse(""))
-          .setSettings(GuardMessages.settings(settings))
+          .setSettings(GuardSettingsMessages.message(settings))
           .build();
     }
   }

@@ -1,11 +1,15 @@
 package dev.holdfast.server.control;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.textfile.NearestKey;
 import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -17,9 +21,6 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.GrantOverrideResponse;
 import dev.holdfast.v1.GrantedOverride;
@@ -214,7 +215,7 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
         .setId(override.id())
         .addAllRules(override.rules())
         .addAllEndpoints(override.endpoints().stream().map(DomainName::toString).toList())
-        .setExpiresAt(Times.message(override.expiresAt()))
+        .setExpiresAt(TimeMessages.message(override.expiresAt()))
         .setUsesLeft(override.usesLeft())
         .setForEnactors(override.forEnactors())
         .addAllUsedByPlans(
@@ -223,7 +224,7 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
                 .toList())
         .setGrantedBy(override.granted().author())
         .setReason(override.granted().reason())
-        .setGrantedAt(Times.message(override.granted().at()))
+        .setGrantedAt(TimeMessages.message(override.granted().at()))
         .build();
   }
 }

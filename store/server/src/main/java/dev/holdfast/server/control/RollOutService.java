@@ -1,6 +1,8 @@
 package dev.holdfast.server.control;
 
 import dev.holdfast.access.Area;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -16,8 +18,6 @@ import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.refresh.RestoredBackends;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.RollOutMessages;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AbortRollOutResponse;

@@ -2,10 +2,10 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.drift.HeadSurvey.Place;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.SourceMessages;
 import dev.holdfast.server.translation.SourceRequests;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Head;
@@ -130,7 +130,7 @@ public final class CommitProgress {
                 .toList())
         .filter(it -> it.commit().isPresent())
         .limit(LISTED_COMMITS)
-        .forEach(it -> response.addOtherCommits(SourceMessages.message(it).getCommit()));
+        .forEach(it -> response.addOtherCommits(VersionMessages.message(it).getCommit()));
     return response;
   }
 

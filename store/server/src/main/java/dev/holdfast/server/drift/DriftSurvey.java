@@ -3,11 +3,13 @@ package dev.holdfast.server.drift;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Scope;
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.MaxEndpointsChanged;
+import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.legacy.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanSurvey;
@@ -27,7 +29,6 @@ import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.RefusalText;
 import dev.holdfast.server.translation.RetirementMessages;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.v1.DriftCause;
@@ -498,7 +499,7 @@ public final class DriftSurvey {
         DriftEntry.newBuilder()
             .setName(entry.key().name().toString())
             .setWholeZone(entry.key().isZone())
-            .setSince(Times.message(entry.since()))
+            .setSince(TimeMessages.message(entry.since()))
             .setCause(cause)
             .setNextStep(
                 Advice.of(DriftMessages.nextStep(cause))
@@ -591,7 +592,7 @@ public final class DriftSurvey {
   /// The cause as far as it is known without a dry run.
   static DriftCause untriedCause(Entry entry) {
     return switch (entry) {
-      case Reported reported -> DriftMessages.cause(reported.drift().cause());
+      case Reported reported -> PlannerMessages.message(reported.drift().cause());
       case Held held ->
           held.condition().obstacle() == NameCondition.Obstacle.FROZEN
               ? DriftCause.DRIFT_CAUSE_FROZEN
@@ -649,7 +650,7 @@ public final class DriftSurvey {
                 .addCausesBuilder()
                 .setCause(cause)
                 .setCount(found.size())
-                .setSince(Times.message(found.first().since())));
+                .setSince(TimeMessages.message(found.first().since())));
     List<PlannerStatus> planners = ofZone().map(Map.Entry::getValue).toList();
     return summary
         .addAllConditions(

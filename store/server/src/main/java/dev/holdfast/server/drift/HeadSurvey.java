@@ -2,16 +2,17 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.format.Feature;
+import dev.holdfast.mapping.HeadMessages;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.sources.HeadLiveness;
 import dev.holdfast.protocol.sources.VersionOrder;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.translation.SourceMessages;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.SourceFiles;
@@ -252,19 +253,19 @@ public final class HeadSurvey {
   private void addHead(SourceZone stored, SourceHead.Builder message) {
     Head head = stored.head();
     message
-        .setVersion(SourceMessages.message(head.version()))
-        .setAcceptedAt(Times.message(head.by().at()))
+        .setVersion(VersionMessages.message(head.version()))
+        .setAcceptedAt(TimeMessages.message(head.by().at()))
         .setGeneration(head.plan())
         .setNameCount(stored.names().size())
         .setLeftCount(stored.marks().size())
         .setMixed(head.progress().isMixed());
     head.accepted()
         .filter(it -> !it.isSameAs(head.version()))
-        .map(SourceMessages::message)
+        .map(VersionMessages::message)
         .ifPresent(message::setNextVersion);
     for (Head.Copy copy : head.copies()) {
       message.addCopies(
-          SourceMessages.message(copy).toBuilder()
+          HeadMessages.message(copy).toBuilder()
               .setReporting(VersionOrder.isReporting(state, stored, copy.planner()))
               .setDrifting(causeOf(stored, copy).isPresent()));
     }
@@ -288,7 +289,7 @@ public final class HeadSurvey {
         .limit(MOST_SUMMARIES)
         .map(group ->
             SourceSummary.newBuilder()
-                .setFiles(SourceMessages.message(group.getKey()))
+                .setFiles(VersionMessages.message(group.getKey()))
                 .setZoneCount(group.getValue().size())
                 .setLiveZoneCount(
                     (int)

@@ -2,7 +2,7 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.server.translation.SourceMessages;
+import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Standing;
@@ -115,7 +115,7 @@ final class SourceDrift {
         plan.map(Plan.Sealed::generation).orElse(0L),
         "%s%s; source %s is at %s"
             .formatted(
-                SourceMessages.text(why),
+                DriftMessages.text(why),
                 example,
                 stored.source(),
                 stored.head().version().text()));

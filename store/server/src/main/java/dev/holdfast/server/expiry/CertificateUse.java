@@ -1,7 +1,7 @@
 package dev.holdfast.server.expiry;
 
 import com.google.protobuf.Timestamp;
-import dev.holdfast.server.translation.Times;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.v1.ExpiryKind;
 import dev.holdfast.v1.KnownCertificate;
 import java.time.Instant;
@@ -26,10 +26,10 @@ record CertificateUse(
     return KnownCertificate.newBuilder()
         .setKind(kind)
         .setName(name)
-        .setNotBefore(Times.message(validity.begin()))
-        .setNotAfter(Times.message(validity.end()))
-        .setFirstUsedAt(Times.message(first))
-        .setLastUsedAt(Times.message(last))
+        .setNotBefore(TimeMessages.message(validity.begin()))
+        .setNotAfter(TimeMessages.message(validity.end()))
+        .setFirstUsedAt(TimeMessages.message(first))
+        .setLastUsedAt(TimeMessages.message(last))
         .build();
   }
 

@@ -4,10 +4,10 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Token;
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.SavedBackup;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.Expiry;
 import dev.holdfast.v1.ExpiryKind;
 import java.time.Duration;
@@ -201,8 +201,8 @@ public final class Expiries {
       Expiry.Builder entry =
           Expiry.newBuilder().setKind(ExpiryKind.EXPIRY_KIND_BACKUP).setName(cluster);
       Optional<Instant> overdue = maxAge.map(last.orElseGet(() -> inUseSince(started))::plus);
-      last.map(Times::message).ifPresent(entry::setBeganAt);
-      overdue.map(Times::message).ifPresent(entry::setEndsAt);
+      last.map(TimeMessages::message).ifPresent(entry::setBeganAt);
+      overdue.map(TimeMessages::message).ifPresent(entry::setEndsAt);
       add(entry, overdue);
     }
     return this;
@@ -221,13 +221,13 @@ public final class Expiries {
     return Expiry.newBuilder()
         .setKind(kind)
         .setName(name)
-        .setBeganAt(Times.message(validity.begin()))
-        .setEndsAt(Times.message(validity.end()));
+        .setBeganAt(TimeMessages.message(validity.begin()))
+        .setEndsAt(TimeMessages.message(validity.end()));
   }
 
   private void add(Expiry.Builder entry, Optional<Instant> warnsAt) {
     warnsAt.ifPresent(at ->
-        entry.setWarnsAt(Times.message(at)).setNeedsAttention(!now(entry.getKind()).isBefore(at)));
+        entry.setWarnsAt(TimeMessages.message(at)).setNeedsAttention(!now(entry.getKind()).isBefore(at)));
     all.add(entry.build());
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.server.explain;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
@@ -11,7 +12,6 @@ import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.explain.Findings.Kind;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.v1.LastEdit;
 import java.util.Optional;
@@ -71,7 +71,7 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
         plan.flatMap(it -> it.origin().sourceFiles()).filter(it -> it.checkout().isOrdered());
     LastEdit.Builder edit =
         LastEdit.newBuilder()
-            .setAt(Times.message(change.at()))
+            .setAt(TimeMessages.message(change.at()))
             .setCaller(asked.author())
             .setReason(asked.reason().isEmpty() ? change.reason() : asked.reason());
     plan.ifPresent(

@@ -2,6 +2,8 @@ package dev.holdfast.server.explain;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallerInterceptor;
@@ -10,8 +12,6 @@ import dev.holdfast.server.journal.JournalPages;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.ExplainRequest;

@@ -4,6 +4,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.dns.lookup.NameMatch;
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -11,7 +12,6 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.explain.Findings.Kind;
 import dev.holdfast.server.journal.JournalPages;
-import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.v1.ExplainResponse;
 import dev.holdfast.v1.ExplainedName;
 import dev.holdfast.v1.JournalGap;
@@ -130,7 +130,7 @@ public final class Explanation {
       if (hop.leg() == Route.Leg.RESPONSE) {
         hop.visit()
             .answered()
-            .forEach(it -> response.addAnswer(EndpointMessages.recordSet(it.owner(), it.set())));
+            .forEach(it -> response.addAnswer(RecordSetMessages.message(it.owner().toString(), it.set())));
       }
     }
     route

@@ -5,6 +5,7 @@ import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.plans.PlanPreview;
@@ -207,7 +208,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
 
   /// The detail may quote other names of the zone's files.
   private void addDrift(NameState name, Drift drift) {
-    DriftCause cause = DriftMessages.cause(drift.cause());
+    DriftCause cause = PlannerMessages.message(drift.cause());
     boolean hasDetail =
         !drift.detail().isEmpty() && Permissions.mayRead(state, caller, Area.zone(hop.apex()));
     findings.trouble(

@@ -1,15 +1,14 @@
 package dev.holdfast.server.explain;
 
 import dev.holdfast.contract.JournalOrder;
+import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.mapping.DefinitionMessages;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.journal.JournalPages;
-import dev.holdfast.server.translation.DefinitionReader;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.RecordSetReader;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.JournalChange;
 import dev.holdfast.v1.JournalGap;
@@ -56,8 +55,8 @@ final class PastRecords {
       return wanted(change.getAfter());
     }
 
-    private Wanted wanted(NameContents message) {
-      Held held = Held.of(name, message);
+    private static Wanted wanted(NameContents message) {
+      Held held = Held.of(message);
       return new Wanted(held.contents(), held.definition());
     }
   }
@@ -70,11 +69,11 @@ final class PastRecords {
       return new Held(name.contents(), name.definition());
     }
 
-    static Held of(DomainName name, NameContents message) {
-      Field field = Field.of("journal");
+    static Held of(NameContents message) {
+      
       return new Held(
-          RecordSetReader.contents(field, name, message.getRecordSetsList()),
-          DefinitionReader.definition(field, message.getDefinition()));
+          RecordSetMessages.contents( message.getRecordSetsList()),
+          DefinitionMessages.definition( message.getDefinition()));
     }
   }
 
@@ -125,7 +124,7 @@ final class PastRecords {
         found -> {
           noteZone(found.entry());
           if (open.remove(found.name())) {
-            Held held = Held.of(found.name(), found.change().getBefore());
+            Held held = Held.of(found.change().getBefore());
             byName.put(found.name(), held);
             if (!held.contents().has(RecordType.NS)) {
               searched.remove(found.name());
@@ -164,7 +163,7 @@ final class PastRecords {
         () -> named(earlier(), open),
         found -> {
           if (open.remove(found.name())) {
-            byName.put(found.name(), Held.of(found.name(), found.change().getAfter()));
+            byName.put(found.name(), Held.of(found.change().getAfter()));
           }
         },
         gap -> {
@@ -206,7 +205,7 @@ final class PastRecords {
               && found.change().getBefore().getRecordSetsCount() > 0
               && !isInZoneBelow(top, found.name())
               && !hasAnyWithin(top)) {
-            byName.putIfAbsent(found.name(), Held.of(found.name(), found.change().getBefore()));
+            byName.putIfAbsent(found.name(), Held.of(found.change().getBefore()));
           }
         },
         gap -> {
@@ -260,11 +259,11 @@ final class PastRecords {
   }
 
   private ReadJournalRequest.Builder later() {
-    return ReadJournalRequest.newBuilder().setSince(Times.message(time.plusNanos(1)));
+    return ReadJournalRequest.newBuilder().setSince(TimeMessages.message(time.plusNanos(1)));
   }
 
   private ReadJournalRequest.Builder earlier() {
-    return ReadJournalRequest.newBuilder().setUntil(Times.message(time)).setNewestFirst(true);
+    return ReadJournalRequest.newBuilder().setUntil(TimeMessages.message(time)).setNewestFirst(true);
   }
 
   private static Optional<ReadJournalRequest.Builder> named(

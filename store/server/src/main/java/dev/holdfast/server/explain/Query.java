@@ -4,12 +4,12 @@ import dev.holdfast.dns.subnet.Places;
 import dev.holdfast.dns.subnet.VariantSelector;
 import dev.holdfast.dns.text.ConditionText;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
 import dev.holdfast.v1.ExplainRequest;
 import java.util.Optional;
 

@@ -5,6 +5,10 @@ import dev.holdfast.backend.Verdict;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.mapping.DefinitionMessages;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.RecordSetMessages;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.AuditLog;
@@ -18,9 +22,6 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.AuditMessages;
-import dev.holdfast.server.translation.DefinitionMessages;
-import dev.holdfast.server.translation.EndpointMessages;
-import dev.holdfast.server.translation.SourceMessages;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.DownBackend;
@@ -64,7 +65,7 @@ final class Entries {
 
     NameContents message() {
       NameContents.Builder message = NameContents.newBuilder();
-      records.forEach(set -> message.addRecordSets(EndpointMessages.recordSet("", set)));
+      message.addAllRecordSets(RecordSetMessages.messages(records));
       return (definition.isEmpty()
               ? message
               : message.setDefinition(DefinitionMessages.message(definition)))
@@ -199,7 +200,7 @@ final class Entries {
         .flatMap(PlanOrigin::sourceFiles)
         .map(SourceFiles::checkout)
         .filter(it -> it.commit().isPresent())
-        .ifPresent(it -> head.setCommit(SourceMessages.message(it).getCommit()));
+        .ifPresent(it -> head.setCommit(VersionMessages.message(it).getCommit()));
   }
 
   private JournalChange.Builder change(Alike alike, Changed example) {

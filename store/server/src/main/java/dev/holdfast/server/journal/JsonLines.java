@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.WireFormat;
+import dev.holdfast.contract.TimeMessages;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
@@ -168,7 +169,7 @@ final class JsonLines {
       string(wire, in);
     } else if (field.descriptor.getMessageType().equals(Timestamp.getDescriptor())) {
       Timestamp time = Timestamp.parseFrom(in);
-      time(Instant.ofEpochSecond(time.getSeconds(), time.getNanos()));
+      time(TimeMessages.instant(time));
     } else {
       object(field.descriptor.getMessageType(), wire, in);
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.server.metrics;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.drift.DriftMonitor.Reading;
 import dev.holdfast.server.drift.DriftMonitor.Result;
@@ -69,7 +70,7 @@ public final class DriftMeter {
         result ->
             count(cause, result)
                 .map(DriftCount::getSince)
-                .map(since -> Instant.ofEpochSecond(since.getSeconds(), since.getNanos()))
+                .map(TimeMessages::instant)
                 .map(since -> age(since, result))
                 .orElse(0.0));
   }

@@ -8,8 +8,10 @@ import static dev.holdfast.v1.Severity.SEVERITY_CRITICAL;
 import static dev.holdfast.v1.Severity.SEVERITY_NOTICE;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.Gate;
@@ -19,7 +21,6 @@ import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.drift.NameRanges;
 import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.DriftMessages;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.ApproveStageRequest;
 import dev.holdfast.v1.Concern;
@@ -94,7 +95,7 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
                 CONCERN_KIND_ROLL_OUT,
                 SEVERITY_WARNING,
                 "The roll-out in %s is aborted".formatted(zone.name()))
-            .setSince(Times.message(end.by().at()))
+            .setSince(TimeMessages.message(end.by().at()))
             .setGeneration(rollOut.stage().source().plan())
             .setCause(
                 "%s restored%s. %s%s"
@@ -159,7 +160,7 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
               .setNextStep("If this lasts, check that enactors can reach the gate.");
     }
     concern
-        .setSince(Times.message(rollOut.progress().begunAt()))
+        .setSince(TimeMessages.message(rollOut.progress().begunAt()))
         .setGeneration(rollOut.stage().source().plan())
         .setCause(
             "It is in stage %d of %d, and has changed %s.%s"
@@ -184,7 +185,7 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
                     "A roll-back has rejected values of plan %d at %s"
                         .formatted(
                             plan, Concerns.counted(rejected.names().size(), "name", "names")))
-                .setSince(Times.message(rejected.by().at()))
+                .setSince(TimeMessages.message(rejected.by().at()))
                 .setGeneration(plan)
                 .addAllNames(examples(rejected.names().stream()))
                 .setCause(Concerns.by(rejected.by()))
@@ -242,7 +243,7 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
   private Concern.Builder addFreeze(Severity severity, String title, Change by, String arguments) {
     return concerns
         .add(CONCERN_KIND_FREEZE, severity, title)
-        .setSince(Times.message(by.at()))
+        .setSince(TimeMessages.message(by.at()))
         .setCause(Concerns.by(by))
         .setNextStep(
             "Nothing changes or fails over there until 'holdfast unfreeze %s'."

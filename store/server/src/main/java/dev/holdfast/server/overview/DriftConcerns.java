@@ -5,12 +5,12 @@ import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_PLAN;
 import static dev.holdfast.v1.Severity.SEVERITY_NOTICE;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.DriftMessages;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.Concern;
 import dev.holdfast.v1.ConcernKind;
 import dev.holdfast.v1.DriftCause;
@@ -97,7 +97,7 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
     Concern.Builder concern =
         concerns
             .add(kind, severity(cause, first.since()), title)
-            .setSince(Times.message(first.since()))
+            .setSince(TimeMessages.message(first.since()))
             .addAllNames(names(entries).limit(Concerns.EXAMPLES).toList());
     if (cause == DriftCause.DRIFT_CAUSE_NOT_EXAMINED) {
       return Optional.of(concern.setNextStep("'holdfast drift' shows the causes."));

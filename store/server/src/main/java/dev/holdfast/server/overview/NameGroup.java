@@ -6,6 +6,7 @@ import static dev.holdfast.v1.Severity.SEVERITY_CRITICAL;
 import static dev.holdfast.v1.Severity.SEVERITY_NOTICE;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.record.DomainName;
@@ -13,7 +14,6 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.ConditionMessages;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.Concern;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.Severity;
@@ -106,7 +106,7 @@ final class NameGroup {
           .forEach(name -> concern.addNames(name.toString()));
     }
     if (down.isEmpty() && !drains.isEmpty()) {
-      concern.setSince(Times.message(drains.getFirst().by().at()));
+      concern.setSince(TimeMessages.message(drains.getFirst().by().at()));
     }
     for (Drain drain : drains) {
       concern.addAllActions(

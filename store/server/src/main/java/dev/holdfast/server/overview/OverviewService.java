@@ -1,5 +1,6 @@
 package dev.holdfast.server.overview;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.protocol.state.State;
@@ -19,7 +20,6 @@ import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.translation.GuardMessages;
 import dev.holdfast.server.translation.RollOutMessages;
 import dev.holdfast.server.translation.SigningMessages;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.server.translation.ZoneMessages;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.GetOverviewRequest;
@@ -156,7 +156,7 @@ public final class OverviewService extends OverviewServiceGrpc.OverviewServiceIm
               .getBudgetBuilder()
               .setAllowed(allowed)
               .setLeft(Math.max(0, allowed - zone.spent().within(window, now)))
-              .setWindow(Times.message(window));
+              .setWindow(TimeMessages.message(window));
         });
     return summary.build();
   }

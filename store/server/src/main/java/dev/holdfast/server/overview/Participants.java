@@ -7,6 +7,7 @@ import static dev.holdfast.v1.Severity.SEVERITY_CRITICAL;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.PlannerScope;
@@ -16,7 +17,6 @@ import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.drift.HeadSurvey;
 import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.TargetMessages;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.Alarm;
 import dev.holdfast.v1.Claim;
 import dev.holdfast.v1.Concern;
@@ -191,7 +191,7 @@ record Participants(Viewer viewer, Concerns concerns) {
                     CONCERN_KIND_PLANNER,
                     SEVERITY_WARNING,
                     "Planner %s has lost its votes".formatted(Reporter.of(key).planner()))
-                .setSince(Times.message(voter.heardAt()))
+                .setSince(TimeMessages.message(voter.heardAt()))
                 .setCause(
                     "It no longer reports on backends, so fewer planners decide which are down.")
                 .setNextStep(
@@ -255,7 +255,7 @@ record Participants(Viewer viewer, Concerns concerns) {
       concerns
           .add(
               CONCERN_KIND_PLANNER, SEVERITY_WARNING, "Planner %s is stuck or gone".formatted(name))
-          .setSince(Times.message(status.reportedAt()))
+          .setSince(TimeMessages.message(status.reportedAt()))
           .setCause(
               "It has stopped reporting, so it follows neither its files nor its health checks.")
           .setNextStep(

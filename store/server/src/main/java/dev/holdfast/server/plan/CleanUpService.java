@@ -1,11 +1,11 @@
 package dev.holdfast.server.plan;
 
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.server.change.Changes;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.CleanUpRequest;
 import dev.holdfast.v1.CleanUpResponse;
 import dev.holdfast.v1.CleanUpServiceGrpc;

@@ -2,6 +2,7 @@ package dev.holdfast.server.plan;
 
 import com.google.protobuf.ByteString;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.plans.ReviewDigest;
@@ -15,10 +16,8 @@ import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.change.WildcardWarnings;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.read.ReadState;
-import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.DriftMessages;
-import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.LiveEndpoint;
@@ -74,7 +73,7 @@ record PlanDiff(
         EndpointDiff.newBuilder()
             .setName(owner.toString())
             .setPlanned(
-                DefinitionMessages.planned(owner, shown, Intent.of(change.after().definition())))
+                EndpointMessages.plannedWithNames(owner, shown, Intent.of(change.after().definition())))
             .setOutcome(outcome(verdict))
             .setRejected(rejected(owner))
             .setChangesContent(change.changesRecords())
@@ -101,7 +100,7 @@ record PlanDiff(
         EndpointDiff.newBuilder()
             .setName(desired.owner().toString())
             .setPlanned(
-                DefinitionMessages.planned(
+                EndpointMessages.plannedWithNames(
                     desired.owner(), desired.contents(), desired.intent().orElse(Intent.NONE)))
             .setOutcome(Verdict.Outcome.OUTCOME_REFUSED)
             .setChangesContent(true)
@@ -117,7 +116,7 @@ record PlanDiff(
         .map(it ->
             EndpointMessages.live(
                 name.zone().orElseThrow().name(), owner, it.live(), name.wanted()::has))
-        .map(live -> DefinitionMessages.with(live, name.definition()));
+        .map(live -> EndpointMessages.with(live, name.definition()));
   }
 
   private static Verdict.Outcome outcome(PlanPreview.Verdict verdict) {

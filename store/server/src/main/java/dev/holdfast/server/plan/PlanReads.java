@@ -1,6 +1,8 @@
 package dev.holdfast.server.plan;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.Field;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.Command;
@@ -16,9 +18,6 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.DefinitionMessages;
-import dev.holdfast.server.translation.EndpointMessages;
-import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.PlanMessages;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.GetPlanRequest;
@@ -128,7 +127,7 @@ final class PlanReads {
     DomainName owner = endpoint.getKey();
     return onlyName
         ? EndpointMessages.planned(owner, RecordSets.NONE)
-        : DefinitionMessages.planned(owner, endpoint.getValue(), contents(plan).intent(owner));
+        : EndpointMessages.plannedWithNames(owner, endpoint.getValue(), contents(plan).intent(owner));
   }
 
   private static PlanContents contents(Plan plan) {

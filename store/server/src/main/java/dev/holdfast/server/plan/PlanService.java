@@ -1,6 +1,8 @@
 package dev.holdfast.server.plan;
 
 import com.google.protobuf.ByteString;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.server.call.CallerInterceptor;
@@ -12,10 +14,8 @@ import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.read.WatchStarter;
 import dev.holdfast.server.refresh.RestoredBackends;
-import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.PlanMessages;
 import dev.holdfast.server.translation.PlanRequests;
-import dev.holdfast.server.translation.PlannerMessages;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.AbandonPlanResponse;

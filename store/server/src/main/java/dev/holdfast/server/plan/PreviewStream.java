@@ -7,6 +7,9 @@ import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.format.Feature;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.plans.FilesPreview;
 import dev.holdfast.protocol.plans.MissingNames;
 import dev.holdfast.protocol.plans.PlanPreview;
@@ -20,11 +23,8 @@ import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.server.translation.RetirementMessages;
-import dev.holdfast.server.translation.SourceRequests;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.Orphan;
@@ -110,7 +110,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
     List<Command.Desired> named =
         request.getEndpointsCount() == 0
             ? List.of()
-            : PlanRequests.desired(request.getEndpointsList());
+            : EndpointMessages.desired(request.getEndpointsList());
     for (Command.Desired desired : named) {
       if (endpoints.put(desired.owner(), desired) != null) {
         throw Field.of("endpoints").invalid("names %s twice".formatted(desired.owner()));
@@ -118,7 +118,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
     }
     request.getOrphansList().forEach(list -> add(RetirementMessages.report(list)));
     if (!request.getFiles().getSource().isEmpty()) {
-      var _ = SourceRequests.name(Field.of("files.source"), request.getFiles().getSource());
+      var _ = VersionMessages.sourceName(Field.of("files.source"), request.getFiles().getSource());
     }
     described.mergeFrom(request.getFiles());
     isDescribed |= request.hasFiles();

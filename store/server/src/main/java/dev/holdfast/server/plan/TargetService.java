@@ -2,6 +2,10 @@ package dev.holdfast.server.plan;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -13,11 +17,8 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.server.translation.TargetMessages;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.ClaimEnactmentRequest;
 import dev.holdfast.v1.ClaimEnactmentResponse;
 import dev.holdfast.v1.ForgetTargetRequest;
@@ -67,7 +68,7 @@ public final class TargetService extends TargetServiceGrpc.TargetServiceImplBase
     observer.onNext(
         ClaimEnactmentResponse.newBuilder()
             .setHeader(claimed.header())
-            .setExpiresAt(Times.message(claimed.outcome().expiresAt()))
+            .setExpiresAt(TimeMessages.message(claimed.outcome().expiresAt()))
             .build());
     observer.onCompleted();
   }

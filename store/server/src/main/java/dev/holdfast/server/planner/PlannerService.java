@@ -5,6 +5,10 @@ import dev.holdfast.access.Role;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.format.Feature;
+import dev.holdfast.mapping.EndpointStatusMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Rule;
@@ -20,9 +24,6 @@ import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.translation.BackendMessages;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
-import dev.holdfast.server.translation.PlannerMessages;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.FollowDefinitionsRequest;
 import dev.holdfast.v1.FollowDefinitionsResponse;
@@ -91,8 +92,8 @@ public final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplB
     for (DomainName owner : owners) {
       var status =
           plansEverywhere || plans(moment.state(), new Area.Name(owner))
-              ? PlannerMessages.status(statuses.apply(owner), request.getWithDefinitions())
-              : PlannerMessages.NOT_PERMITTED;
+              ? EndpointStatusMessages.message(statuses.apply(owner), request.getWithDefinitions())
+              : EndpointStatusMessages.NOT_PERMITTED;
       bytes += status.getSerializedSize();
       if (bytes > RESPONSE_BYTES && response.getEndpointsCount() > 0) {
         break;

@@ -1,13 +1,13 @@
 package dev.holdfast.server.planner;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.HeadMessages;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.sources.VersionOrder;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
-import dev.holdfast.server.translation.SourceMessages;
-import dev.holdfast.server.translation.SourceRequests;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.Offer;
@@ -50,7 +50,7 @@ public final class PreviewedVersions {
         .filter(it -> it.commit().isPresent())
         .distinct()
         .limit(Limits.NAMES_PER_CALL)
-        .map(it -> SourceMessages.message(it).getCommit())
+        .map(it -> VersionMessages.message(it).getCommit())
         .toList();
   }
 
@@ -60,7 +60,7 @@ public final class PreviewedVersions {
     for (ComparedCommits one : files.getAncestriesList()) {
       ancestries.put(
           List.of(one.getOwn(), one.getHead()),
-          SourceRequests.ancestry(Field.of("files.ancestries"), one.getAncestry()));
+          VersionMessages.ancestry(Field.of("files.ancestries"), one.getAncestry()));
     }
     Field field = Field.of("files.zones");
     Set<DomainName> seen = new HashSet<>();
@@ -70,7 +70,7 @@ public final class PreviewedVersions {
       if (!seen.add(zone)) {
         throw field.invalid("names %s twice".formatted(zone));
       }
-      Version own = SourceRequests.version(field, one.getVersion());
+      Version own = VersionMessages.version(field.child("version"), one.getVersion());
       Optional<Version> head =
           state
               .sources()
@@ -105,9 +105,9 @@ public final class PreviewedVersions {
         outdated.add(
             OutdatedZone.newBuilder()
                 .setZone(zone.toString())
-                .setStanding(SourceMessages.message(standing))
-                .setOwn(SourceMessages.message(own))
-                .setHead(SourceMessages.message(head.get()))
+                .setStanding(HeadMessages.message(standing))
+                .setOwn(VersionMessages.message(own))
+                .setHead(VersionMessages.message(head.get()))
                 .build());
       }
     }

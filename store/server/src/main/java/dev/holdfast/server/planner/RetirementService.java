@@ -1,6 +1,10 @@
 package dev.holdfast.server.planner;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.protocol.reports.LiveNames;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -12,11 +16,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
-import dev.holdfast.server.translation.PlannerMessages;
 import dev.holdfast.server.translation.RetirementMessages;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.ListLiveNamesRequest;
 import dev.holdfast.v1.ListLiveNamesResponse;
 import dev.holdfast.v1.ListRetirementsRequest;
@@ -140,7 +140,7 @@ public final class RetirementService extends RetirementServiceGrpc.RetirementSer
         .nextDue()
         .ifPresent(at ->
             response.setNextDueIn(
-                Times.message(at.isAfter(now) ? Duration.between(now, at) : Duration.ZERO)));
+                TimeMessages.message(at.isAfter(now) ? Duration.between(now, at) : Duration.ZERO)));
     observer.onNext(response.build());
     observer.onCompleted();
   }

@@ -3,6 +3,11 @@ package dev.holdfast.server.planner;
 import dev.holdfast.access.Area;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.HeadMessages;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.PlannerMessages;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.sources.PlannerHeads;
 import dev.holdfast.protocol.sources.SourceTransitions;
@@ -22,9 +27,6 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
-import dev.holdfast.server.translation.SourceMessages;
 import dev.holdfast.server.translation.SourceRequests;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Membership;
@@ -104,7 +106,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
 
   @Override
   public void findSource(FindSourceRequest request, StreamObserver<FindSourceResponse> observer) {
-    FilesSample files = SourceRequests.sample(request.getFiles());
+    FilesSample files = VersionMessages.sample(request.getFiles());
     ReadState moment = reads.at(request.getRead());
     State state = moment.state();
     Predicate<DomainName> isReadable = Lookups.readable(state);
@@ -122,7 +124,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
                     files.names().stream().filter(isReadable).toList(),
                     files.total()),
                 isVisible)
-            : Optional.of(SourceRequests.name(Field.of("source"), request.getSource()))
+            : Optional.of(VersionMessages.sourceName(Field.of("source"), request.getSource()))
                 .filter(isVisible)
                 .map(it -> new Membership(it, true));
     found.ifPresent(it ->
@@ -148,17 +150,17 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
             ? PlannerHeads.ofSource(
                 moment.state(),
                 caller,
-                SourceRequests.name(Field.of("source"), request.getSource()),
+                VersionMessages.sourceName(Field.of("source"), request.getSource()),
                 revision)
             : PlannerHeads.read(
-                moment.state(), SourceRequests.planner(request.getPlanner(), caller), revision);
+                moment.state(), PlannerMessages.optionalKey(request.getPlanner(), caller), revision);
     var filled =
         page.fill(
             heads.changed().stream()
                 .dropWhile(it -> after.isPresent() && it.zone().compareTo(after.get()) <= 0)
                 .iterator(),
             it -> it.zone().toString(),
-            it -> Optional.of(SourceMessages.message(it)));
+            it -> Optional.of(HeadMessages.message(it)));
     var response =
         FollowHeadsResponse.newBuilder()
             .setHeader(headers.of(moment))
@@ -177,7 +179,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
   public void judgeVersions(
       JudgeVersionsRequest request, StreamObserver<JudgeVersionsResponse> observer) {
     String caller = CallerInterceptor.name();
-    Offer offer = SourceRequests.offer(request.getOffer(), caller);
+    Offer offer = HeadMessages.offer(request.getOffer(), caller);
     ReadState moment = reads.at(ReadOptions.getDefaultInstance());
     State state = moment.state().at(moment.now());
     observer.onNext(
@@ -186,7 +188,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
             .addAllStandings(
                 offer.zones().stream()
                     .map(zone ->
-                        SourceMessages.message(VersionOrder.judge(state, caller, offer, zone)))
+                        HeadMessages.message(VersionOrder.judge(state, caller, offer, zone)))
                     .toList())
             .build());
     observer.onCompleted();
@@ -199,7 +201,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
         changes.make(
             request,
             new Command.OfferVersions(
-                SourceRequests.offer(request.getOffer(), CallerInterceptor.name())),
+                HeadMessages.offer(request.getOffer(), CallerInterceptor.name())),
             Outcome.VersionsOffered.class);
     observer.onNext(
         OfferVersionsResponse.newBuilder()
@@ -212,7 +214,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
   @Override
   public void listSourceNames(
       ListSourceNamesRequest request, StreamObserver<ListSourceNamesResponse> observer) {
-    String source = SourceRequests.name(Field.of("source"), request.getSource());
+    String source = VersionMessages.sourceName(Field.of("source"), request.getSource());
     DomainName zone = Names.read(Field.of("zone"), request.getZone());
     boolean isFirst = request.getAfter().isEmpty();
     DomainName from = isFirst ? zone : Names.read(Field.of("after"), request.getAfter());

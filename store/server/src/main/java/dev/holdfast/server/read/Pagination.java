@@ -3,10 +3,9 @@ package dev.holdfast.server.read;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Field;
 import dev.holdfast.record.Digest;
-import dev.holdfast.server.translation.Field;
 import dev.holdfast.v1.PageRequest;
-import io.grpc.StatusRuntimeException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -72,7 +71,7 @@ public record Pagination(int size, Optional<String> after, String request) {
     }
   }
 
-  private static StatusRuntimeException noToken(Field field) {
+  private static RuntimeException noToken(Field field) {
     return field.invalid(
         "is not a token that a node has returned; leave it out for the first page");
   }

@@ -1,6 +1,7 @@
 package dev.holdfast.server.read;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.mapping.Field;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.NotLeaderException;
@@ -10,7 +11,6 @@ import dev.holdfast.server.call.Lane;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.call.WaitLimit;
-import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.watch.RecentChanges;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.ConfirmRequest;

@@ -1,9 +1,9 @@
 package dev.holdfast.server.read;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.ResponseHeader;
 
 /// Builds the header of each response, which names the node and the revision that it answers from.
@@ -27,7 +27,7 @@ public final class ResponseHeaders {
   public ResponseHeader of(ReadState moment) {
     ResponseHeader.Builder header =
         here().setRevision(moment.state().revision()).setLogIndex(moment.index());
-    moment.age().map(Times::message).ifPresent(header::setAge);
+    moment.age().map(TimeMessages::message).ifPresent(header::setAge);
     return header.build();
   }
 

@@ -2,11 +2,11 @@ package dev.holdfast.server.read;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Field;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.call.ResponseStream;
-import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.watch.Change;
 import dev.holdfast.server.watch.NextChange;
 import dev.holdfast.server.watch.RecentChanges;

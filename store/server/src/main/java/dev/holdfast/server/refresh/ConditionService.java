@@ -2,6 +2,8 @@ package dev.holdfast.server.refresh;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.refresh.Conditions;
 import dev.holdfast.protocol.state.State;
@@ -13,8 +15,6 @@ import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.translation.ConditionMessages;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
 import dev.holdfast.v1.ConditionServiceGrpc;
 import dev.holdfast.v1.ListConditionsRequest;
 import dev.holdfast.v1.ListConditionsResponse;

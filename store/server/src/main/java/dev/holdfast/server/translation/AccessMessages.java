@@ -4,6 +4,7 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.access.Token;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.v1.AccessRole;
@@ -24,7 +25,7 @@ public final class AccessMessages {
         .setScope(scope(grant.scope()))
         .setGrantedBy(by.author())
         .setReason(by.reason())
-        .setGrantedAt(Times.message(by.at()))
+        .setGrantedAt(TimeMessages.message(by.at()))
         .build();
   }
 
@@ -67,7 +68,7 @@ public final class AccessMessages {
             .setPrincipal(token.principal().name())
             .setAddedBy(token.by().author())
             .setReason(token.by().reason())
-            .setAddedAt(Times.message(token.by().at()));
+            .setAddedAt(TimeMessages.message(token.by().at()));
     token.tsig().ifPresent(algorithm -> message.setTsigAlgorithm(tsig(algorithm)));
     token
         .limit()
@@ -75,7 +76,7 @@ public final class AccessMessages {
             message
                 .setOnlyFirstLabel(limit.firstLabel())
                 .addAllOnlyTypes(limit.types().stream().map(TypeText::print).toList()));
-    token.expiresAt().ifPresent(end -> message.setExpiresAt(Times.message(end)));
+    token.expiresAt().ifPresent(end -> message.setExpiresAt(TimeMessages.message(end)));
     return message.build();
   }
 }

@@ -9,6 +9,10 @@ import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
 import dev.holdfast.access.TsigSecret;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.RecordSetMessages;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.RecordType;
@@ -139,7 +143,7 @@ public final class AccessRequests {
     list.count(request.getOnlyTypesCount(), 0, KeyLimit.MAX_TYPES, "types");
     List<RecordType> types = new ArrayList<>();
     for (int i = 0; i < request.getOnlyTypesCount(); i++) {
-      types.add(RecordSetReader.type(list.at(i), request.getOnlyTypes(i)));
+      types.add(RecordSetMessages.type(list.at(i), request.getOnlyTypes(i)));
       if (types.getLast().isMeta()) {
         throw list.at(i)
             .invalid("is a type for queries; list types of records, or none to allow all");

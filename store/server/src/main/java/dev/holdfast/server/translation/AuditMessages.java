@@ -1,6 +1,8 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.protocol.state.AuditEntry.Facts;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.server.legacy.OldAuditEntries;
@@ -54,7 +56,7 @@ public final class AuditMessages {
   private static AuditEntry.Builder stored(dev.holdfast.protocol.state.AuditEntry entry) {
     return AuditEntry.newBuilder()
         .setSequence(entry.sequence())
-        .setAt(Times.message(entry.at()))
+        .setAt(TimeMessages.message(entry.at()))
         .setRevision(entry.revision())
         .setCaller(entry.caller())
         .setReason(entry.reason())

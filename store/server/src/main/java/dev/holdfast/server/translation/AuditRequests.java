@@ -1,6 +1,9 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.ReadJournalRequest;
 import dev.holdfast.v1.StreamAuditRequest;

@@ -3,6 +3,7 @@ package dev.holdfast.server.translation;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Votes;
 import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.mapping.Field;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;

@@ -7,6 +7,7 @@ import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Verdict;
 import dev.holdfast.backend.Vote;
 import dev.holdfast.backend.Votes;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
@@ -159,7 +160,7 @@ public final class BackendVerdicts {
             .setDown(verdict.isDown())
             .setProblem(verdict.problem())
             .setWeight(verdict.weight())
-            .setSince(Times.message(verdict.since()))
+            .setSince(TimeMessages.message(verdict.since()))
             .setOld(ballot.isOld(check, state.backends(), now))
             .setReportsToChange(Math.max(1, ballot.count().reportsToChange()));
     SortedMap<String, CheckResult> results = state.backends().results(check, now);
@@ -178,7 +179,7 @@ public final class BackendVerdicts {
               result.isPresent() ? VoteState.VOTE_STATE_COUNTS : VoteState.VOTE_STATE_SILENT);
       result
           .filter(it -> it.isDown() == vote.isDown())
-          .ifPresent(it -> counted.setSince(Times.message(it.since())));
+          .ifPresent(it -> counted.setSince(TimeMessages.message(it.since())));
       message.addResults(counted);
     }
     notCounted(ballot, results).forEach(message::addNotCounted);
@@ -201,7 +202,7 @@ public final class BackendVerdicts {
         byPlanner.put(
             planner,
             result(planner, result.problem(), VoteState.VOTE_STATE_UNCONFIRMED)
-                .setSince(Times.message(result.since())));
+                .setSince(TimeMessages.message(result.since())));
       }
     });
     return byPlanner.values();
@@ -221,7 +222,7 @@ public final class BackendVerdicts {
         .setDown(!problem.isEmpty())
         .setProblem(problem)
         .setVote(vote)
-        .setSince(Times.message(reportedAt))
-        .setReportedAt(Times.message(reportedAt));
+        .setSince(TimeMessages.message(reportedAt))
+        .setReportedAt(TimeMessages.message(reportedAt));
   }
 }

@@ -4,6 +4,8 @@ import dev.holdfast.dns.subnet.ClientSubnet;
 import dev.holdfast.dns.subnet.Places;
 import dev.holdfast.dns.subnet.VariantSelector;
 import dev.holdfast.dns.text.ConditionText;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSet;
@@ -34,7 +36,7 @@ public final class ClientViews {
           .setMatched(selector.matched(choice, client, places))
           .setScopeBits(choice.scopeBits());
     }
-    answer.setRecordSet(EndpointMessages.recordSet(owner, set.variant(answer.getVariant())));
+    answer.setRecordSet(RecordSetMessages.message(owner.toString(), set.variant(answer.getVariant())));
   }
 
   public ClientView message() {

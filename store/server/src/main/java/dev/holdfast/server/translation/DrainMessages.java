@@ -1,8 +1,10 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.access.Scope;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.NetworkText;
+import dev.holdfast.mapping.Field;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Network;
 import dev.holdfast.v1.AccessScope;
@@ -66,8 +68,8 @@ public final class DrainMessages {
             .setHiddenScopeCount(drain.scopes().size() - visible.size())
             .setDrainedBy(drain.by().author())
             .setReason(drain.by().reason())
-            .setDrainedAt(Times.message(drain.by().at()));
-    drain.until().ifPresent(end -> message.setUntil(Times.message(end)));
+            .setDrainedAt(TimeMessages.message(drain.by().at()));
+    drain.until().ifPresent(end -> message.setUntil(TimeMessages.message(end)));
     return message.build();
   }
 }

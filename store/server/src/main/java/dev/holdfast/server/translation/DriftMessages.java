@@ -1,12 +1,14 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.HeadState;
 import dev.holdfast.v1.PlannerState;
 import java.time.Instant;
 import java.util.List;
@@ -20,17 +22,6 @@ public final class DriftMessages {
 
   private DriftMessages() {}
 
-  public static DriftCause cause(Drift.Cause cause) {
-    return switch (cause) {
-      case CHANGED_BY_HAND -> DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND;
-      case NEWER_FILES -> DriftCause.DRIFT_CAUSE_NEWER_FILES;
-      case HEALTH_UNKNOWN -> DriftCause.DRIFT_CAUSE_HEALTH_UNKNOWN;
-      case REMOVAL_LIMITED -> DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED;
-      case FILE_ERROR -> DriftCause.DRIFT_CAUSE_FILE_ERROR;
-      case NOT_PROPOSED -> DriftCause.DRIFT_CAUSE_NOT_PROPOSED;
-      case LOOKUP_FAILED -> DriftCause.DRIFT_CAUSE_LOOKUP_FAILED;
-    };
-  }
 
   /// The rejected record sets of one name, such as `A of plan 8`.
   public static String rejected(List<Rejection> rejections) {
@@ -138,7 +129,7 @@ public final class DriftMessages {
     return PlannerState.newBuilder()
         .setPlanner(reporter.planner())
         .setCaller(reporter.caller())
-        .setReportedAt(Times.message(status.reportedAt()))
+        .setReportedAt(TimeMessages.message(status.reportedAt()))
         .setSilent(status.isSilent(now))
         .setTrouble(status.summary().trouble())
         .setUnlistedCount(status.summary().unlisted())
@@ -146,4 +137,18 @@ public final class DriftMessages {
         .setZoneCount(status.zones().size())
         .addAllZones(zones.map(DomainName::toString).toList());
   }
+
+  /// The state of a head in a few words.
+  public static String text(HeadState state) {
+    return switch (state) {
+      case HEAD_STATE_LIVE -> "wholly live";
+      case HEAD_STATE_NO_FILES -> "no files";
+      case HEAD_STATE_NOT_PLANNED -> "not wholly planned";
+      case HEAD_STATE_ROLLED_BACK -> "names rolled back";
+      case HEAD_STATE_PLAN_WAITS -> "a plan waits";
+      case HEAD_STATE_NOT_OFFERED -> "files new or broken";
+      case HEAD_STATE_UNSPECIFIED, UNRECOGNIZED -> "unknown";
+    };
+  }
+
 }

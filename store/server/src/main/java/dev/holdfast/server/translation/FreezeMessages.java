@@ -1,10 +1,12 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.access.Area;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.freeze.ZoneFreeze;
+import dev.holdfast.mapping.Field;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.FreezePurpose;
@@ -56,7 +58,7 @@ public final class FreezeMessages {
     return message
         .setFrozenBy(by.author())
         .setReason(by.reason())
-        .setFrozenAt(Times.message(by.at()))
+        .setFrozenAt(TimeMessages.message(by.at()))
         .setRevision(by.revision())
         .build();
   }

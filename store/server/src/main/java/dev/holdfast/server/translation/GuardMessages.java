@@ -10,7 +10,6 @@ import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.TtlInRange;
-import dev.holdfast.guard.TtlRange;
 import dev.holdfast.guard.Velocity;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.record.Network;
@@ -22,43 +21,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Settings of guards as messages.
+/// Lists the guards that are in force, with their limits in words.
 public final class GuardMessages {
 
   private GuardMessages() {}
 
-  public static dev.holdfast.v1.GuardSettings settings(GuardSettings settings) {
-    var message = dev.holdfast.v1.GuardSettings.newBuilder();
-    settings.minAddresses().ifPresent(message::setMinAddresses);
-    settings.maxRemovalPercent().ifPresent(message::setMaxRemovalPercent);
-    settings.velocity().map(GuardMessages::velocity).ifPresent(message::setVelocity);
-    settings.maxEndpointsChangedPercent().ifPresent(message::setMaxEndpointsChangedPercent);
-    settings.changeWindow().map(Times::message).ifPresent(message::setMaxEndpointsChangedWindow);
-    settings.ttlRange().map(GuardMessages::range).ifPresent(message::setTtlRange);
-    settings.bothFamilies().ifPresent(message::setFamilies);
-    settings.allowedNetworks().map(GuardMessages::networks).ifPresent(message::setAllowedNetworks);
-    return message.build();
-  }
 
-  private static dev.holdfast.v1.VelocityLimit velocity(VelocityLimit limit) {
-    return dev.holdfast.v1.VelocityLimit.newBuilder()
-        .setPercent(limit.percent())
-        .setWindow(Times.message(limit.window()))
-        .build();
-  }
 
-  private static dev.holdfast.v1.TtlRange range(TtlRange range) {
-    return dev.holdfast.v1.TtlRange.newBuilder()
-        .setMinSeconds(range.minSeconds())
-        .setMaxSeconds(range.maxSeconds())
-        .build();
-  }
 
-  private static dev.holdfast.v1.AllowedNetworks networks(List<Network> networks) {
-    return dev.holdfast.v1.AllowedNetworks.newBuilder()
-        .addAllNetworks(networks.stream().map(Network::toString).toList())
-        .build();
-  }
 
   /// All guards with their limits at an endpoint.
   ///

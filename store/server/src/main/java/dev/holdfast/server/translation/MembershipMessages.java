@@ -1,5 +1,6 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
@@ -54,15 +55,15 @@ public final class MembershipMessages {
             .setGrpcAddress(member.grpc())
             .setDnsAddress(member.dns())
             .setHttpAddress(member.http());
-    stalled.map(Times::message).ifPresent(message::setStalledFor);
+    stalled.map(TimeMessages::message).ifPresent(message::setStalledFor);
     progress.ifPresent(known -> {
       if (known.heard()) {
         message
             .setMatchIndex(Math.max(0, known.matchIndex()))
             .setLag(known.lag())
-            .setHeardAgo(Times.message(known.sinceHeard()));
+            .setHeardAgo(TimeMessages.message(known.sinceHeard()));
       } else {
-        message.setUnheardFor(Times.message(known.sinceHeard()));
+        message.setUnheardFor(TimeMessages.message(known.sinceHeard()));
       }
     });
     return message.build();

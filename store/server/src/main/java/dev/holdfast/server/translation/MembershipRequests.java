@@ -1,5 +1,6 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.mapping.Field;
 import dev.holdfast.replica.membership.Member;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.v1.AddMemberRequest;

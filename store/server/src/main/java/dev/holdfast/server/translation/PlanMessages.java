@@ -1,7 +1,10 @@
 package dev.holdfast.server.translation;
 
 import com.google.protobuf.ByteString;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.mapping.PlannerMessages;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.v1.Plan;
@@ -23,25 +26,25 @@ public final class PlanMessages {
             .setAuthor(opened.author())
             .setReason(opened.reason())
             .setDigest(ByteString.copyFrom(plan.digest().toBytes()))
-            .setOpenedAt(Times.message(opened.at()))
-            .setSource(PlannerMessages.source(origin))
+            .setOpenedAt(TimeMessages.message(opened.at()))
+            .setSource(PlannerMessages.message(origin.source()))
             .setPlanner(origin.planner());
-    origin.sourceFiles().map(SourceMessages::message).ifPresent(message::setFiles);
+    origin.sourceFiles().map(VersionMessages::message).ifPresent(message::setFiles);
     if (origin.isPlanner()) {
-      message.setFilesVersion(PlannerMessages.files(origin.files()));
+      message.setFilesVersion(PlannerMessages.message(origin.files()));
     }
     switch (plan) {
       case dev.holdfast.plan.Plan.Open open ->
           counted(message, open.contents()).setNextChunkIndex(open.chunks());
       case dev.holdfast.plan.Plan.Sealed sealed ->
-          counted(message, sealed.contents()).setSealedAt(Times.message(sealed.sealed().at()));
+          counted(message, sealed.contents()).setSealedAt(TimeMessages.message(sealed.sealed().at()));
       case dev.holdfast.plan.Plan.Cleaned cleaned ->
           cleaned
               .sealedAt()
-              .map(Times::message)
+              .map(TimeMessages::message)
               .map(message::setSealedAt)
               .orElse(message)
-              .setCleanedAt(Times.message(cleaned.cleaned().at()));
+              .setCleanedAt(TimeMessages.message(cleaned.cleaned().at()));
     }
     return message.build();
   }

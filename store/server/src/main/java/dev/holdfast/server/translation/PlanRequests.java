@@ -1,22 +1,21 @@
 package dev.holdfast.server.translation;
 
 import com.google.protobuf.ByteString;
-import dev.holdfast.protocol.legacy.Pools;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.HeadMessages;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSet;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
-import dev.holdfast.v1.PlannedEndpoint;
-import dev.holdfast.v1.PlannedPool;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.SealPlanRequest;
 import dev.holdfast.v1.StageRecordSetsRequest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,68 +24,16 @@ public final class PlanRequests {
 
   private PlanRequests() {}
 
-  /// The endpoints with their pools and definitions.
-  public static List<Command.Desired> desired(List<PlannedEndpoint> messages) {
-    List<Command.Desired> endpoints = endpoints(messages);
-    DefinitionReader definitions = new DefinitionReader();
-    for (int i = 0; i < endpoints.size(); i++) {
-      PlannedEndpoint message = messages.get(i);
-      Command.Desired plain = endpoints.get(i);
-      Field field = Field.of("endpoints").at(i);
-      Optional<Pools> pools =
-          message.getPoolsCount() == 0
-              ? Optional.empty()
-              : Optional.of(pools(field.child("pools"), message.getPoolsList()));
-      endpoints.set(
-          i,
-          field.read(() ->
-              new Command.Desired(
-                  plain.owner(),
-                  plain.contents(),
-                  pools,
-                  Optional.of(definitions.intent(field, message)))));
-    }
-    return endpoints;
-  }
 
   public static Command.StageRecordSets stage(StageRecordSetsRequest request) {
-    List<Command.Desired> endpoints = desired(request.getEndpointsList());
+    List<Command.Desired> endpoints = EndpointMessages.desired(request.getEndpointsList());
     return new Command.StageRecordSets(
         Field.of("generation").generation(request.getGeneration()),
         Field.of("chunk_index").number(request.getChunkIndex(), 0, Integer.MAX_VALUE),
         endpoints);
   }
 
-  private static Pools pools(Field field, List<PlannedPool> messages) {
-    List<Pools.Pool> pools = new ArrayList<>(messages.size());
-    for (int i = 0; i < messages.size(); i++) {
-      PlannedPool message = messages.get(i);
-      Field pool = field.at(i);
-      RecordType type = RecordSetReader.type(pool.child("type"), message.getType());
-      if (!RecordSet.canVary(type)) {
-        throw pool.child("type").invalid("only A, AAAA and CNAME can have pools");
-      }
-      pools.add(
-          new Pools.Pool(
-              type,
-              pool.child("ttl_seconds")
-                  .number(message.getTtlSeconds(), 0, RecordSet.MAX_TTL_SECONDS),
-              RecordSetReader.values(pool.child("values"), type, message.getValuesList()),
-              pool.child("variant").number(message.getVariant(), 0, RecordSet.MAX_VARIANTS)));
-    }
-    return new Pools(pools);
-  }
 
-  /// The planned contents in `messages`, in their order.
-  public static List<Command.Desired> endpoints(List<PlannedEndpoint> messages) {
-    Field field = Field.of("endpoints");
-    field.count(messages.size(), 1, Integer.MAX_VALUE, "endpoints");
-    List<Command.Desired> endpoints = new ArrayList<>(messages.size());
-    for (int i = 0; i < messages.size(); i++) {
-      endpoints.add(RecordSetReader.endpoint(field.at(i), messages.get(i)));
-    }
-    return endpoints;
-  }
 
   public static Command.SealPlan seal(SealPlanRequest request, String caller) {
     return new Command.SealPlan(
@@ -95,7 +42,7 @@ public final class PlanRequests {
         Field.of("endpoint_count").number(request.getEndpointCount(), 0, Long.MAX_VALUE),
         Field.of("record_set_count").number(request.getRecordSetCount(), 0, Long.MAX_VALUE),
         request.hasOffer()
-            ? Optional.of(SourceRequests.offer(request.getOffer(), caller))
+            ? Optional.of(HeadMessages.offer(request.getOffer(), caller))
             : Optional.empty());
   }
 
@@ -168,7 +115,7 @@ public final class PlanRequests {
         !request.getLeaveUnfrozen(),
         Optional.of(request.getType())
             .filter(type -> !type.isEmpty())
-            .map(type -> RecordSetReader.type(Field.of("type"), type)));
+            .map(type -> RecordSetMessages.type(Field.of("type"), type)));
   }
 
   private static Command.Selection selection(RollBackRequest request) {

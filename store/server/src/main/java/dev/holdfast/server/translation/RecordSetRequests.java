@@ -1,6 +1,9 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
@@ -44,7 +47,7 @@ public final class RecordSetRequests {
     List<Command.Put> puts = new ArrayList<>();
     for (int i = 0; i < messages.size(); i++) {
       DomainName owner = Names.endpoint(field.at(i).child("name"), messages.get(i).getName());
-      var set = RecordSetReader.recordSet(field.at(i), messages.get(i));
+      var set = RecordSetMessages.recordSet(field.at(i), messages.get(i));
       unique(seen, new Slot(owner, Optional.of(set.type())), field, i);
       puts.add(new Command.Put(owner, set, isStatic));
     }
@@ -61,7 +64,7 @@ public final class RecordSetRequests {
       Optional<RecordType> type =
           key.getType().isEmpty()
               ? Optional.empty()
-              : Optional.of(RecordSetReader.type(field.at(i).child("type"), key.getType()));
+              : Optional.of(RecordSetMessages.type(field.at(i).child("type"), key.getType()));
       unique(seen, new Slot(owner, type), field, i);
       deletions.add(new Command.Deletion(owner, type));
     }
@@ -74,7 +77,7 @@ public final class RecordSetRequests {
     field.count(texts.size(), 0, Limits.RECORD_SETS_PER_ENDPOINT, "types");
     Set<RecordType> types = new HashSet<>();
     for (int i = 0; i < texts.size(); i++) {
-      types.add(RecordSetReader.type(field.at(i), texts.get(i)));
+      types.add(RecordSetMessages.type(field.at(i), texts.get(i)));
     }
     return type -> types.isEmpty() || types.contains(type);
   }

@@ -5,6 +5,8 @@ import com.google.protobuf.Message;
 import dev.holdfast.contract.HeaderField;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.contract.RequestId;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.protocol.state.DatedId;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Digest;

@@ -1,8 +1,12 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.guard.DurationText;
 import dev.holdfast.guard.Retirement;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
 import dev.holdfast.protocol.state.Refusal;
@@ -45,9 +49,9 @@ public final class RetirementMessages {
         .setZone(zone.toString())
         .setTerms(
             RetirementTerms.newBuilder()
-                .setDelay(Times.message(terms.delay()))
+                .setDelay(TimeMessages.message(terms.delay()))
                 .setBudget(terms.budget())
-                .setWindow(Times.message(terms.window())))
+                .setWindow(TimeMessages.message(terms.window())))
         .setBudgetLeft(permission.left(now))
         .setAuthor(permission.by().author())
         .setReason(permission.by().reason())
@@ -75,7 +79,7 @@ public final class RetirementMessages {
     if (fate instanceof Fate.Due(Instant at)) {
       Duration left = Duration.between(state.clock(), at).truncatedTo(ChronoUnit.SECONDS);
       return message
-          .setDueAt(Times.message(at))
+          .setDueAt(TimeMessages.message(at))
           .setDetail(
               "it would be deleted "
                   + (left.isPositive() ? "after " + DurationText.text(left) : "at once"))
@@ -83,7 +87,7 @@ public final class RetirementMessages {
     }
     // The delay of a name that has left the files before may be over already.
     return message
-        .setDueAt(Times.message(state.clock()))
+        .setDueAt(TimeMessages.message(state.clock()))
         .setWaits(true)
         .setDetail("it would be deleted " + circumstance(fate))
         .build();

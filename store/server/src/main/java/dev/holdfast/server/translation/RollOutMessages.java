@@ -1,5 +1,10 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.Times;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.controls.RollOutTransitions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -113,7 +118,7 @@ public final class RollOutMessages {
     ZoneRollOut.Builder message =
         ZoneRollOut.newBuilder()
             .setZone(zone.name().toString())
-            .setReadAt(Times.message(now.isAfter(state.clock()) ? now : state.clock()));
+            .setReadAt(TimeMessages.message(now.isAfter(state.clock()) ? now : state.clock()));
     if (!zone.isStaged()) {
       return message.build();
     }
@@ -139,7 +144,7 @@ public final class RollOutMessages {
     policy.gate().atMost().map(Double::valueOf).ifPresent(message::setGateAtMost);
     return message
         .addAllStagePercents(policy.percents())
-        .setWait(Times.message(policy.waitingTime()))
+        .setWait(TimeMessages.message(policy.waitingTime()))
         .setGate(
             switch (policy.gate().kind()) {
               case APPROVAL -> GateKind.GATE_KIND_APPROVAL;
@@ -157,7 +162,7 @@ public final class RollOutMessages {
         dev.holdfast.v1.RollOut.newBuilder()
             .setId(rollOut.id())
             .setPhase(phase(rollOut.phase()))
-            .setBegunAt(Times.message(progress.begunAt()))
+            .setBegunAt(TimeMessages.message(progress.begunAt()))
             .setZoneEndpointCount(progress.whole())
             .setStage(rollOut.stage().index() + 1)
             .setStep(rollOut.stage().step())
@@ -165,11 +170,11 @@ public final class RollOutMessages {
             .setLiveCount(rollOut.copies().size());
     progress.answer().ifPresent(answer -> message.setAnswer(message(answer)));
     if (rollOut.isRunning()) {
-      return message.setDueAt(Times.message(rollOut.dueAt(policy))).build();
+      return message.setDueAt(TimeMessages.message(rollOut.dueAt(policy))).build();
     }
     RollOut.End end = progress.end().orElseThrow();
     message
-        .setEndedAt(Times.message(end.by().at()))
+        .setEndedAt(TimeMessages.message(end.by().at()))
         .setEndedBy(end.by().author())
         .setEndReason(end.by().reason());
     if (rollOut.phase() == RollOut.Phase.DONE) {
@@ -195,7 +200,7 @@ public final class RollOutMessages {
               case UNCLEAR -> GateVerdict.GATE_VERDICT_UNCLEAR;
             })
         .setText(answer.text())
-        .setAskedAt(Times.message(answer.askedAt()))
+        .setAskedAt(TimeMessages.message(answer.askedAt()))
         .build();
   }
 
@@ -226,7 +231,7 @@ public final class RollOutMessages {
         .plans()
         .find(generation)
         .flatMap(plan -> plan.origin().sourceFiles())
-        .map(SourceMessages::message)
+        .map(VersionMessages::message)
         .ifPresent(message::setFiles);
     return message;
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -77,7 +78,7 @@ public final class SigningMessages {
             .addAllNextSteps(nextSteps())
             .setProblem(problem())
             .addAllWarnings(warnings())
-            .setSignaturesExpireAt(Times.message(signing.times().firstExpiration()));
+            .setSignaturesExpireAt(TimeMessages.message(signing.times().firstExpiration()));
     signing.keys().forEach(key -> message.addKeys(key(key.dnskey(), role(key), state(key))));
     for (Dnskey key : signing.stage().otherKeys()) {
       message.addKeys(key(key, key.isKsk() ? "KSK" : "ZSK", KeyState.KEY_STATE_OTHER_SIGNER));
@@ -137,14 +138,14 @@ public final class SigningMessages {
 
   private static SigningSettings settings(SigningPolicy policy) {
     SigningSettings.Builder message = SigningSettings.newBuilder();
-    policy.dsTtl().map(Times::message).ifPresent(message::setDsTtl);
+    policy.dsTtl().map(TimeMessages::message).ifPresent(message::setDsTtl);
     return message
         .setIgnoreTargets(policy.ignoresTargets())
         .setNxdomain(policy.nxdomain())
-        .setValidity(Times.message(policy.validity()))
-        .setPropagation(Times.message(policy.propagation()))
-        .setZskLifetime(Times.message(policy.zskLifetime()))
-        .setKskLifetime(Times.message(policy.kskLifetime()))
+        .setValidity(TimeMessages.message(policy.validity()))
+        .setPropagation(TimeMessages.message(policy.propagation()))
+        .setZskLifetime(TimeMessages.message(policy.zskLifetime()))
+        .setKskLifetime(TimeMessages.message(policy.kskLifetime()))
         .setNsec3(policy.nsec3())
         .setParentServers(ParentServers.newBuilder().addAllAddresses(policy.parentServers()))
         .build();
@@ -287,7 +288,7 @@ public final class SigningMessages {
 
   private void add(String text, Function<KeySteps, Optional<Instant>> time) {
     SigningStep.Builder step = SigningStep.newBuilder().setText(text);
-    time.apply(earliest).map(Times::message).ifPresent(step::setAt);
+    time.apply(earliest).map(TimeMessages::message).ifPresent(step::setAt);
     next.add(step.build());
   }
 }

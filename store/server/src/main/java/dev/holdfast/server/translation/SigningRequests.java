@@ -3,6 +3,8 @@ package dev.holdfast.server.translation;
 import dev.holdfast.dns.signer.Algorithm;
 import dev.holdfast.dns.signer.PrivateKey;
 import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Times;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.signing.Dnskey;

@@ -1,5 +1,6 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.outside.Report;
 import dev.holdfast.record.DomainName;
@@ -32,10 +33,10 @@ public final class TargetMessages {
   private static Claim claim(long generation, dev.holdfast.outside.Claim claim, Instant now) {
     return Claim.newBuilder()
         .setGeneration(generation)
-        .setExpiresAt(Times.message(claim.expiresAt()))
+        .setExpiresAt(TimeMessages.message(claim.expiresAt()))
         .setExpired(claim.isExpired(now))
         .setClaimedBy(claim.by().author())
-        .setClaimedAt(Times.message(claim.by().at()))
+        .setClaimedAt(TimeMessages.message(claim.by().at()))
         .setReason(claim.by().reason())
         .build();
   }
@@ -45,7 +46,7 @@ public final class TargetMessages {
         .setName(owner.toString())
         .setGeneration(report.generation())
         .setReportedBy(report.by().author())
-        .setReportedAt(Times.message(report.by().at()))
+        .setReportedAt(TimeMessages.message(report.by().at()))
         .setReason(report.by().reason())
         .build();
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.traffic.TrafficSummary;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
@@ -28,7 +29,7 @@ public final class TrafficMessages {
             NodeTraffic.newBuilder()
                 .setNodeId(node)
                 .setState(TrafficState.TRAFFIC_STATE_COUNTED)
-                .setCovered(Times.message(summary.covered()))
+                .setCovered(TimeMessages.message(summary.covered()))
                 .setQueries(queries)
                 .setPerSecond(queries / seconds))
         .addAllResponseCodes(top(summary.responseCodes(), code -> code, seconds, limit))

@@ -1,6 +1,9 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.RecordType;
@@ -73,7 +76,7 @@ public final class TransactRequests {
     if (message.hasRevision() || message.hasGeneration()) {
       throw field.invalid("does not go with this condition, which is about the whole endpoint");
     }
-    return Optional.of(RecordSetReader.type(field, message.getType()));
+    return Optional.of(RecordSetMessages.type(field, message.getType()));
   }
 
   private static Digest digest(Field field, Comparison message) {

@@ -1,9 +1,10 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.v1.Secondary;
-import dev.holdfast.v1.Soa;
 import dev.holdfast.v1.Zone;
 import java.util.Optional;
 
@@ -17,7 +18,7 @@ public final class ZoneMessages {
     Zone.Builder message =
         Zone.newBuilder()
             .setName(zone.name().toString())
-            .setSoa(soa(zone.soa()))
+            .setSoa(SoaMessages.message(zone.soa()))
             .setSerial(zone.serial().bits())
             .setEndpointCount(zone.endpoints().size())
             .setHistoryLimit(zone.settings().historyLimit())
@@ -36,20 +37,9 @@ public final class ZoneMessages {
             .setProblem(one.problem());
     one.serial().ifPresent(serial -> message.setSerial(serial.bits()));
     if (!one.behind().isZero()) {
-      message.setBehind(Times.message(one.behind()));
+      message.setBehind(TimeMessages.message(one.behind()));
     }
     return message.build();
   }
 
-  private static Soa soa(dev.holdfast.zone.Soa soa) {
-    return Soa.newBuilder()
-        .setPrimaryNameServer(soa.primary().toString())
-        .setResponsibleMailbox(soa.mailbox().toString())
-        .setRefreshSeconds(soa.refreshSeconds())
-        .setRetrySeconds(soa.retrySeconds())
-        .setExpireSeconds(soa.expireSeconds())
-        .setMinimumSeconds(soa.minimumSeconds())
-        .setTtlSeconds(soa.ttlSeconds())
-        .build();
-  }
 }

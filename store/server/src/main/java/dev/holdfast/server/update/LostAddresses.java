@@ -1,11 +1,11 @@
 package dev.holdfast.server.update;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.review.ShadowedName;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.server.call.LogLimit;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.LostAddress;
 import dev.holdfast.wanted.Wanted;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public final class LostAddresses {
           .setCause(shadowed.cause().toString())
           .setDescription(shadowed.text(_ -> true))
           .setCaller(caller)
-          .setTime(Times.message(at))
+          .setTime(TimeMessages.message(at))
           .build();
     }
   }

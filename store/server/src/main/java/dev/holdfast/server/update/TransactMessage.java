@@ -6,11 +6,11 @@ import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.v1.Comparison;
 import dev.holdfast.v1.RecordSetKey;
 import dev.holdfast.v1.RequestHeader;
@@ -60,7 +60,7 @@ final class TransactMessage {
     }
     for (RecordSet set : after) {
       if (before.find(set.type()).filter(set::isIdenticalTo).isEmpty()) {
-        changes.addPut(EndpointMessages.recordSet(owner, set));
+        changes.addPut(RecordSetMessages.message(owner.toString(), set));
       }
     }
   }

@@ -1,7 +1,7 @@
 package dev.holdfast.server.update;
 
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.RefusedUpdates;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +59,7 @@ public final class UpdateRefusals {
     row.last
         .setCaller(caller)
         .setName(name.toString())
-        .setTime(Times.message(now))
+        .setTime(TimeMessages.message(now))
         .setRcode(outcome.rcode().name())
         .setRule(outcome.rule())
         .setReason(outcome.reason().substring(0, Math.min(outcome.reason().length(), MAX_REASON)));

@@ -1,10 +1,10 @@
 package dev.holdfast.server.zone;
 
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.read.Lookups;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.watch.WatchTarget;
 import dev.holdfast.v1.Selection;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.holdfast.server.zone;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.read.WatchStarter;
-import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.watch.Change;
 import dev.holdfast.server.watch.WatchTarget;
 import dev.holdfast.v1.LiveEndpoint;

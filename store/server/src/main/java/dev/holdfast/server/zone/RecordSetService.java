@@ -8,6 +8,9 @@ import dev.holdfast.dns.subnet.Places;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.Command;
@@ -28,11 +31,7 @@ import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.read.WatchStarter;
 import dev.holdfast.server.translation.ClientViews;
-import dev.holdfast.server.translation.DefinitionMessages;
-import dev.holdfast.server.translation.EndpointMessages;
-import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.FreezeMessages;
-import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.RecordSetRequests;
 import dev.holdfast.server.translation.TransactRequests;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
@@ -117,7 +116,7 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
       Optional<Endpoint> endpoint = zone.flatMap(found -> found.endpoint(name));
       if (endpoint.isPresent()) {
         response.addEndpoints(
-            DefinitionMessages.with(
+            EndpointMessages.with(
                 EndpointMessages.live(zone.get().name(), name, endpoint.get().live(), types),
                 endpoint.get().live().definition().only(types)));
         view.ifPresent(answers ->
@@ -341,7 +340,7 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
               contents -> Long.toString(contents.generation()),
               (Live contents) ->
                   Optional.of(
-                      DefinitionMessages.with(
+                      EndpointMessages.with(
                           EndpointMessages.live(zone.name(), owner, contents).toBuilder()
                               .setEditGeneration(editGeneration(moment.state(), endpoint, contents))
                               .build(),

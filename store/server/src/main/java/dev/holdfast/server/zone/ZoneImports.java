@@ -3,6 +3,9 @@ package dev.holdfast.server.zone;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.ZoneFile;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.Command;
@@ -20,9 +23,6 @@ import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.effect.Act;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
-import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.v1.ImportSeal;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.OpenPlanRequest;
@@ -136,7 +136,7 @@ final class ZoneImports {
 
   private List<Command.Desired> endpoints(ImportZoneRequest request) {
     DomainName zone = zone(request);
-    return PlanRequests.endpoints(request.getEndpointsList()).stream()
+    return EndpointMessages.endpoints(request.getEndpointsList()).stream()
         .map(one -> new Command.Desired(changes.nameIn(zone, one.owner()), one.contents()))
         .toList();
   }

@@ -3,6 +3,11 @@ package dev.holdfast.server.zone;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.transfer.Secondary;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.mapping.EndpointMessages;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.Names;
+import dev.holdfast.mapping.RecordSetMessages;
+import dev.holdfast.mapping.SoaMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
@@ -17,10 +22,6 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.EndpointMessages;
-import dev.holdfast.server.translation.Field;
-import dev.holdfast.server.translation.Names;
-import dev.holdfast.server.translation.RecordSetReader;
 import dev.holdfast.server.translation.ZoneMessages;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.CreateZoneResponse;
@@ -275,7 +276,7 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
         zone,
         soa(request.hasSoa(), request.getSoa()),
         Serial.FIRST,
-        RecordSetReader.contents(Field.of("apex"), zone, request.getApexList()));
+        RecordSetMessages.contents(Field.of("apex"), zone, request.getApexList()));
   }
 
   private static Command.DeleteZone command(DeleteZoneRequest request) {
@@ -300,17 +301,7 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
     if (!given) {
       throw field.invalid("is missing; a zone needs its SOA fields");
     }
-    return new Soa(
-        seconds(field.child("ttl_seconds"), message.getTtlSeconds()),
-        Names.read(field.child("primary_name_server"), message.getPrimaryNameServer()),
-        Names.read(field.child("responsible_mailbox"), message.getResponsibleMailbox()),
-        seconds(field.child("refresh_seconds"), message.getRefreshSeconds()),
-        seconds(field.child("retry_seconds"), message.getRetrySeconds()),
-        seconds(field.child("expire_seconds"), message.getExpireSeconds()),
-        seconds(field.child("minimum_seconds"), message.getMinimumSeconds()));
+    return SoaMessages.soa(field, message);
   }
 
-  private static int seconds(Field field, int unsigned) {
-    return field.number(unsigned, 0, Integer.MAX_VALUE);
-  }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.agents.planfile.contents;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.plan.PlanDigest;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;

@@ -4,13 +4,13 @@ import dev.holdfast.agents.planfile.problem.PlanRemarks;
 import dev.holdfast.agents.planfile.yaml.Fields;
 import dev.holdfast.agents.planfile.yaml.Idn;
 import dev.holdfast.agents.planfile.yaml.YamlPath;
+import dev.holdfast.mapping.DefinitionLimits;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /// Reads the check of a record with pools, together with the additional options under `holdfast`.
 /// The check is a [CheckUrl], or `octodns.healthcheck` with the defaults of octoDNS.
@@ -25,8 +25,6 @@ final class HealthCheckReader {
   private static final String DEFAULT_PATH = "/_dns";
 
   private static final String PROTOCOL = "protocol";
-  private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9._-]+");
-  private static final Pattern REQUEST_PATH = Pattern.compile("/[!-~]*");
 
   /// The protocols that octoDNS supports with some providers, and Holdfast does not.
   private static final Set<String> OTHER_PROTOCOLS = Set.of("ICMP", "UDP");
@@ -66,7 +64,7 @@ final class HealthCheckReader {
       DomainName owner, Protocol protocol, Fields options, String service, HoldfastOptions own) {
     boolean hasHost = protocol != Protocol.TCP || own.hasCapacity();
     String host = hasHost ? host(owner, options) : "";
-    int port = options.number(PORT, 1, 0xffff).orElse(DEFAULT_PORT);
+    int port = options.number(PORT, 1, DefinitionLimits.HIGHEST_PORT).orElse(DEFAULT_PORT);
     String path =
         switch (protocol) {
           case HTTP, HTTPS -> path(options);
@@ -98,7 +96,7 @@ final class HealthCheckReader {
     }
     String host = Idn.toAscii(options.text(HOST, owner.toString()));
     host = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
-    if (!HOST_NAME.matcher(host).matches()) {
+    if (!DefinitionLimits.HOST.matcher(host).matches()) {
       throw options.problem(
           HOST,
           "'%s' cannot be the host of a health check; write the name of one host".formatted(host));
@@ -113,7 +111,7 @@ final class HealthCheckReader {
 
   static String path(Fields options, String otherwise) {
     String path = options.text(PATH, otherwise);
-    if (!REQUEST_PATH.matcher(path).matches()) {
+    if (!DefinitionLimits.PATH.matcher(path).matches()) {
       throw options.problem(
           PATH,
           "'%s' is not a path; begin it with / and use only ASCII characters without spaces"

@@ -2,12 +2,12 @@ package dev.holdfast.agents.planfile.record;
 
 import dev.holdfast.agents.planfile.yaml.Fields;
 import dev.holdfast.agents.planfile.yaml.YamlPath;
+import dev.holdfast.mapping.DefinitionLimits;
 import dev.holdfast.wanted.Capacity;
 import dev.holdfast.wanted.FailurePolicy;
 import dev.holdfast.wanted.FailurePolicy.Action;
 import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.HealthCheck.Schedule;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,9 +18,6 @@ record HoldfastOptions(Fields fields) {
 
   static final String KEY = "holdfast";
 
-  private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
-  private static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
-  private static final int MOST_RESULTS = 100;
 
   private static final String PROTOCOL = "protocol";
   private static final String SERVICE = "service";
@@ -93,9 +90,9 @@ record HoldfastOptions(Fields fields) {
 
   Schedule schedule() {
     return new Schedule(
-        fields.duration(INTERVAL, SHORTEST_INTERVAL, LONGEST_INTERVAL),
-        fields.number(RISE, 1, MOST_RESULTS).orElse(Schedule.RISE),
-        fields.number(FALL, 1, MOST_RESULTS).orElse(Schedule.FALL));
+        fields.duration(INTERVAL, DefinitionLimits.SHORTEST_INTERVAL, DefinitionLimits.LONGEST_INTERVAL),
+        fields.number(RISE, 1, DefinitionLimits.MOST_RESULTS).orElse(Schedule.RISE),
+        fields.number(FALL, 1, DefinitionLimits.MOST_RESULTS).orElse(Schedule.FALL));
   }
 
   void refuseCapacity() {
@@ -125,7 +122,7 @@ record HoldfastOptions(Fields fields) {
         new Capacity(
             protocol == Protocol.HTTPS || protocol == Protocol.GRPCS,
             host,
-            capacity.number(PORT, 1, 0xffff).orElse(checkPort),
+            capacity.number(PORT, 1, DefinitionLimits.HIGHEST_PORT).orElse(checkPort),
             HealthCheckReader.path(capacity, "/"),
             pointer));
   }

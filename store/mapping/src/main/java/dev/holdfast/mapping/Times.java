@@ -1,11 +1,12 @@
-package dev.holdfast.server.translation;
+package dev.holdfast.mapping;
 
 import com.google.protobuf.Timestamp;
+import dev.holdfast.contract.TimeMessages;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Durations and instants.
+/// Reads durations and instants, and checks their range in requests.
 public final class Times {
 
   /// Bounds of `google.protobuf.Duration`, some ten thousand years.
@@ -20,14 +21,14 @@ public final class Times {
   private Times() {}
 
   public static Duration duration(
-      Field field, com.google.protobuf.Duration message, Duration least, Duration most) {
+      Field field, com.google.protobuf.Duration message, Duration least, Duration most) { if (!field.isOfRequest()) { return TimeMessages.duration(message); }
     if (message.getSeconds() < -MOST_SECONDS || message.getSeconds() > MOST_SECONDS) {
       throw field.child("seconds").invalid("%d is no duration".formatted(message.getSeconds()));
     }
     if (message.getNanos() <= -NANOS_PER_SECOND || message.getNanos() >= NANOS_PER_SECOND) {
       throw field.child("nanos").invalid("%d is a second or more".formatted(message.getNanos()));
     }
-    Duration duration = Duration.ofSeconds(message.getSeconds(), message.getNanos());
+    Duration duration = TimeMessages.duration(message);
     if (duration.compareTo(least) < 0 || duration.compareTo(most) > 0) {
       throw field.invalid(
           "%s is not in %s to %s".formatted(readable(duration), readable(least), readable(most)));
@@ -36,33 +37,17 @@ public final class Times {
   }
 
   /// A time in the range of `google.protobuf.Timestamp`: from year 1 to year 9999.
-  public static Instant instant(Field field, Timestamp message) {
+  public static Instant instant(Field field, Timestamp message) { if (!field.isOfRequest()) { return TimeMessages.instant(message); }
     if (message.getSeconds() < FIRST_SECOND
         || message.getSeconds() > LAST_SECOND
         || message.getNanos() < 0
         || message.getNanos() >= NANOS_PER_SECOND) {
       throw field.invalid("is no time of the years 1 to 9999");
     }
-    return Instant.ofEpochSecond(message.getSeconds(), message.getNanos());
+    return TimeMessages.instant(message);
   }
 
-  /// In protobuf both parts of a negative duration are negative; in Java only the seconds are.
-  public static com.google.protobuf.Duration message(Duration duration) {
-    long seconds = duration.getSeconds();
-    int nanos = duration.getNano();
-    boolean mixed = seconds < 0 && nanos > 0;
-    return com.google.protobuf.Duration.newBuilder()
-        .setSeconds(mixed ? seconds + 1 : seconds)
-        .setNanos(mixed ? nanos - NANOS_PER_SECOND : nanos)
-        .build();
-  }
 
-  public static Timestamp message(Instant instant) {
-    return Timestamp.newBuilder()
-        .setSeconds(instant.getEpochSecond())
-        .setNanos(instant.getNano())
-        .build();
-  }
 
   /// Whole days as such, all else in seconds.
   public static String readable(Duration duration) {

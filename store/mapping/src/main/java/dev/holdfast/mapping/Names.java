@@ -1,4 +1,4 @@
-package dev.holdfast.server.translation;
+package dev.holdfast.mapping;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.record.DomainName;
@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Domain names in requests.
+/// Converts domain names to the texts of messages, and back.
 public final class Names {
 
   private Names() {}
@@ -41,4 +41,9 @@ public final class Names {
     }
     return names;
   }
+
+  public static List<String> texts(List<DomainName> names) {
+    return names.stream().map(DomainName::toString).toList();
+  }
+
 }

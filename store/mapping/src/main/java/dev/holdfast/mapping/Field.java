@@ -1,15 +1,21 @@
-package dev.holdfast.server.translation;
+package dev.holdfast.mapping;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.record.InvalidRecordException;
-import io.grpc.StatusRuntimeException;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /// The path of a field in a request, as its sender would write it: `record_sets[3].values[0]`. The
-/// text is made only for an error.
+/// text is made only for an error. A reader that gets [#FROM_NODE] applies no limits.
 public final class Field {
+
+  /// Stands for every field of a message that a node has written. The limits of requests do not
+  /// apply to it, because a node of another release may have stored more than this release accepts.
+  /// The records still check their own invariants.
+  public static final Field FROM_NODE = new Field(() -> "a field in the message of a node");
 
   private final Supplier<String> path;
 
@@ -21,12 +27,14 @@ public final class Field {
     return new Field(() -> name);
   }
 
+  boolean isOfRequest() { return this != FROM_NODE; }
+
   public Field child(String name) {
-    return new Field(() -> path() + "." + name);
+    return isOfRequest() ? new Field(() -> path() + "." + name) : this;
   }
 
   public Field at(int index) {
-    return new Field(() -> path() + "[" + index + "]");
+    return isOfRequest() ? new Field(() -> path() + "[" + index + "]") : this;
   }
 
   public String path() {
@@ -34,8 +42,8 @@ public final class Field {
   }
 
   /// The failure for an invalid value in this field. Throw it before the request changes anything.
-  public StatusRuntimeException invalid(String problem) {
-    return new Failure.InvalidInput(path(), problem).toException();
+  public RuntimeException invalid(String problem) {
+    return isOfRequest() ? new Failure.InvalidInput(path(), problem).toException() : new InvalidRecordException(path() + " " + problem);
   }
 
   /// Runs `reader`; an [InvalidRecordException] becomes the failure of this field.
@@ -43,20 +51,28 @@ public final class Field {
     try {
       return reader.get();
     } catch (InvalidRecordException wrong) {
-      throw invalid(wrong.getMessage());
-    }
+      throw isOfRequest() ? invalid(wrong.getMessage()) : wrong; } }
+
+  /// Like [#read], for records whose constructors throw a plain [IllegalArgumentException].
+  <T> T construct(Supplier<T> reader) {
+    try { return reader.get(); } catch (IllegalArgumentException wrong) {
+      throw isOfRequest() ? invalid(wrong.getMessage()) : wrong; } }
+
+  /// Reads the entries of this repeated field. `reader` gets the path of each entry.
+  public <M, T> List<T> each(List<M> entries, BiFunction<Field, M, T> reader) {
+    return entries.isEmpty() ? List.of() : IntStream.range(0, entries.size()).mapToObj(i -> reader.apply(at(i), entries.get(i))).toList();
   }
 
   /// Checks the number of entries in this field.
   public void count(int found, int least, int most, String things) {
-    if (found < least || found > most) {
+    if ((found < least || found > most) && isOfRequest()) {
       throw invalid("holds %d %s; it may hold %d to %d".formatted(found, things, least, most));
     }
   }
 
   /// A number of the range `least` to `most`, from an unsigned field.
   public long number(long unsigned, long least, long most) {
-    if (unsigned < least || unsigned > most) {
+    if ((unsigned < least || unsigned > most) && isOfRequest()) {
       throw invalid("%s is not in %d..%d".formatted(Long.toUnsignedString(unsigned), least, most));
     }
     return unsigned;

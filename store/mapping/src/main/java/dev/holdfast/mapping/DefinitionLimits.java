@@ -1,0 +1,31 @@
+package dev.holdfast.mapping;
+
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+/// The limits of pools and health checks, for plan files and for requests. Planners put the texts of
+/// a check into their requests and reports as they are, so a request may state only what a plan file
+/// can.
+public final class DefinitionLimits {
+
+  public static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
+  public static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
+
+  /// The greatest `rise` and `fall` of a check.
+  public static final int MOST_RESULTS = 100;
+
+  public static final int HIGHEST_PORT = 0xffff;
+  public static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+");
+  public static final Pattern PATH = Pattern.compile("/[!-~]*");
+
+  /// The pools of one rule, including its fallbacks.
+  static final int MOST_POOLS = 100;
+
+  static final int LONGEST_POOL_NAME = 255;
+  static final int LONGEST_TEXT = 8_192;
+  static final Pattern LINE = Pattern.compile("\\P{Cc}*");
+  static final Pattern POINTER = Pattern.compile("/\\P{Cc}*");
+
+  private DefinitionLimits() {}
+
+}

@@ -1,0 +1,36 @@
+package dev.holdfast.mapping;
+
+import dev.holdfast.zone.Soa;
+
+/// Converts the SOA fields of a zone to a message, and back.
+public final class SoaMessages {
+
+
+  private SoaMessages() {}
+
+  public static dev.holdfast.v1.Soa message(Soa soa) {
+    return dev.holdfast.v1.Soa.newBuilder()
+        .setPrimaryNameServer(soa.primary().toString())
+        .setResponsibleMailbox(soa.mailbox().toString())
+        .setRefreshSeconds(soa.refreshSeconds())
+        .setRetrySeconds(soa.retrySeconds())
+        .setExpireSeconds(soa.expireSeconds())
+        .setMinimumSeconds(soa.minimumSeconds())
+        .setTtlSeconds(soa.ttlSeconds())
+        .build();
+  }
+
+public static Soa soa(Field field, dev.holdfast.v1.Soa message) {return new Soa(
+        seconds(field.child("ttl_seconds"), message.getTtlSeconds()),
+        Names.read(field.child("primary_name_server"), message.getPrimaryNameServer()),
+        Names.read(field.child("responsible_mailbox"), message.getResponsibleMailbox()),
+        seconds(field.child("refresh_seconds"), message.getRefreshSeconds()),
+        seconds(field.child("retry_seconds"), message.getRetrySeconds()),
+        seconds(field.child("expire_seconds"), message.getExpireSeconds()),
+        seconds(field.child("minimum_seconds"), message.getMinimumSeconds()));}
+
+  private static int seconds(Field field, int unsigned) {
+    return field.number(unsigned, 0, Integer.MAX_VALUE);
+  }
+
+}
