@@ -43,15 +43,9 @@ final class Headers {
   static <Q extends Message> Q triedFor(Q request, Duration more) {
     FieldDescriptor field = HeaderField.of(request).orElseThrow();
     RequestHeader header = (RequestHeader) request.getField(field);
-    Duration since =
-        more.plus(TimeMessages.duration(header.getTriedFor()));
+    Duration since = more.plus(TimeMessages.duration(header.getTriedFor()));
     return with(
-        request,
-        field,
-        header.toBuilder()
-            .setTriedFor(
-                TimeMessages.message(since))
-            .build());
+        request, field, header.toBuilder().setTriedFor(TimeMessages.message(since)).build());
   }
 
   private static <Q extends Message> Q with(

@@ -168,10 +168,7 @@ final class FailureStatus {
   }
 
   private static RetryInfo retryInfo(Duration after) {
-    return RetryInfo.newBuilder()
-        .setRetryDelay(
-            TimeMessages.message(after))
-        .build();
+    return RetryInfo.newBuilder().setRetryDelay(TimeMessages.message(after)).build();
   }
 
   private static String reason(String rule) {

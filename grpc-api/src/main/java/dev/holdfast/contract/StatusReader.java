@@ -169,9 +169,7 @@ final class StatusReader {
   }
 
   private Optional<Duration> retryAfter() {
-    return detail(RetryInfo.class)
-        .map(RetryInfo::getRetryDelay)
-        .map(TimeMessages::duration);
+    return detail(RetryInfo.class).map(RetryInfo::getRetryDelay).map(TimeMessages::duration);
   }
 
   private boolean neverConnected() {

@@ -29,7 +29,6 @@ public final class TimeMessages {
         .build();
   }
 
-
   public static Duration duration(com.google.protobuf.Duration message) {
     return Duration.ofSeconds(message.getSeconds(), message.getNanos());
   }

@@ -3,9 +3,9 @@ package dev.holdfast.mapping;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-/// The limits of pools and health checks, for plan files and for requests. Planners put the texts of
-/// a check into their requests and reports as they are, so a request may state only what a plan file
-/// can.
+/// The limits of pools and health checks, for plan files and for requests. Planners put the texts
+/// of a check into their requests and reports as they are, so a request may state only what a plan
+/// file can.
 public final class DefinitionLimits {
 
   public static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
@@ -27,5 +27,4 @@ public final class DefinitionLimits {
   static final Pattern POINTER = Pattern.compile("/\\P{Cc}*");
 
   private DefinitionLimits() {}
-
 }

@@ -31,7 +31,6 @@ import java.util.regex.Pattern;
 /// Converts definitions to messages, and back. Those in requests must keep the [DefinitionLimits].
 public final class DefinitionMessages {
 
-
   private DefinitionMessages() {}
 
   public static dev.holdfast.v1.Definition message(Definition definition) {
@@ -102,10 +101,11 @@ public final class DefinitionMessages {
     return message;
   }
 
-
   /// Reads a definition that a node has sent.
   public static Definition definition(dev.holdfast.v1.Definition message) {
-    return message.getPooledCount() + message.getAliasesCount() == 0 ? Definition.NONE : definition(Field.FROM_NODE, message);
+    return message.getPooledCount() + message.getAliasesCount() == 0
+        ? Definition.NONE
+        : definition(Field.FROM_NODE, message);
   }
 
   static Definition definition(Field field, dev.holdfast.v1.Definition message) {
@@ -159,11 +159,18 @@ public final class DefinitionMessages {
   }
 
   private static List<Pool> pools(Field parent, RecordType type, List<BackendPool> messages) {
-    return each(parent.child("pools"), messages, 1, DefinitionLimits.MOST_POOLS, (at, pool) -> pool(at, type, pool));
+    return each(
+        parent.child("pools"),
+        messages,
+        1,
+        DefinitionLimits.MOST_POOLS,
+        (at, pool) -> pool(at, type, pool));
   }
 
   private static Pool pool(Field field, RecordType type, BackendPool message) {
-    field.child("name").count(message.getName().length(), 0, DefinitionLimits.LONGEST_POOL_NAME, "characters");
+    field
+        .child("name")
+        .count(message.getName().length(), 0, DefinitionLimits.LONGEST_POOL_NAME, "characters");
     return new Pool(
         text(field.child("name"), message.getName(), DefinitionLimits.LINE, "one line of text"),
         each(
@@ -180,14 +187,24 @@ public final class DefinitionMessages {
 
   private static HealthCheck.Options check(Field field, BackendCheck message) {
     Protocol protocol = constant(field.child("protocol"), message.getProtocol(), Protocol.values());
-    String host = message.getHost().isEmpty() ? HealthCheck.Options.HOST_OF_BACKEND : text(field.child("host"), message.getHost(), DefinitionLimits.HOST, "the name of a host");
+    String host =
+        message.getHost().isEmpty()
+            ? HealthCheck.Options.HOST_OF_BACKEND
+            : text(
+                field.child("host"),
+                message.getHost(),
+                DefinitionLimits.HOST,
+                "the name of a host");
     Optional<Duration> interval =
         Optional.of(message.getIntervalMillis())
             .filter(millis -> millis != 0)
             .map(millis ->
                 field
                     .child("interval_millis")
-                    .number(Integer.toUnsignedLong(millis), DefinitionLimits.SHORTEST_INTERVAL.toMillis(), DefinitionLimits.LONGEST_INTERVAL.toMillis()))
+                    .number(
+                        Integer.toUnsignedLong(millis),
+                        DefinitionLimits.SHORTEST_INTERVAL.toMillis(),
+                        DefinitionLimits.LONGEST_INTERVAL.toMillis()))
             .map(Duration::ofMillis);
     return new HealthCheck.Options(
         protocol,
@@ -195,7 +212,8 @@ public final class DefinitionMessages {
         host,
         protocol == Protocol.HTTP || protocol == Protocol.HTTPS
             ? path(field, message.getPath())
-            : text(field.child("path"), message.getPath(), DefinitionLimits.LINE, "one line of text"),
+            : text(
+                field.child("path"), message.getPath(), DefinitionLimits.LINE, "one line of text"),
         new HealthCheck.Schedule(
             interval,
             field.child("rise").number(message.getRise(), 1, DefinitionLimits.MOST_RESULTS),
@@ -213,7 +231,10 @@ public final class DefinitionMessages {
         port(field, message.getPort()),
         path(field, message.getPath()),
         text(
-            field.child("pointer"), message.getPointer(), DefinitionLimits.POINTER, "a JSON pointer such as /free"));
+            field.child("pointer"),
+            message.getPointer(),
+            DefinitionLimits.POINTER,
+            "a JSON pointer such as /free"));
   }
 
   private static int port(Field parent, int port) {
@@ -243,7 +264,11 @@ public final class DefinitionMessages {
         return constant;
       }
     }
-    throw field.invalid(field.isOfRequest() ? "is missing, or is no value that this node supports" : "has a %s of a later release; upgrade this program".formatted(sent.getDeclaringClass().getSimpleName().toLowerCase(Locale.ROOT)));
+    throw field.invalid(
+        field.isOfRequest()
+            ? "is missing, or is no value that this node supports"
+            : "has a %s of a later release; upgrade this program"
+                .formatted(sent.getDeclaringClass().getSimpleName().toLowerCase(Locale.ROOT)));
   }
 
   private static <M, T> List<T> each(

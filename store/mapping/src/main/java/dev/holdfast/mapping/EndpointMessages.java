@@ -25,7 +25,6 @@ import java.util.function.Predicate;
 /// Converts planned endpoints to messages and back, and live endpoints to messages.
 public final class EndpointMessages {
 
-
   private EndpointMessages() {}
 
   public static LiveEndpoint live(DomainName zone, DomainName owner, Live live) {
@@ -89,9 +88,11 @@ public final class EndpointMessages {
     return LiveEndpoint.newBuilder().setName(owner.toString()).setZone(zone.toString()).build();
   }
 
-
-  /// An endpoint for a request. Its record sets do not repeat its name, so that more fit in a chunk.
-  public static PlannedEndpoint planned(DomainName owner, RecordSets contents) { return builder(owner, contents).build(); }
+  /// An endpoint for a request. Its record sets do not repeat its name, so that more fit in a
+  /// chunk.
+  public static PlannedEndpoint planned(DomainName owner, RecordSets contents) {
+    return builder(owner, contents).build();
+  }
 
   /// An endpoint for a request, with its pools or its definition.
   public static PlannedEndpoint planned(Command.Desired desired) {
@@ -102,9 +103,13 @@ public final class EndpointMessages {
   }
 
   /// An endpoint for a response, in which each record set has its name.
-  public static PlannedEndpoint plannedWithNames(DomainName owner, RecordSets contents, Intent intent) {
+  public static PlannedEndpoint plannedWithNames(
+      DomainName owner, RecordSets contents, Intent intent) {
     String name = owner.toString();
-    PlannedEndpoint.Builder message = PlannedEndpoint.newBuilder().setName(name).addAllRecordSets(RecordSetMessages.messages(name, contents, _ -> true));
+    PlannedEndpoint.Builder message =
+        PlannedEndpoint.newBuilder()
+            .setName(name)
+            .addAllRecordSets(RecordSetMessages.messages(name, contents, _ -> true));
     addIntent(message, intent);
     return message.build();
   }
@@ -118,7 +123,9 @@ public final class EndpointMessages {
   private static void addIntent(PlannedEndpoint.Builder message, Intent intent) {
     message.setEndsHandEdit(intent.endsHandEdit());
     intent.keptTypes().forEach(type -> message.addKeptTypes(TypeText.print(type)));
-    if (!intent.definition().isEmpty()) { message.setDefinition(DefinitionMessages.message(intent.definition())); }
+    if (!intent.definition().isEmpty()) {
+      message.setDefinition(DefinitionMessages.message(intent.definition()));
+    }
   }
 
   /// Reads the endpoints of a request with their pools and definitions.
@@ -159,16 +166,27 @@ public final class EndpointMessages {
   private static Command.Desired endpoint(Field field, PlannedEndpoint message) {
     DomainName owner = Names.endpoint(field.child("name"), message.getName());
     return new Command.Desired(
-        owner, RecordSetMessages.contents(field.child("record_sets"), owner, message.getRecordSetsList()));
+        owner,
+        RecordSetMessages.contents(field.child("record_sets"), owner, message.getRecordSetsList()));
   }
 
-
   /// @param known the definitions read so far; many names of a plan have the same one
-  private static Intent intent(Field field, PlannedEndpoint message, Map<dev.holdfast.v1.Definition, Definition> known) {
-    if (!message.hasDefinition() && message.getKeptTypesCount() == 0 && !message.getEndsHandEdit()) { return Intent.NONE; }
-    Definition definition = known.computeIfAbsent(message.getDefinition(), it -> DefinitionMessages.definition(field.child("definition"), it));
+  private static Intent intent(
+      Field field, PlannedEndpoint message, Map<dev.holdfast.v1.Definition, Definition> known) {
+    if (!message.hasDefinition()
+        && message.getKeptTypesCount() == 0
+        && !message.getEndsHandEdit()) {
+      return Intent.NONE;
+    }
+    Definition definition =
+        known.computeIfAbsent(
+            message.getDefinition(),
+            it -> DefinitionMessages.definition(field.child("definition"), it));
     Field kept = field.child("kept_types");
     kept.count(message.getKeptTypesCount(), 0, Limits.RECORD_SETS_PER_ENDPOINT, "entries");
-    return new Intent(definition, kept.each(message.getKeptTypesList(), RecordSetMessages::type), message.getEndsHandEdit());
+    return new Intent(
+        definition,
+        kept.each(message.getKeptTypesList(), RecordSetMessages::type),
+        message.getEndsHandEdit());
   }
 }

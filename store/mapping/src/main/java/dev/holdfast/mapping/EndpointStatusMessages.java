@@ -20,7 +20,8 @@ import java.util.Optional;
 /// back.
 public final class EndpointStatusMessages {
 
-  public static final dev.holdfast.v1.EndpointStatus NOT_PERMITTED = dev.holdfast.v1.EndpointStatus.newBuilder().setNotPermitted(true).build();
+  public static final dev.holdfast.v1.EndpointStatus NOT_PERMITTED =
+      dev.holdfast.v1.EndpointStatus.newBuilder().setNotPermitted(true).build();
 
   private EndpointStatusMessages() {}
 
@@ -63,7 +64,7 @@ public final class EndpointStatusMessages {
       }
     }
     status.waiting().ifPresent(plan -> message.setWaiting(message(plan, withDefinitions)));
-    
+
     return message.build();
   }
 
@@ -83,7 +84,7 @@ public final class EndpointStatusMessages {
             .addAllKeptTypes(texts(intent.keptTypes()))
             .setEndsHandEdit(intent.endsHandEdit());
     plan.origin().sourceFiles().map(VersionMessages::message).ifPresent(message::setFiles);
-return withDefinitions && !intent.definition().isEmpty()
+    return withDefinitions && !intent.definition().isEmpty()
         ? message.setDefinition(DefinitionMessages.message(intent.definition()))
         : message.addAllPools(PoolMessages.messages(plan.pools()));
   }
@@ -93,7 +94,9 @@ return withDefinitions && !intent.definition().isEmpty()
   }
 
   public static EndpointStatus status(DomainName owner, dev.holdfast.v1.EndpointStatus status) {
-    FilesVersion files = PlannerMessages.files(Field.FROM_NODE, status.getFilesVersion(), status.getPlannedBySource());
+    FilesVersion files =
+        PlannerMessages.files(
+            Field.FROM_NODE, status.getFilesVersion(), status.getPlannedBySource());
     Provenance provenance =
         status.hasFilesVersion() ? new Provenance.Planned(files) : Provenance.UNKNOWN;
     if (status.getInDoubt()) {
@@ -132,7 +135,7 @@ return withDefinitions && !intent.definition().isEmpty()
   }
 
   private static Waiting waiting(WaitingPlan plan) {
-    
+
     return new Waiting(
         plan.getGeneration(),
         plan.getOpenedRevision(),
@@ -142,7 +145,9 @@ return withDefinitions && !intent.definition().isEmpty()
             PlannerMessages.files(Field.FROM_NODE, plan.getFilesVersion(), plan.hasFiles()),
             plan.getKeepsHandEdits(),
             plan.getStatesDefinitions(),
-            Optional.of(plan.getFiles()).filter(_ -> plan.hasFiles()).map(it -> VersionMessages.files(Field.FROM_NODE, it))),
+            Optional.of(plan.getFiles())
+                .filter(_ -> plan.hasFiles())
+                .map(it -> VersionMessages.files(Field.FROM_NODE, it))),
         RecordSetMessages.contents(plan.getRecordSetsList()),
         PoolMessages.pools(Field.FROM_NODE, plan.getPoolsList()),
         plan.getHeld(),
@@ -155,5 +160,4 @@ return withDefinitions && !intent.definition().isEmpty()
   private static List<RecordType> types(List<String> types) {
     return types.isEmpty() ? List.of() : types.stream().map(TypeText::parse).toList();
   }
-
 }

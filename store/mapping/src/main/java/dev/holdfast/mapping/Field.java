@@ -27,7 +27,9 @@ public final class Field {
     return new Field(() -> name);
   }
 
-  boolean isOfRequest() { return this != FROM_NODE; }
+  boolean isOfRequest() {
+    return this != FROM_NODE;
+  }
 
   public Field child(String name) {
     return isOfRequest() ? new Field(() -> path() + "." + name) : this;
@@ -43,7 +45,9 @@ public final class Field {
 
   /// The failure for an invalid value in this field. Throw it before the request changes anything.
   public RuntimeException invalid(String problem) {
-    return isOfRequest() ? new Failure.InvalidInput(path(), problem).toException() : new InvalidRecordException(path() + " " + problem);
+    return isOfRequest()
+        ? new Failure.InvalidInput(path(), problem).toException()
+        : new InvalidRecordException(path() + " " + problem);
   }
 
   /// Runs `reader`; an [InvalidRecordException] becomes the failure of this field.
@@ -51,16 +55,26 @@ public final class Field {
     try {
       return reader.get();
     } catch (InvalidRecordException wrong) {
-      throw isOfRequest() ? invalid(wrong.getMessage()) : wrong; } }
+      throw isOfRequest() ? invalid(wrong.getMessage()) : wrong;
+    }
+  }
 
   /// Like [#read], for records whose constructors throw a plain [IllegalArgumentException].
   <T> T construct(Supplier<T> reader) {
-    try { return reader.get(); } catch (IllegalArgumentException wrong) {
-      throw isOfRequest() ? invalid(wrong.getMessage()) : wrong; } }
+    try {
+      return reader.get();
+    } catch (IllegalArgumentException wrong) {
+      throw isOfRequest() ? invalid(wrong.getMessage()) : wrong;
+    }
+  }
 
   /// Reads the entries of this repeated field. `reader` gets the path of each entry.
   public <M, T> List<T> each(List<M> entries, BiFunction<Field, M, T> reader) {
-    return entries.isEmpty() ? List.of() : IntStream.range(0, entries.size()).mapToObj(i -> reader.apply(at(i), entries.get(i))).toList();
+    return entries.isEmpty()
+        ? List.of()
+        : IntStream.range(0, entries.size())
+            .mapToObj(i -> reader.apply(at(i), entries.get(i)))
+            .toList();
   }
 
   /// Checks the number of entries in this field.

@@ -23,10 +23,16 @@ public final class GuardSettingsMessages {
     settings.maxRemovalPercent().ifPresent(message::setMaxRemovalPercent);
     settings.velocity().map(GuardSettingsMessages::message).ifPresent(message::setVelocity);
     settings.maxEndpointsChangedPercent().ifPresent(message::setMaxEndpointsChangedPercent);
-    settings.changeWindow().map(TimeMessages::message).ifPresent(message::setMaxEndpointsChangedWindow);
+    settings
+        .changeWindow()
+        .map(TimeMessages::message)
+        .ifPresent(message::setMaxEndpointsChangedWindow);
     settings.ttlRange().map(GuardSettingsMessages::message).ifPresent(message::setTtlRange);
     settings.bothFamilies().ifPresent(message::setFamilies);
-    settings.allowedNetworks().map(GuardSettingsMessages::message).ifPresent(message::setAllowedNetworks);
+    settings
+        .allowedNetworks()
+        .map(GuardSettingsMessages::message)
+        .ifPresent(message::setAllowedNetworks);
     return message.build();
   }
 
@@ -123,5 +129,4 @@ public final class GuardSettingsMessages {
     field.count(texts.size(), 1, GuardSettings.MAX_NETWORKS, "networks");
     return field.each(texts, (at, text) -> at.construct(() -> Network.of(text)));
   }
-
 }

@@ -21,7 +21,6 @@ import java.util.Optional;
 /// Converts the heads of sources, and the offers that move them, to messages and back.
 public final class HeadMessages {
 
-
   private HeadMessages() {}
 
   public static VersionOffer message(Offer offer) {
@@ -104,36 +103,38 @@ public final class HeadMessages {
 
   public static Offer offer(VersionOffer message, String caller) {
     Field field = Field.of("offer");
-    return field.construct(
-        () ->
-            new Offer(
-                VersionMessages.sourceName(field.child("source"), message.getSource()),
-                PlannerMessages.optionalKey(message.getPlanner(), caller),
-                field.child("base_revision").number(message.getBaseRevision(), 0, Long.MAX_VALUE),
-                VersionMessages.checkout(field.child("checkout"), message.getCheckout()),
-                List.copyOf(message.getAncestorsList()),
-                field.child("zones").each( message.getZonesList(), HeadMessages::zone)));
+    return field.construct(() ->
+        new Offer(
+            VersionMessages.sourceName(field.child("source"), message.getSource()),
+            PlannerMessages.optionalKey(message.getPlanner(), caller),
+            field.child("base_revision").number(message.getBaseRevision(), 0, Long.MAX_VALUE),
+            VersionMessages.checkout(field.child("checkout"), message.getCheckout()),
+            List.copyOf(message.getAncestorsList()),
+            field.child("zones").each(message.getZonesList(), HeadMessages::zone)));
   }
 
   private static Offer.OfZone zone(Field field, OfferedZone message) {
     Checkout.Ancestry ancestry = VersionMessages.ancestry(field, message.getAncestry());
-    if (message.getExtent() == HeadExtent.UNRECOGNIZED) { throw field.child("extent").invalid("is no value that this node knows"); }
+    if (message.getExtent() == HeadExtent.UNRECOGNIZED) {
+      throw field.child("extent").invalid("is no value that this node knows");
+    }
     return new Offer.OfZone(
         Names.read(field.child("zone"), message.getZone()),
         message.getDigest(),
         message.getEdited(),
         ancestry,
         message.getHadHead(),
-        extent(message.getExtent()).map(it ->
-            new Offer.Move(
-                it,
-                field.child("added").each( message.getAddedList(), Names::read),
-                field.child("left").each( message.getLeftList(), Names::read))));
+        extent(message.getExtent())
+            .map(it ->
+                new Offer.Move(
+                    it,
+                    field.child("added").each(message.getAddedList(), Names::read),
+                    field.child("left").each(message.getLeftList(), Names::read))));
   }
 
   /// An extent of a later release counts as one with missing names.
   public static HeadStatus head(FollowedHead message) {
-    
+
     return new HeadStatus(
         DomainName.of(message.getZone()),
         VersionMessages.version(Field.FROM_NODE, message.getVersion()),
@@ -141,7 +142,8 @@ public final class HeadMessages {
         message.getEdition(),
         message.getMovedRevision(),
         message.getGeneration(),
-        extent(message.getExtent()).orElse(HeadProgress.Extent.NAMES_MISSING), message.getDoubtedRevision(),
+        extent(message.getExtent()).orElse(HeadProgress.Extent.NAMES_MISSING),
+        message.getDoubtedRevision(),
         message.getMixed(),
         Optional.of(message.getOwnCopy())
             .filter(_ -> message.hasOwnCopy())
@@ -172,12 +174,13 @@ public final class HeadMessages {
     };
   }
 
-
   private static Optional<HeadProgress.Extent> extent(HeadExtent message) {
     return switch (message) {
-case HEAD_EXTENT_NO_FILES -> Optional.of(HeadProgress.Extent.NO_FILES);
-case HEAD_EXTENT_NAMES_MISSING -> Optional.of(HeadProgress.Extent.NAMES_MISSING);
-case HEAD_EXTENT_PARTLY_PLANNED -> Optional.of(HeadProgress.Extent.PARTLY_PLANNED);
-case HEAD_EXTENT_PLANNED -> Optional.of(HeadProgress.Extent.PLANNED);
-case HEAD_EXTENT_UNSPECIFIED, UNRECOGNIZED -> Optional.empty(); }; }
+      case HEAD_EXTENT_NO_FILES -> Optional.of(HeadProgress.Extent.NO_FILES);
+      case HEAD_EXTENT_NAMES_MISSING -> Optional.of(HeadProgress.Extent.NAMES_MISSING);
+      case HEAD_EXTENT_PARTLY_PLANNED -> Optional.of(HeadProgress.Extent.PARTLY_PLANNED);
+      case HEAD_EXTENT_PLANNED -> Optional.of(HeadProgress.Extent.PLANNED);
+      case HEAD_EXTENT_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+    };
+  }
 }

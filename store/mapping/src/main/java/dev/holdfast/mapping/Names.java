@@ -45,5 +45,4 @@ public final class Names {
   public static List<String> texts(List<DomainName> names) {
     return names.stream().map(DomainName::toString).toList();
   }
-
 }

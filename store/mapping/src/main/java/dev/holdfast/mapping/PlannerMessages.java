@@ -20,19 +20,22 @@ import java.util.Optional;
 /// Converts the origins of plans and the reports of planners to messages, and back.
 public final class PlannerMessages {
 
-
   private PlannerMessages() {}
 
-
   public static OpenPlanRequest.Builder request(PlanOrigin origin) {
-    OpenPlanRequest.Builder request = OpenPlanRequest.newBuilder().setSource(message(origin.source())).setPlanner(origin.planner())
-      .setFilesVersion(message(origin.files())).setKeepsHandEdits(origin.keepsHandEdits()).setStatesDefinitions(origin.statesDefinitions());
+    OpenPlanRequest.Builder request =
+        OpenPlanRequest.newBuilder()
+            .setSource(message(origin.source()))
+            .setPlanner(origin.planner())
+            .setFilesVersion(message(origin.files()))
+            .setKeepsHandEdits(origin.keepsHandEdits())
+            .setStatesDefinitions(origin.statesDefinitions());
     origin.sourceFiles().map(VersionMessages::message).ifPresent(request::setFiles);
     return request;
   }
 
   public static ReportPlannerRequest request(Command.ReportPlanner report) {
-ReportPlannerRequest.Builder request =
+    ReportPlannerRequest.Builder request =
         ReportPlannerRequest.newBuilder()
             .setPlanner(report.planner())
             .setPart(report.isPart())
@@ -53,7 +56,8 @@ ReportPlannerRequest.Builder request =
               .setCause(message(name.drift().cause()))
               .setDetail(name.drift().detail()));
     }
-    return request.build(); }
+    return request.build();
+  }
 
   public static dev.holdfast.v1.FilesVersion message(FilesVersion files) {
     return dev.holdfast.v1.FilesVersion.newBuilder()
@@ -83,9 +87,13 @@ ReportPlannerRequest.Builder request =
   }
 
   public static Command.OpenPlan open(OpenPlanRequest request) {
-    if (request.getSource() == PlanSource.UNRECOGNIZED) { throw Field.of("source").invalid("is no source this node knows"); }
-boolean needsOrigin = request.getStatesDefinitions() || request.hasFiles();
-Optional<PlanOrigin.Source> source = source(request.getSource()).or(() -> Optional.of(PlanOrigin.Source.OTHER).filter(_ -> needsOrigin));
+    if (request.getSource() == PlanSource.UNRECOGNIZED) {
+      throw Field.of("source").invalid("is no source this node knows");
+    }
+    boolean needsOrigin = request.getStatesDefinitions() || request.hasFiles();
+    Optional<PlanOrigin.Source> source =
+        source(request.getSource())
+            .or(() -> Optional.of(PlanOrigin.Source.OTHER).filter(_ -> needsOrigin));
     String planner = plannerName(request.getPlanner(), 0);
     FilesVersion files =
         files(Field.of("files_version"), request.getFilesVersion(), request.hasFiles());
@@ -102,16 +110,20 @@ Optional<PlanOrigin.Source> source = source(request.getSource()).or(() -> Option
                     .map(it -> VersionMessages.files(Field.of("files"), it)))));
   }
 
-
   static Optional<PlanOrigin.Source> source(PlanSource message) {
     return switch (message) {
-case PLAN_SOURCE_FILES -> Optional.of(PlanOrigin.Source.FILES);
-case PLAN_SOURCE_HEALTH -> Optional.of(PlanOrigin.Source.HEALTH);
-case PLAN_SOURCE_OTHER -> Optional.of(PlanOrigin.Source.OTHER);
-case PLAN_SOURCE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty(); }; }
+      case PLAN_SOURCE_FILES -> Optional.of(PlanOrigin.Source.FILES);
+      case PLAN_SOURCE_HEALTH -> Optional.of(PlanOrigin.Source.HEALTH);
+      case PLAN_SOURCE_OTHER -> Optional.of(PlanOrigin.Source.OTHER);
+      case PLAN_SOURCE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+    };
+  }
 
   static FilesVersion files(Field field, dev.holdfast.v1.FilesVersion message, boolean hasSource) {
-    return new FilesVersion(message.getDigest(), field.child("since_revision").number(message.getSinceRevision(), 0, Long.MAX_VALUE), hasSource);
+    return new FilesVersion(
+        message.getDigest(),
+        field.child("since_revision").number(message.getSinceRevision(), 0, Long.MAX_VALUE),
+        hasSource);
   }
 
   /// @param caller who sends the request
@@ -124,20 +136,22 @@ case PLAN_SOURCE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty(); }; }
             Field.of("missed_count").number(request.getMissedCount(), 0, Long.MAX_VALUE),
             request.getKnowsSources()),
         request.getPart(),
-        Field.of("zones").each(
-            request.getZonesList(),
-            (field, zone) ->
-                new Command.ReportedZone(
-                    Names.read(field.child("name"), zone.getName()), zone.getProblem())),
-        Field.of("zones_gone").each( request.getZonesGoneList(), Names::read),
-        Field.of("drifts").each(
-            request.getDriftsList(),
-            (field, drift) -> {
-              DomainName owner = Names.endpoint(field.child("name"), drift.getName());
-              Drift.Cause cause = cause(field.child("cause"), drift.getCause());
-              return new Command.ReportedDrift(owner, new Drift(cause, drift.getDetail()));
-            }),
-        Field.of("resolved").each( request.getResolvedList(), Names::endpoint));
+        Field.of("zones")
+            .each(
+                request.getZonesList(),
+                (field, zone) ->
+                    new Command.ReportedZone(
+                        Names.read(field.child("name"), zone.getName()), zone.getProblem())),
+        Field.of("zones_gone").each(request.getZonesGoneList(), Names::read),
+        Field.of("drifts")
+            .each(
+                request.getDriftsList(),
+                (field, drift) -> {
+                  DomainName owner = Names.endpoint(field.child("name"), drift.getName());
+                  Drift.Cause cause = cause(field.child("cause"), drift.getCause());
+                  return new Command.ReportedDrift(owner, new Drift(cause, drift.getDetail()));
+                }),
+        Field.of("resolved").each(request.getResolvedList(), Names::endpoint));
   }
 
   private static Drift.Cause cause(Field field, DriftCause cause) {
@@ -193,5 +207,4 @@ case PLAN_SOURCE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty(); }; }
     }
     return name;
   }
-
 }

@@ -12,7 +12,6 @@ import java.util.List;
 /// Converts the pools that format 6 has in place of definitions to messages, and back.
 final class PoolMessages {
 
-
   private PoolMessages() {}
 
   static List<PlannedPool> messages(Pools pools) {
@@ -29,7 +28,10 @@ final class PoolMessages {
     return messages;
   }
 
-  static Pools pools(Field field, List<PlannedPool> messages) { if (messages.isEmpty()) { return Pools.NONE; }
+  static Pools pools(Field field, List<PlannedPool> messages) {
+    if (messages.isEmpty()) {
+      return Pools.NONE;
+    }
     List<Pools.Pool> pools = new ArrayList<>(messages.size());
     for (int i = 0; i < messages.size(); i++) {
       PlannedPool message = messages.get(i);
@@ -48,5 +50,4 @@ final class PoolMessages {
     }
     return new Pools(pools);
   }
-
 }

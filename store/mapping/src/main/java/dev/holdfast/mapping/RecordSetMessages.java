@@ -23,7 +23,6 @@ import java.util.function.Predicate;
 /// Converts record sets to messages, and back.
 public final class RecordSetMessages {
 
-
   private RecordSetMessages() {}
 
   /// @param name the owner, or an empty text where the enclosing message has the owner
@@ -47,13 +46,19 @@ public final class RecordSetMessages {
     return message.build();
   }
 
-
   /// The record sets without the name of their owner.
-  public static List<dev.holdfast.v1.RecordSet> messages(RecordSets contents) { return messages("", contents, _ -> true); }
+  public static List<dev.holdfast.v1.RecordSet> messages(RecordSets contents) {
+    return messages("", contents, _ -> true);
+  }
 
-  static List<dev.holdfast.v1.RecordSet> messages(String name, RecordSets contents, Predicate<RecordType> types) {
+  static List<dev.holdfast.v1.RecordSet> messages(
+      String name, RecordSets contents, Predicate<RecordType> types) {
     List<dev.holdfast.v1.RecordSet> messages = new ArrayList<>(contents.asList().size());
-    for (RecordSet set : contents.asList()) { if (types.test(set.type())) { messages.add(message(name, set)); } }
+    for (RecordSet set : contents.asList()) {
+      if (types.test(set.type())) {
+        messages.add(message(name, set));
+      }
+    }
     return messages;
   }
 
@@ -110,10 +115,8 @@ public final class RecordSetMessages {
   }
 
   private static Variant variant(Field field, RecordType type, dev.holdfast.v1.Variant message) {
-    List<Network> subnets =
-        subnets(field, message.getSubnetsList());
-    List<Place> places =
-        places(field, message.getPlacesList());
+    List<Network> subnets = subnets(field, message.getSubnetsList());
+    List<Place> places = places(field, message.getPlacesList());
     List<Rdata> values = values(field.child("values"), type, message.getValuesList());
     return new Variant(
         field.read(() -> new Clients(subnets, places)),
@@ -121,17 +124,19 @@ public final class RecordSetMessages {
         weights(field.child("weights"), type, message.getWeightsList(), values.size()));
   }
 
-
   static List<Network> subnets(Field parent, List<String> texts) {
-    return conditions(parent.child("subnets"), texts, parent.isOfRequest() ? ConditionText::subnet : Network::of);
+    return conditions(
+        parent.child("subnets"), texts, parent.isOfRequest() ? ConditionText::subnet : Network::of);
   }
 
   /// The Java of a node may have a country that the Java of its client lacks.
   static List<Place> places(Field parent, List<String> texts) {
-    return conditions(parent.child("places"), texts, parent.isOfRequest() ? ConditionText::place : Place::new);
+    return conditions(
+        parent.child("places"), texts, parent.isOfRequest() ? ConditionText::place : Place::new);
   }
 
-  private static <T> List<T> conditions(Field field, List<String> texts, Function<String, T> parse) {
+  private static <T> List<T> conditions(
+      Field field, List<String> texts, Function<String, T> parse) {
     field.count(texts.size(), 0, RecordSet.MAX_CONDITIONS, "entries");
     return field.each(texts, (at, text) -> at.read(() -> parse.apply(text)));
   }
@@ -139,7 +144,12 @@ public final class RecordSetMessages {
   private static List<Integer> weights(
       Field field, RecordType type, List<Integer> weights, int values) {
     int count = weights.size();
-    if (count == 0) { return List.of(); } if (!field.isOfRequest()) { return weights; }
+    if (count == 0) {
+      return List.of();
+    }
+    if (!field.isOfRequest()) {
+      return weights;
+    }
     if (!RecordSet.canVary(type)) {
       throw field.invalid(
           "only A, AAAA and CNAME sets may have weights, not %s; leave them out"
@@ -174,5 +184,4 @@ public final class RecordSetMessages {
     }
     return values;
   }
-
 }

@@ -5,7 +5,6 @@ import dev.holdfast.zone.Soa;
 /// Converts the SOA fields of a zone to a message, and back.
 public final class SoaMessages {
 
-
   private SoaMessages() {}
 
   public static dev.holdfast.v1.Soa message(Soa soa) {
@@ -20,17 +19,18 @@ public final class SoaMessages {
         .build();
   }
 
-public static Soa soa(Field field, dev.holdfast.v1.Soa message) {return new Soa(
+  public static Soa soa(Field field, dev.holdfast.v1.Soa message) {
+    return new Soa(
         seconds(field.child("ttl_seconds"), message.getTtlSeconds()),
         Names.read(field.child("primary_name_server"), message.getPrimaryNameServer()),
         Names.read(field.child("responsible_mailbox"), message.getResponsibleMailbox()),
         seconds(field.child("refresh_seconds"), message.getRefreshSeconds()),
         seconds(field.child("retry_seconds"), message.getRetrySeconds()),
         seconds(field.child("expire_seconds"), message.getExpireSeconds()),
-        seconds(field.child("minimum_seconds"), message.getMinimumSeconds()));}
+        seconds(field.child("minimum_seconds"), message.getMinimumSeconds()));
+  }
 
   private static int seconds(Field field, int unsigned) {
     return field.number(unsigned, 0, Integer.MAX_VALUE);
   }
-
 }

@@ -21,7 +21,10 @@ public final class Times {
   private Times() {}
 
   public static Duration duration(
-      Field field, com.google.protobuf.Duration message, Duration least, Duration most) { if (!field.isOfRequest()) { return TimeMessages.duration(message); }
+      Field field, com.google.protobuf.Duration message, Duration least, Duration most) {
+    if (!field.isOfRequest()) {
+      return TimeMessages.duration(message);
+    }
     if (message.getSeconds() < -MOST_SECONDS || message.getSeconds() > MOST_SECONDS) {
       throw field.child("seconds").invalid("%d is no duration".formatted(message.getSeconds()));
     }
@@ -37,7 +40,10 @@ public final class Times {
   }
 
   /// A time in the range of `google.protobuf.Timestamp`: from year 1 to year 9999.
-  public static Instant instant(Field field, Timestamp message) { if (!field.isOfRequest()) { return TimeMessages.instant(message); }
+  public static Instant instant(Field field, Timestamp message) {
+    if (!field.isOfRequest()) {
+      return TimeMessages.instant(message);
+    }
     if (message.getSeconds() < FIRST_SECOND
         || message.getSeconds() > LAST_SECOND
         || message.getNanos() < 0
@@ -46,8 +52,6 @@ public final class Times {
     }
     return TimeMessages.instant(message);
   }
-
-
 
   /// Whole days as such, all else in seconds.
   public static String readable(Duration duration) {

@@ -18,12 +18,15 @@ import java.util.Optional;
 /// Converts the versions of plan files to messages, and back.
 public final class VersionMessages {
 
-
   private VersionMessages() {}
 
-
   public static GitCommit message(Commit commit) {
-    return GitCommit.newBuilder().setId(commit.id()).setTime(TimeMessages.message(commit.time())).setAuthor(commit.author()).setSubject(commit.subject()).build();
+    return GitCommit.newBuilder()
+        .setId(commit.id())
+        .setTime(TimeMessages.message(commit.time()))
+        .setAuthor(commit.author())
+        .setSubject(commit.subject())
+        .build();
   }
 
   public static FilesCheckout message(Checkout checkout) {
@@ -66,14 +69,21 @@ public final class VersionMessages {
     };
   }
 
-
   public static Commit commit(Field field, GitCommit message) {
-    return new Commit(message.getId(), Times.instant(field.child("time"), message.getTime()), message.getAuthor(), message.getSubject());
+    return new Commit(
+        message.getId(),
+        Times.instant(field.child("time"), message.getTime()),
+        message.getAuthor(),
+        message.getSubject());
   }
 
   public static Checkout checkout(Field field, FilesCheckout message) {
-    return field.construct(() -> new Checkout(message.hasCommit() ? Optional.of(commit(field.child("commit"), message.getCommit())) : Optional.empty(),
-       field.child("number").number(message.getNumber(), 0, Long.MAX_VALUE)));
+    return field.construct(() ->
+        new Checkout(
+            message.hasCommit()
+                ? Optional.of(commit(field.child("commit"), message.getCommit()))
+                : Optional.empty(),
+            field.child("number").number(message.getNumber(), 0, Long.MAX_VALUE)));
   }
 
   public static Version version(Field field, ZoneVersion message) {
@@ -91,22 +101,20 @@ public final class VersionMessages {
   }
 
   public static String sourceName(Field field, String text) {
-    return field.construct(
-        () -> {
-          Source.checkName(text);
-          return text;
-        });
+    return field.construct(() -> {
+      Source.checkName(text);
+      return text;
+    });
   }
 
   public static FilesSample sample(SampledFiles message) {
     Field field = Field.of("files");
-    return field.construct(
-        () ->
-            new FilesSample(
-                message.getFolder(),
-                message.getLocation(),
-                field.child("names").each( message.getNamesList(), Names::read),
-                message.getNameCount()));
+    return field.construct(() ->
+        new FilesSample(
+            message.getFolder(),
+            message.getLocation(),
+            field.child("names").each(message.getNamesList(), Names::read),
+            message.getNameCount()));
   }
 
   public static Checkout.Ancestry ancestry(Field field, CommitAncestry message) {
@@ -119,5 +127,4 @@ public final class VersionMessages {
           throw field.child("ancestry").invalid("is no value that this node knows");
     };
   }
-
 }

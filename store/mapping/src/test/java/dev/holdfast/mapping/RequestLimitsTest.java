@@ -36,11 +36,20 @@ class RequestLimitsTest {
         at("pools", it -> it.addAllPools(Collections.nCopies(100, it.getPools(0)))),
         at("pools[0].name", it -> it.getPoolsBuilder(0).setName("x".repeat(256))),
         at("rules[0].places[0]", it -> it.getRulesBuilder(0).setPlaces(0, "EU-ZZ")),
-        at("values", it -> it.clearWeights().clearValues().addAllValues(
-            IntStream.range(0, 1001).mapToObj(i -> "10.0.%d.%d".formatted(i / 256, i % 256)).toList())));
+        at(
+            "values",
+            it ->
+                it.clearWeights()
+                    .clearValues()
+                    .addAllValues(
+                        IntStream.range(0, 1001)
+                            .mapToObj(i -> "10.0.%d.%d".formatted(i / 256, i % 256))
+                            .toList())));
   }
 
-  private static Arguments at(String path, Consumer<PooledRecordSet.Builder> change) { return Arguments.of(path, changed(change)); }
+  private static Arguments at(String path, Consumer<PooledRecordSet.Builder> change) {
+    return Arguments.of(path, changed(change));
+  }
 
   private static dev.holdfast.v1.Definition changed(Consumer<PooledRecordSet.Builder> change) {
     var message = DefinitionMessages.message(new Samples(0).definition(30)).toBuilder();
@@ -52,17 +61,23 @@ class RequestLimitsTest {
   @MethodSource("beyondALimit")
   void aClientReadsWhatARequestMayNotState(String path, dev.holdfast.v1.Definition message) {
     var sent = PlannedEndpoint.newBuilder().setName("www.example.").setDefinition(message).build();
-    var refusal = catchThrowableOfType(StatusRuntimeException.class, () -> EndpointMessages.desired(List.of(sent)));
+    var refusal =
+        catchThrowableOfType(
+            StatusRuntimeException.class, () -> EndpointMessages.desired(List.of(sent)));
 
-    assertThat(Failure.of(refusal)).isInstanceOfSatisfying(Failure.InvalidInput.class,
-        it -> assertThat(it.field()).isEqualTo("endpoints[0].definition.pooled[0]." + path));
-    assertThat(DefinitionMessages.message(DefinitionMessages.definition(message))).isEqualTo(message);
+    assertThat(Failure.of(refusal))
+        .isInstanceOfSatisfying(
+            Failure.InvalidInput.class,
+            it -> assertThat(it.field()).isEqualTo("endpoints[0].definition.pooled[0]." + path));
+    assertThat(DefinitionMessages.message(DefinitionMessages.definition(message)))
+        .isEqualTo(message);
   }
 
   @Test
   void aClientDoesNotGuessAPolicyOfALaterRelease() {
     assertThatThrownBy(() -> DefinitionMessages.definition(changed(it -> it.setPolicyValue(99))))
-        .isInstanceOf(InvalidRecordException.class).hasMessageEndingWith("has a policy of a later release; upgrade this program");
+        .isInstanceOf(InvalidRecordException.class)
+        .hasMessageEndingWith("has a policy of a later release; upgrade this program");
   }
 
   @Test

@@ -49,8 +49,8 @@ import java.util.OptionalInt;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/// Records that together use every component. Components of one type have different values, so
-/// that a mapping cannot exchange them unnoticed. Each number `n` gives other flags and constants.
+/// Records that together use every component. Components of one type have different values, so that
+/// a mapping cannot exchange them unnoticed. Each number `n` gives other flags and constants.
 record Samples(int n) {
 
   /// Enough for all combinations of four flags, and for the constants of each enum.
@@ -60,98 +60,195 @@ record Samples(int n) {
   static final DomainName WWW = DomainName.of("www.example.");
   private static final DomainName API = DomainName.of("api.example.");
   private static final Instant TIME = Instant.parse("2026-01-31T12:00:00.123456789Z");
-  private static final Clients CLIENTS = new Clients(List.of(Network.of("198.51.100.0/24")), List.of(new Place("EU-DE")));
+  private static final Clients CLIENTS =
+      new Clients(List.of(Network.of("198.51.100.0/24")), List.of(new Place("EU-DE")));
 
-  private boolean flag(int bit) { return (n >> bit & 1) == 1; }
+  private boolean flag(int bit) {
+    return (n >> bit & 1) == 1;
+  }
 
-  private <T> T oneOf(List<T> all) { return all.get(n % all.size()); }
+  private <T> T oneOf(List<T> all) {
+    return all.get(n % all.size());
+  }
 
-  private <T> T oneOf(T[] all) { return oneOf(List.of(all)); }
+  private <T> T oneOf(T[] all) {
+    return oneOf(List.of(all));
+  }
 
   private static List<Rdata> addresses(int first) {
     return List.of(address(first), address(first + 1));
   }
 
-  private static Rdata address(int last) { return RdataText.parse(RecordType.A, "192.0.2." + last); }
+  private static Rdata address(int last) {
+    return RdataText.parse(RecordType.A, "192.0.2." + last);
+  }
 
   static RecordSets contents(int ttl) {
     Variant variant = new Variant(CLIENTS, addresses(3), List.of(3, 4));
-    return RecordSets.of(new RecordSet(RecordType.A, ttl, addresses(1), List.of(1, 2), List.of(variant)));
+    return RecordSets.of(
+        new RecordSet(RecordType.A, ttl, addresses(1), List.of(1, 2), List.of(variant)));
   }
 
-  private static Pools pools(int ttl) { return new Pools(List.of(new Pools.Pool(RecordType.A, ttl, addresses(5), 1))); }
+  private static Pools pools(int ttl) {
+    return new Pools(List.of(new Pools.Pool(RecordType.A, ttl, addresses(5), 1)));
+  }
 
   Definition definition(int ttl) {
-    PooledSet pooled = new PooledSet(new RecordSet(RecordType.A, ttl, addresses(7), List.of(7, 8)), List.of(pool("main", 9)),
-        new FailurePolicy(40, oneOf(FailurePolicy.Action.values())), List.of(new PooledSet.Rule(CLIENTS, List.of(pool("near", 10)))), check());
+    PooledSet pooled =
+        new PooledSet(
+            new RecordSet(RecordType.A, ttl, addresses(7), List.of(7, 8)),
+            List.of(pool("main", 9)),
+            new FailurePolicy(40, oneOf(FailurePolicy.Action.values())),
+            List.of(new PooledSet.Rule(CLIENTS, List.of(pool("near", 10)))),
+            check());
     return new Definition(List.of(pooled), List.of(new Alias(RecordType.AAAA, 45, API)));
   }
 
   private Pool pool(String name, int weight) {
-    return new Pool(name, List.of(new Pool.Member(address(weight), weight, oneOf(Pool.Status.values()))));
+    return new Pool(
+        name, List.of(new Pool.Member(address(weight), weight, oneOf(Pool.Status.values()))));
   }
 
   private HealthCheck.Options check() {
-    Protocol protocol = oneOf(Stream.of(Protocol.values()).filter(it -> it != Protocol.DNS).toList());
+    Protocol protocol =
+        oneOf(Stream.of(Protocol.values()).filter(it -> it != Protocol.DNS).toList());
     boolean isSecure = protocol == Protocol.HTTPS || protocol == Protocol.GRPCS;
     String host = flag(0) ? "www.example" : HealthCheck.Options.HOST_OF_BACKEND;
-    return new HealthCheck.Options(protocol, 8080, host, "/health",
+    return new HealthCheck.Options(
+        protocol,
+        8080,
+        host,
+        "/health",
         new HealthCheck.Schedule(Optional.of(Duration.ofMillis(1500)).filter(_ -> flag(1)), 2, 4),
         Optional.of(new Capacity(isSecure, host, 9090, "/load", "/free")).filter(_ -> flag(2)));
   }
 
   Command.Desired desired() {
-    return new Command.Desired(WWW, contents(60), Optional.of(pools(20)), Optional.of(intent(definition(30))));
+    return new Command.Desired(
+        WWW, contents(60), Optional.of(pools(20)), Optional.of(intent(definition(30))));
   }
 
-  private Intent intent(Definition definition) { return new Intent(definition, List.of(RecordType.DS), flag(0)); }
+  private Intent intent(Definition definition) {
+    return new Intent(definition, List.of(RecordType.DS), flag(0));
+  }
 
   /// A message has either definitions or the pools that stand for them.
   EndpointStatus status(boolean withDefinitions) {
     IntFunction<Definition> definition = ttl -> withDefinitions ? definition(ttl) : Definition.NONE;
     IntFunction<Pools> pools = ttl -> withDefinitions ? Pools.NONE : pools(ttl);
     FilesVersion files = new FilesVersion(-11, 12, flag(3));
-    Provenance provenance = oneOf(List.of(Provenance.UNKNOWN, new Provenance.InDoubt(List.of()), new Provenance.Planned(files),
-        new Provenance.ByHand(files, contents(61), List.of(RecordType.A), definition.apply(31))));
-    var waiting = new EndpointStatus.Waiting(13, 14, origin(), contents(62), pools.apply(21), flag(3), intent(definition.apply(32)));
-    return new EndpointStatus(WWW, 15, 16, contents(63), provenance, Optional.of(waiting).filter(_ -> n > 0), 17, List.of(RecordType.CDS), flag(0),
-        pools.apply(22), 18, Optional.of(ZONE).filter(_ -> n > 0), flag(1), pools(23), definition.apply(33), flag(2), "shop", TIME);
+    Provenance provenance =
+        oneOf(
+            List.of(
+                Provenance.UNKNOWN,
+                new Provenance.InDoubt(List.of()),
+                new Provenance.Planned(files),
+                new Provenance.ByHand(
+                    files, contents(61), List.of(RecordType.A), definition.apply(31))));
+    var waiting =
+        new EndpointStatus.Waiting(
+            13, 14, origin(), contents(62), pools.apply(21), flag(3), intent(definition.apply(32)));
+    return new EndpointStatus(
+        WWW,
+        15,
+        16,
+        contents(63),
+        provenance,
+        Optional.of(waiting).filter(_ -> n > 0),
+        17,
+        List.of(RecordType.CDS),
+        flag(0),
+        pools.apply(22),
+        18,
+        Optional.of(ZONE).filter(_ -> n > 0),
+        flag(1),
+        pools(23),
+        definition.apply(33),
+        flag(2),
+        "shop",
+        TIME);
   }
 
   PlanOrigin origin() {
-    return new PlanOrigin(oneOf(PlanOrigin.Source.values()), "planner-1", new FilesVersion(-1, 2), flag(1), flag(2),
+    return new PlanOrigin(
+        oneOf(PlanOrigin.Source.values()),
+        "planner-1",
+        new FilesVersion(-1, 2),
+        flag(1),
+        flag(2),
         Optional.of(new SourceFiles("dns", checkout(), flag(3))).filter(_ -> n > 2));
   }
 
   private Checkout checkout() {
-    return flag(0) ? Checkout.of(7) : Checkout.of(new Commit("ab".repeat(20), TIME, "ada", "Add www"));
+    return flag(0)
+        ? Checkout.of(7)
+        : Checkout.of(new Commit("ab".repeat(20), TIME, "ada", "Add www"));
   }
 
-  Version version(long digest) { return new Version(digest, checkout(), flag(1)); }
+  Version version(long digest) {
+    return new Version(digest, checkout(), flag(1));
+  }
 
-  FilesSample files() { return new FilesSample("plans", "/srv/plans", List.of(WWW), 3); }
+  FilesSample files() {
+    return new FilesSample("plans", "/srv/plans", List.of(WWW), 3);
+  }
 
   Offer offer() {
     var move = new Offer.Move(oneOf(HeadProgress.Extent.values()), List.of(WWW), List.of(API));
-    var zone = new Offer.OfZone(ZONE, -3, flag(0), oneOf(Checkout.Ancestry.values()), flag(1), Optional.of(move).filter(_ -> flag(3)));
+    var zone =
+        new Offer.OfZone(
+            ZONE,
+            -3,
+            flag(0),
+            oneOf(Checkout.Ancestry.values()),
+            flag(1),
+            Optional.of(move).filter(_ -> flag(3)));
     return new Offer("dns", "planner-1", 4, checkout(), List.of("cd".repeat(8)), List.of(zone));
   }
 
   HeadStatus head() {
     var copy = new Head.Copy("planner-1", version(-5), oneOf(Standing.values()), flag(0), TIME);
-    return new HeadStatus(ZONE, version(-6), 1, 2, 3, 4, oneOf(HeadProgress.Extent.values()), 5, flag(2), Optional.of(copy).filter(_ -> n < COUNT - 1), flag(3));
+    return new HeadStatus(
+        ZONE,
+        version(-6),
+        1,
+        2,
+        3,
+        4,
+        oneOf(HeadProgress.Extent.values()),
+        5,
+        flag(2),
+        Optional.of(copy).filter(_ -> n < COUNT - 1),
+        flag(3));
   }
 
   Command.ReportPlanner report() {
     Drift drift = new Drift(oneOf(Drift.Cause.values()), "detail");
-    return new Command.ReportPlanner("planner-1", new PlannerStatus.Summary("trouble", 1, 2, flag(0)), flag(1), List.of(new Command.ReportedZone(ZONE, "problem")),
-        List.of(DomainName.of("test.")), List.of(new Command.ReportedDrift(WWW, drift)), List.of(API));
+    return new Command.ReportPlanner(
+        "planner-1",
+        new PlannerStatus.Summary("trouble", 1, 2, flag(0)),
+        flag(1),
+        List.of(new Command.ReportedZone(ZONE, "problem")),
+        List.of(DomainName.of("test.")),
+        List.of(new Command.ReportedDrift(WWW, drift)),
+        List.of(API));
   }
 
   GuardSettings guards() {
-    return flag(0) ? GuardSettings.NONE : new GuardSettings(OptionalInt.of(2), OptionalInt.of(30), Optional.of(new VelocityLimit(40, Duration.ofMillis(90_500))),
-        OptionalInt.of(50), Optional.of(new TtlRange(5, 600)), Optional.of(flag(1)), Optional.of(CLIENTS.subnets()), Optional.of(Duration.ofHours(1)));
+    return flag(0)
+        ? GuardSettings.NONE
+        : new GuardSettings(
+            OptionalInt.of(2),
+            OptionalInt.of(30),
+            Optional.of(new VelocityLimit(40, Duration.ofMillis(90_500))),
+            OptionalInt.of(50),
+            Optional.of(new TtlRange(5, 600)),
+            Optional.of(flag(1)),
+            Optional.of(CLIENTS.subnets()),
+            Optional.of(Duration.ofHours(1)));
   }
 
-  Soa soa() { return new Soa(1, WWW, API, 2, 3, 4, 5); }
+  Soa soa() {
+    return new Soa(1, WWW, API, 2, 3, 4, 5);
+  }
 }

@@ -9,15 +9,17 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Finds the fields of messages, the components of records and the constants of their enums that
-/// no sample uses. A round trip proves nothing about those, because a mapping that forgets a field
+/// Finds the fields of messages, the components of records and the constants of their enums that no
+/// sample uses. A round trip proves nothing about those, because a mapping that forgets a field
 /// still returns its default.
 final class UnusedFields {
 
   private final Set<String> all = new TreeSet<>();
   private final Set<String> used = new TreeSet<>();
 
-  List<String> names() { return all.stream().filter(name -> !used.contains(name)).toList(); }
+  List<String> names() {
+    return all.stream().filter(name -> !used.contains(name)).toList();
+  }
 
   /// Walks through a sample, and returns whether it differs from the default of its type.
   boolean visit(Object sample) {
@@ -43,7 +45,9 @@ final class UnusedFields {
   private boolean visitFields(Message message) {
     var set = message.getAllFields();
     set.values().forEach(this::visit);
-    for (var field : message.getDescriptorForType().getFields()) { note(field.getFullName(), set.containsKey(field)); }
+    for (var field : message.getDescriptorForType().getFields()) {
+      note(field.getFullName(), set.containsKey(field));
+    }
     return true;
   }
 
@@ -53,7 +57,9 @@ final class UnusedFields {
       String name = record.getClass().getName() + "." + component.getName();
       try {
         isUsed |= note(name, visit(component.getAccessor().invoke(record)));
-      } catch (ReflectiveOperationException failure) { throw new AssertionError("cannot read " + name, failure); }
+      } catch (ReflectiveOperationException failure) {
+        throw new AssertionError("cannot read " + name, failure);
+      }
     }
     return isUsed;
   }
@@ -67,7 +73,9 @@ final class UnusedFields {
 
   private boolean note(String name, boolean isUsed) {
     all.add(name);
-    if (isUsed) { used.add(name); }
+    if (isUsed) {
+      used.add(name);
+    }
     return isUsed;
   }
 }

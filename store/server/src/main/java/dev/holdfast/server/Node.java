@@ -72,7 +72,7 @@ import dev.holdfast.server.tracing.Tracing;
 import dev.holdfast.server.transfer.CatchUp;
 import dev.holdfast.server.transfer.Secondaries;
 import dev.holdfast.server.transfer.TransferRules;
-import dev.holdfast.server.translation.Refusals;
+import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.server.update.DnsUpdates;
 import dev.holdfast.server.update.LeaderCalls;
 import dev.holdfast.server.update.UpdateQueue;

@@ -13,7 +13,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.drift.PlanObstacles;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.RestoredBackends;
-import dev.holdfast.server.translation.PlanRequests;
+import dev.holdfast.server.translation.plan.PlanRequests;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;

@@ -167,7 +167,10 @@ class DrainTest {
 
     DrainInForce expiring =
         admin
-            .drain(request().toBuilder().setValidFor(TimeMessages.message(Duration.ofMinutes(10))).build())
+            .drain(
+                request().toBuilder()
+                    .setValidFor(TimeMessages.message(Duration.ofMinutes(10)))
+                    .build())
             .getDrain();
     readUntil(watch, List.of(lasting, expiring.getId()));
     // The command wakes the watch shortly before the expiry, which it must then notice by itself.

@@ -12,7 +12,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.translation.PlanRequests;
+import dev.holdfast.server.translation.plan.PlanRequests;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.ImportZoneResponse;
 import dev.holdfast.v1.PlannedEndpoint;

@@ -198,7 +198,8 @@ final class GatePoller implements AutoCloseable {
     RollOut rollOut = zone.getRollout();
     GateVerdict verdict = answer.getVerdict();
     Report report = new Report(rollOut.getId(), rollOut.getStage(), zone.getPolicy(), verdict);
-    boolean isDue = !TimeMessages.instant(zone.getReadAt()).isBefore(TimeMessages.instant(rollOut.getDueAt()));
+    boolean isDue =
+        !TimeMessages.instant(zone.getReadAt()).isBefore(TimeMessages.instant(rollOut.getDueAt()));
     boolean decides =
         verdict == GateVerdict.GATE_VERDICT_FAILED
             || verdict == GateVerdict.GATE_VERDICT_PASSED && isDue;
@@ -256,7 +257,6 @@ final class GatePoller implements AutoCloseable {
       log.warn("{} stays in stage {}. The gate is unclear: {}", name, stage, answer.getText());
     }
   }
-
 
   @Override
   public synchronized void close() {

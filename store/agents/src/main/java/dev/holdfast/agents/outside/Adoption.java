@@ -69,9 +69,10 @@ public final class Adoption {
   }
 
   private static List<dev.holdfast.v1.RecordSet> messages(String owner, RecordSets contents) {
-    return contents.asList().stream().map(set -> RecordSetMessages.message(owner, set).toBuilder().clearWeights().build()).toList();
+    return contents.asList().stream()
+        .map(set -> RecordSetMessages.message(owner, set).toBuilder().clearWeights().build())
+        .toList();
   }
-
 
   /// Marks the zone as Holdfast's and writes all that the store has in it. Names that only the
   /// target has stay as they are.

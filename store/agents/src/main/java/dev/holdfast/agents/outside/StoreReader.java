@@ -178,6 +178,6 @@ final class StoreReader {
   /// Outside targets get only the catch-all, and one target of a CNAME.
   private static RecordSet recordSet(dev.holdfast.v1.RecordSet set) {
     RecordSet catchAll = RecordSetMessages.recordSet(Field.FROM_NODE, set).variant(0);
-return catchAll.type().isAddress() ? catchAll : catchAll.flattened();
+    return catchAll.type().isAddress() ? catchAll : catchAll.flattened();
   }
 }

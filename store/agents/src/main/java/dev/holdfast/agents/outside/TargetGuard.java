@@ -265,10 +265,14 @@ final class TargetGuard {
 
     private static GuardSettings settings(GuardsSet set) {
       GuardSettings all = GuardSettingsMessages.settings(Field.FROM_NODE, set.getSettings());
-return new GuardSettings(all.minAddresses(), all.maxRemovalPercent(), all.velocity(), all.maxEndpointsChangedPercent(), Optional.empty(),
+      return new GuardSettings(
+          all.minAddresses(),
+          all.maxRemovalPercent(),
+          all.velocity(),
+          all.maxEndpointsChangedPercent(),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty());
     }
-
   }
 }

@@ -171,7 +171,6 @@ final class TargetReports {
         .build();
   }
 
-
   private void load() {
     if (loaded) {
       return;

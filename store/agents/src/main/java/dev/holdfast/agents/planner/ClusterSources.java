@@ -66,10 +66,7 @@ public record ClusterSources(HoldfastClient client) implements SourceStore {
         Optional.of(new Membership(first.getSource(), first.getCertain()))
             .filter(it -> !it.source().isEmpty()),
         first.getHeader().getRevision(),
-        pages.stream()
-            .flatMap(it -> it.getHeadsList().stream())
-            .map(HeadMessages::head)
-            .toList(),
+        pages.stream().flatMap(it -> it.getHeadsList().stream()).map(HeadMessages::head).toList(),
         first.getHeadCount(),
         first.getZonesOfEarlierPlannersList().stream()
             .map(DomainName::of)
@@ -78,8 +75,7 @@ public record ClusterSources(HoldfastClient client) implements SourceStore {
 
   @Override
   public List<Standing> judge(Offer offer) {
-    var request =
-        JudgeVersionsRequest.newBuilder().setOffer(HeadMessages.message(offer)).build();
+    var request = JudgeVersionsRequest.newBuilder().setOffer(HeadMessages.message(offer)).build();
     return ClusterStore.accepted(() -> client.sources().judge(request)).getStandingsList().stream()
         .map(HeadMessages::standing)
         .toList();
@@ -87,8 +83,7 @@ public record ClusterSources(HoldfastClient client) implements SourceStore {
 
   @Override
   public long offer(Offer offer) {
-    var request =
-        OfferVersionsRequest.newBuilder().setOffer(HeadMessages.message(offer)).build();
+    var request = OfferVersionsRequest.newBuilder().setOffer(HeadMessages.message(offer)).build();
     OfferVersionsResponse response = ClusterStore.accepted(() -> client.sources().offer(request));
     return response.getRefusedCount() > 0 ? 0 : response.getHeader().getRevision();
   }

@@ -150,15 +150,11 @@ public final class ClusterStore implements PlannerStore {
     }
   }
 
-
-
-
-
-
   @Override
   public Opened open(PlanOrigin origin, String reason) {
-    OpenPlanRequest.Builder request = PlannerMessages.request(origin).setHeader(RequestHeader.newBuilder().setReason(reason));
-OpenPlanResponse opened = accepted(() -> client.plans().open(request.build()));
+    OpenPlanRequest.Builder request =
+        PlannerMessages.request(origin).setHeader(RequestHeader.newBuilder().setReason(reason));
+    OpenPlanResponse opened = accepted(() -> client.plans().open(request.build()));
     return new Opened(opened.getGeneration(), opened.getHeader().getRevision());
   }
 
@@ -216,8 +212,7 @@ OpenPlanResponse opened = accepted(() -> client.plans().open(request.build()));
       try {
         return client
             .plans()
-            .seal(
-                reason, client.plans().stage(generation, messages), HeadMessages.message(offer))
+            .seal(reason, client.plans().stage(generation, messages), HeadMessages.message(offer))
             .getHeader()
             .getRevision();
       } catch (RefusedException refusal) {
@@ -310,7 +305,6 @@ OpenPlanResponse opened = accepted(() -> client.plans().open(request.build()));
       throw refusal;
     }
   }
-
 
   @Override
   public void close() {

@@ -94,8 +94,7 @@ public record FoundSource(Optional<Membership> membership, List<PreviewedFiles> 
     for (Commit own : commits) {
       parts.add(PreviewedFiles.newBuilder());
       for (GitCommit message : found.getHeadCommitsList()) {
-        Commit head =
-            VersionMessages.commit(Field.FROM_NODE, message);
+        Commit head = VersionMessages.commit(Field.FROM_NODE, message);
         if (!head.equals(own)) {
           parts
               .getLast()

@@ -47,7 +47,6 @@ import picocli.CommandLine.Parameters;
     })
 public final class RunPlanner extends ClusterCommand {
 
-
   @Parameters(
       paramLabel = "FOLDER",
       description = "The folder of plan files, or a configuration file of octoDNS.")
@@ -140,7 +139,9 @@ public final class RunPlanner extends ClusterCommand {
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
     if (checkInterval.compareTo(DefinitionLimits.SHORTEST_INTERVAL) < 0) {
-      throw CommandException.usage("--check-every must be at least %dms".formatted(DefinitionLimits.SHORTEST_INTERVAL.toMillis()));
+      throw CommandException.usage(
+          "--check-every must be at least %dms"
+              .formatted(DefinitionLimits.SHORTEST_INTERVAL.toMillis()));
     }
     List<Network> networks = networks();
     HealthChecks checks =

@@ -4,7 +4,7 @@ import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.mapping.DefinitionMessages;
-import dev.holdfast.server.translation.DefinitionText;
+import dev.holdfast.server.translation.health.DefinitionText;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.DownBackend;
 import dev.holdfast.v1.JournalChange;

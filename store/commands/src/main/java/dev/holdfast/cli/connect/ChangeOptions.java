@@ -47,7 +47,8 @@ public final class ChangeOptions {
     DatedId.madeAt(requestId)
         .filter(made -> made.isBefore(now))
         .map(made -> Duration.between(made, now))
-        .map(TimeMessages::message).ifPresent(header::setTriedFor);
+        .map(TimeMessages::message)
+        .ifPresent(header::setTriedFor);
     return header.build();
   }
 }

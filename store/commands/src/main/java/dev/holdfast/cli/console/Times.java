@@ -21,5 +21,4 @@ public final class Times {
   public static String print(Duration time) {
     return Durations.print(TimeMessages.duration(time));
   }
-
 }

@@ -8,7 +8,7 @@ import dev.holdfast.cli.drain.DrainWait;
 import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.UnreachableException;
-import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.v1.CheckCommitRequest;
 import dev.holdfast.v1.CheckCommitResponse;
 import dev.holdfast.v1.HeadState;

@@ -7,7 +7,7 @@ import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.server.translation.Advice;
-import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.v1.DriftCount;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.DriftSummary;

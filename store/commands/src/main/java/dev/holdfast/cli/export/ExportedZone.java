@@ -64,5 +64,4 @@ public final class ExportedZone {
   public static RecordSets contents(LiveEndpoint endpoint) {
     return RecordSetMessages.contents(endpoint.getRecordSetsList());
   }
-
 }

@@ -17,7 +17,7 @@ import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.translation.BackendVerdicts;
+import dev.holdfast.server.translation.health.BackendVerdicts;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.ListBackendsRequest;

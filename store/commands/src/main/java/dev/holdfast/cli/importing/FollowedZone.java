@@ -211,8 +211,7 @@ public record FollowedZone(HoldfastClient client, DomainName name) {
                 .setHeader(ChangeOptions.header("deleted at " + found.file(), ""))
                 .addRules(NEVER_EMPTY)
                 .addAllEndpoints(names)
-                .setExpiresIn(
-                    TimeMessages.message(OVERRIDE))
+                .setExpiresIn(TimeMessages.message(OVERRIDE))
                 .build())
         .getOverride()
         .getId();

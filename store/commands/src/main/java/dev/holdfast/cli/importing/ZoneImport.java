@@ -208,5 +208,4 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
         deleted.stream()
             .map(name -> PlannedEndpoint.newBuilder().setName(name.toString()).build()));
   }
-
 }

@@ -8,7 +8,7 @@ import dev.holdfast.cli.plan.ReviewComment.Kind;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.mapping.DefinitionMessages;
-import dev.holdfast.server.translation.DefinitionText;
+import dev.holdfast.server.translation.health.DefinitionText;
 import dev.holdfast.v1.Definition;
 import dev.holdfast.v1.DiffPlanResponseOrBuilder;
 import dev.holdfast.v1.EndpointDiff;

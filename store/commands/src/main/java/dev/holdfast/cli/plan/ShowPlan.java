@@ -10,7 +10,7 @@ import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.mapping.DefinitionMessages;
-import dev.holdfast.server.translation.DefinitionText;
+import dev.holdfast.server.translation.health.DefinitionText;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GetPlanResponse;
 import dev.holdfast.v1.GetPlanResponseOrBuilder;

@@ -8,7 +8,7 @@ import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.contract.JournalOrder;
 import dev.holdfast.mapping.DefinitionMessages;
-import dev.holdfast.server.translation.DefinitionText;
+import dev.holdfast.server.translation.health.DefinitionText;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.ChangeCause;
 import dev.holdfast.v1.GetHistoryResponse;

@@ -5,7 +5,7 @@ import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.VersionMessages;
-import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.v1.PlanFiles;
 import dev.holdfast.v1.PlannerCopy;
 import dev.holdfast.v1.SourceHead;

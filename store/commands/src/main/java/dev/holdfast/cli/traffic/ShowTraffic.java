@@ -136,8 +136,7 @@ public final class ShowTraffic extends ClusterCommand {
             node.getQueries(),
             rate(node.getPerSecond()),
             node.getNodeId(),
-            Durations.print(
-                TimeMessages.duration(node.getCovered())));
+            Durations.print(TimeMessages.duration(node.getCovered())));
       } else {
         nodes.row("-", "-", node.getNodeId(), "missing");
       }

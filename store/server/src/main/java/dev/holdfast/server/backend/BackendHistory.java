@@ -3,7 +3,7 @@ package dev.holdfast.server.backend;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.Verdicts;
 import dev.holdfast.replica.Replica;
-import dev.holdfast.server.translation.BackendVerdicts;
+import dev.holdfast.server.translation.health.BackendVerdicts;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;

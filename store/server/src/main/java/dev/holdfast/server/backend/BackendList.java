@@ -9,7 +9,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.read.ReadState;
-import dev.holdfast.server.translation.BackendVerdicts;
+import dev.holdfast.server.translation.health.BackendVerdicts;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Wanted;

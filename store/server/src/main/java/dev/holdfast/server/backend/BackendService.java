@@ -16,7 +16,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.BackendMessages;
+import dev.holdfast.server.translation.health.BackendMessages;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendChange;
 import dev.holdfast.v1.BackendServiceGrpc;

@@ -8,7 +8,7 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.verdicts.VoterRoles;
-import dev.holdfast.server.translation.BackendVerdicts;
+import dev.holdfast.server.translation.health.BackendVerdicts;
 import dev.holdfast.v1.AgreedBackend;
 import dev.holdfast.v1.AgreedHealth;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.server.call.CallLogContext;
-import dev.holdfast.server.translation.RefusalText;
+import dev.holdfast.server.translation.refusal.RefusalText;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -10,7 +10,7 @@ import dev.holdfast.protocol.state.RequestTable;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.Identity;
-import dev.holdfast.server.translation.Disclosure;
+import dev.holdfast.server.translation.refusal.Disclosure;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -26,7 +26,7 @@ import dev.holdfast.server.expiry.ExpiryMonitor;
 import dev.holdfast.server.journal.Journal;
 import dev.holdfast.server.privatezone.PrivateZoneMonitor;
 import dev.holdfast.server.read.Reads;
-import dev.holdfast.server.translation.FreezeMessages;
+import dev.holdfast.server.translation.control.FreezeMessages;
 import dev.holdfast.server.update.UpdateReports;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.ConfirmRequest;

@@ -16,7 +16,7 @@ import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.call.WaitLimit;
 import dev.holdfast.server.read.Lookups;
-import dev.holdfast.server.translation.TrafficMessages;
+import dev.holdfast.server.translation.cluster.TrafficMessages;
 import dev.holdfast.v1.ReadTrafficRequest;
 import dev.holdfast.v1.ReadTrafficResponse;
 import dev.holdfast.v1.TrafficServiceGrpc;

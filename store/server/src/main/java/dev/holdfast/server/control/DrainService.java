@@ -26,7 +26,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.DrainMessages;
+import dev.holdfast.server.translation.control.DrainMessages;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.DrainRequest;

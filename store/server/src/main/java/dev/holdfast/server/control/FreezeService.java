@@ -14,7 +14,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.FreezeMessages;
+import dev.holdfast.server.translation.control.FreezeMessages;
 import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.FreezeResponse;

@@ -18,7 +18,7 @@ import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.refresh.RestoredBackends;
-import dev.holdfast.server.translation.RollOutMessages;
+import dev.holdfast.server.translation.control.RollOutMessages;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AbortRollOutResponse;
 import dev.holdfast.v1.ApproveStageRequest;

@@ -6,7 +6,7 @@ import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.drift.HeadSurvey.Place;
-import dev.holdfast.server.translation.SourceRequests;
+import dev.holdfast.server.translation.plan.SourceRequests;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.Source;

@@ -2,7 +2,7 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Standing;
@@ -115,10 +115,7 @@ final class SourceDrift {
         plan.map(Plan.Sealed::generation).orElse(0L),
         "%s%s; source %s is at %s"
             .formatted(
-                DriftMessages.text(why),
-                example,
-                stored.source(),
-                stored.head().version().text()));
+                DriftMessages.text(why), example, stored.source(), stored.head().version().text()));
   }
 
   /// The head has only the revisions of its last plan and its last doubt. If the audit log no

@@ -10,7 +10,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rollout.RollOut;
-import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;

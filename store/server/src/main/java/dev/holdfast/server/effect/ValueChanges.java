@@ -6,7 +6,7 @@ import dev.holdfast.drift.Drift;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.translation.DefinitionText;
+import dev.holdfast.server.translation.health.DefinitionText;
 import dev.holdfast.v1.NameEffect;
 import dev.holdfast.v1.RecordSetEffect;
 import dev.holdfast.wanted.Definition;

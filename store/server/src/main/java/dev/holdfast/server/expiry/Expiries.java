@@ -227,7 +227,9 @@ public final class Expiries {
 
   private void add(Expiry.Builder entry, Optional<Instant> warnsAt) {
     warnsAt.ifPresent(at ->
-        entry.setWarnsAt(TimeMessages.message(at)).setNeedsAttention(!now(entry.getKind()).isBefore(at)));
+        entry
+            .setWarnsAt(TimeMessages.message(at))
+            .setNeedsAttention(!now(entry.getKind()).isBefore(at)));
     all.add(entry.build());
   }
 }

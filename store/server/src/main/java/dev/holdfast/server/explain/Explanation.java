@@ -130,7 +130,8 @@ public final class Explanation {
       if (hop.leg() == Route.Leg.RESPONSE) {
         hop.visit()
             .answered()
-            .forEach(it -> response.addAnswer(RecordSetMessages.message(it.owner().toString(), it.set())));
+            .forEach(it ->
+                response.addAnswer(RecordSetMessages.message(it.owner().toString(), it.set())));
       }
     }
     route

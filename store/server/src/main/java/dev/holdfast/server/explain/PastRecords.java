@@ -70,10 +70,10 @@ final class PastRecords {
     }
 
     static Held of(NameContents message) {
-      
+
       return new Held(
-          RecordSetMessages.contents( message.getRecordSetsList()),
-          DefinitionMessages.definition( message.getDefinition()));
+          RecordSetMessages.contents(message.getRecordSetsList()),
+          DefinitionMessages.definition(message.getDefinition()));
     }
   }
 
@@ -263,7 +263,9 @@ final class PastRecords {
   }
 
   private ReadJournalRequest.Builder earlier() {
-    return ReadJournalRequest.newBuilder().setUntil(TimeMessages.message(time)).setNewestFirst(true);
+    return ReadJournalRequest.newBuilder()
+        .setUntil(TimeMessages.message(time))
+        .setNewestFirst(true);
   }
 
   private static Optional<ReadJournalRequest.Builder> named(

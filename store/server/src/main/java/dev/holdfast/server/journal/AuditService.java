@@ -14,7 +14,7 @@ import dev.holdfast.server.call.WaitLimit;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.AuditRequests;
+import dev.holdfast.server.translation.cluster.AuditRequests;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.AuditServiceGrpc;

@@ -2,7 +2,7 @@ package dev.holdfast.server.journal;
 
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.AuditLog;
-import dev.holdfast.server.translation.AuditRequests;
+import dev.holdfast.server.translation.cluster.AuditRequests;
 import dev.holdfast.v1.StreamAuditRequest;
 import java.time.Instant;
 

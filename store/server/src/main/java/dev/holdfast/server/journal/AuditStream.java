@@ -5,7 +5,7 @@ import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.server.call.ResponseStream;
-import dev.holdfast.server.translation.AuditMessages;
+import dev.holdfast.server.translation.cluster.AuditMessages;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.v1.StreamAuditResponse;
 import io.grpc.StatusRuntimeException;

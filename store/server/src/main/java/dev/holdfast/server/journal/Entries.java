@@ -21,7 +21,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.Replica;
-import dev.holdfast.server.translation.AuditMessages;
+import dev.holdfast.server.translation.cluster.AuditMessages;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.DownBackend;

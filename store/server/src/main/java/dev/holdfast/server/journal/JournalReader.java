@@ -6,7 +6,7 @@ import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.journal.Block.Position;
-import dev.holdfast.server.translation.AuditMessages;
+import dev.holdfast.server.translation.cluster.AuditMessages;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.JournalGap;
 import dev.holdfast.v1.ReadJournalRequest;

@@ -7,7 +7,7 @@ import dev.holdfast.backend.Voter;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.verdicts.VoterRoles;
 import dev.holdfast.replica.Replica;
-import dev.holdfast.server.translation.BackendVerdicts;
+import dev.holdfast.server.translation.health.BackendVerdicts;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;

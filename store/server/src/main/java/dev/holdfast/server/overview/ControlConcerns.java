@@ -20,7 +20,7 @@ import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.drift.NameRanges;
 import dev.holdfast.server.translation.Advice;
-import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.ApproveStageRequest;
 import dev.holdfast.v1.Concern;

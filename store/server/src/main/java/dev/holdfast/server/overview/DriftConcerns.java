@@ -10,7 +10,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.translation.Advice;
-import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.v1.Concern;
 import dev.holdfast.v1.ConcernKind;
 import dev.holdfast.v1.DriftCause;

@@ -13,7 +13,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.translation.Advice;
-import dev.holdfast.server.translation.ConditionMessages;
+import dev.holdfast.server.translation.health.ConditionMessages;
 import dev.holdfast.v1.Concern;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.Severity;

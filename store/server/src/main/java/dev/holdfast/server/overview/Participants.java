@@ -16,7 +16,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.drift.HeadSurvey;
 import dev.holdfast.server.translation.Advice;
-import dev.holdfast.server.translation.TargetMessages;
+import dev.holdfast.server.translation.plan.TargetMessages;
 import dev.holdfast.v1.Alarm;
 import dev.holdfast.v1.Claim;
 import dev.holdfast.v1.Concern;

@@ -7,7 +7,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.translation.Refusals;
+import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.v1.Verdict;
 import java.util.List;
 import java.util.Map;

@@ -16,9 +16,9 @@ import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.change.WildcardWarnings;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.read.ReadState;
-import dev.holdfast.server.translation.Disclosure;
-import dev.holdfast.server.translation.DriftMessages;
-import dev.holdfast.server.translation.Refusals;
+import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.server.translation.refusal.Disclosure;
+import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Verdict;
@@ -73,7 +73,8 @@ record PlanDiff(
         EndpointDiff.newBuilder()
             .setName(owner.toString())
             .setPlanned(
-                EndpointMessages.plannedWithNames(owner, shown, Intent.of(change.after().definition())))
+                EndpointMessages.plannedWithNames(
+                    owner, shown, Intent.of(change.after().definition())))
             .setOutcome(outcome(verdict))
             .setRejected(rejected(owner))
             .setChangesContent(change.changesRecords())

@@ -3,7 +3,7 @@ package dev.holdfast.server.plan;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.read.WatchStarter;
-import dev.holdfast.server.translation.PlanMessages;
+import dev.holdfast.server.translation.plan.PlanMessages;
 import dev.holdfast.server.watch.Change;
 import dev.holdfast.server.watch.WatchTarget;
 import dev.holdfast.v1.PlanEvent;

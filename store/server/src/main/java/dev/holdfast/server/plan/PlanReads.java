@@ -18,7 +18,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.PlanMessages;
+import dev.holdfast.server.translation.plan.PlanMessages;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GetPlanResponse;
@@ -127,7 +127,8 @@ final class PlanReads {
     DomainName owner = endpoint.getKey();
     return onlyName
         ? EndpointMessages.planned(owner, RecordSets.NONE)
-        : EndpointMessages.plannedWithNames(owner, endpoint.getValue(), contents(plan).intent(owner));
+        : EndpointMessages.plannedWithNames(
+            owner, endpoint.getValue(), contents(plan).intent(owner));
   }
 
   private static PlanContents contents(Plan plan) {

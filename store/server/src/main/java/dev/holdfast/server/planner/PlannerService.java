@@ -23,7 +23,7 @@ import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.refresh.Refresher;
-import dev.holdfast.server.translation.BackendMessages;
+import dev.holdfast.server.translation.health.BackendMessages;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.FollowDefinitionsRequest;
 import dev.holdfast.v1.FollowDefinitionsResponse;

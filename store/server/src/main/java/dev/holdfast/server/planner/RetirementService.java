@@ -16,7 +16,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.RetirementMessages;
+import dev.holdfast.server.translation.plan.RetirementMessages;
 import dev.holdfast.v1.ListLiveNamesRequest;
 import dev.holdfast.v1.ListLiveNamesResponse;
 import dev.holdfast.v1.ListRetirementsRequest;

@@ -27,7 +27,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.SourceRequests;
+import dev.holdfast.server.translation.plan.SourceRequests;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;
@@ -153,7 +153,9 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
                 VersionMessages.sourceName(Field.of("source"), request.getSource()),
                 revision)
             : PlannerHeads.read(
-                moment.state(), PlannerMessages.optionalKey(request.getPlanner(), caller), revision);
+                moment.state(),
+                PlannerMessages.optionalKey(request.getPlanner(), caller),
+                revision);
     var filled =
         page.fill(
             heads.changed().stream()

@@ -14,7 +14,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.ConditionMessages;
+import dev.holdfast.server.translation.health.ConditionMessages;
 import dev.holdfast.v1.ConditionServiceGrpc;
 import dev.holdfast.v1.ListConditionsRequest;
 import dev.holdfast.v1.ListConditionsResponse;

@@ -22,7 +22,7 @@ import dev.holdfast.replica.Replica;
 import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.transfer.Secondaries;
-import dev.holdfast.server.translation.UnsignedServers;
+import dev.holdfast.server.translation.zone.UnsignedServers;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeySteps;
 import dev.holdfast.signing.ParentView;

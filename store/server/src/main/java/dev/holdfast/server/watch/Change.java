@@ -11,7 +11,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.rollout.RollOut;
-import dev.holdfast.server.translation.PlanMessages;
+import dev.holdfast.server.translation.plan.PlanMessages;
 import dev.holdfast.v1.PlanEvent;
 import dev.holdfast.zone.Zone;
 import java.util.AbstractList;

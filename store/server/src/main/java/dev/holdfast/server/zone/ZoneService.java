@@ -22,7 +22,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
-import dev.holdfast.server.translation.ZoneMessages;
+import dev.holdfast.server.translation.zone.ZoneMessages;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.CreateZoneResponse;
 import dev.holdfast.v1.DeleteZoneRequest;
@@ -303,5 +303,4 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
     }
     return SoaMessages.soa(field, message);
   }
-
 }

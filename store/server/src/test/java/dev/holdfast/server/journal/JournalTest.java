@@ -25,7 +25,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.RollOutPolicy;
-import dev.holdfast.server.translation.AuditMessages;
+import dev.holdfast.server.translation.cluster.AuditMessages;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.JournalChange;

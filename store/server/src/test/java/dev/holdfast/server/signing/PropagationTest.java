@@ -10,7 +10,7 @@ import dev.holdfast.outside.Targets;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
 import dev.holdfast.server.call.MemberReports;
-import dev.holdfast.server.translation.UnsignedServers;
+import dev.holdfast.server.translation.zone.UnsignedServers;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeyRole;
 import dev.holdfast.signing.Signing;

@@ -18,7 +18,6 @@ record HoldfastOptions(Fields fields) {
 
   static final String KEY = "holdfast";
 
-
   private static final String PROTOCOL = "protocol";
   private static final String SERVICE = "service";
   private static final String INTERVAL = "interval";
@@ -90,7 +89,8 @@ record HoldfastOptions(Fields fields) {
 
   Schedule schedule() {
     return new Schedule(
-        fields.duration(INTERVAL, DefinitionLimits.SHORTEST_INTERVAL, DefinitionLimits.LONGEST_INTERVAL),
+        fields.duration(
+            INTERVAL, DefinitionLimits.SHORTEST_INTERVAL, DefinitionLimits.LONGEST_INTERVAL),
         fields.number(RISE, 1, DefinitionLimits.MOST_RESULTS).orElse(Schedule.RISE),
         fields.number(FALL, 1, DefinitionLimits.MOST_RESULTS).orElse(Schedule.FALL));
   }

@@ -1,0 +1,147 @@
+package dev.holdfast.server.translation.refusal;
+
+import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.Limits;
+import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal.GuardBroken;
+import dev.holdfast.protocol.state.Refusal.NoEarlierContents;
+import dev.holdfast.protocol.state.Refusal.RequestForgotten;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.v1.Refusal;
+import dev.holdfast.v1.ResponseHeader;
+import io.grpc.StatusRuntimeException;
+import java.util.List;
+import java.util.Optional;
+
+/// Refusals as messages and as the failure of a call.
+public final class Refusals {
+
+  private Refusals() {}
+
+  /// @param command the refused command
+  /// @param after the state after the refusal, or a later one
+  /// @param header the revision and log position of the decision
+  public static Failure failure(
+      Outcome.Refused refused, Command command, State after, ResponseHeader header) {
+    List<Refusal> messages =
+        refused.refusals().stream()
+            .limit(Limits.NAMES_PER_CALL)
+            .map(refusal -> message(Permissions.disclosed(refusal, command), command, after))
+            .toList();
+    int count = refused.refusals().size();
+    if (refused.refusals().getFirst() instanceof RequestForgotten request) {
+      return forgotten(request.requestId(), "long ago");
+    }
+    if (refused.refusals().getFirst().rule().equals(Rule.NOT_PERMITTED)) {
+      return new Failure.NotPermitted(messages, Optional.of(header));
+    }
+    return Throttling.isThrottled(refused.refusals())
+        ? new Failure.Throttled(
+            messages,
+            count,
+            Optional.of(header),
+            Throttling.retryAfter(refused.refusals(), command, after))
+        : new Failure.Refused(messages, count, Optional.of(header));
+  }
+
+  /// A request is not carried out, because it may have been the first time.
+  ///
+  /// @param sent when it first was, in words
+  public static Failure.OutcomeForgotten forgotten(String id, String sent) {
+    return new Failure.OutcomeForgotten(
+        id,
+        ("Request %s was first sent %s, and the store no longer knows whether it was carried out"
+                + " then; this time it was not. Look at what is live before you make the change again,"
+                + " under a new request id")
+            .formatted(id, sent));
+  }
+
+  /// The failure of a call that is refused before it enters the log.
+  public static StatusRuntimeException denied(dev.holdfast.protocol.state.Refusal refusal) {
+    return new Failure.NotPermitted(List.of(message(refusal)), Optional.empty()).toException();
+  }
+
+  public static Refusal message(
+      dev.holdfast.protocol.state.Refusal refusal, Command command, State after) {
+    Refusal message = message(refusal);
+    Refusal.Builder detailed =
+        message.toBuilder()
+            .setMessage(
+                message.getMessage() + left(command, after) + nextSteps(refusal, command, after));
+    if (refusal.rule().equals(Rule.STALE_GENERATION)) {
+      detailed
+          .setOfferedGeneration(command.enactedPlan())
+          .setLiveGeneration(live(after, endpoint(refusal)));
+    }
+    return detailed.build();
+  }
+
+  /// A refusal in a preview, as the caller of the current call may read it.
+  public static Refusal previewed(
+      dev.holdfast.protocol.state.Refusal refusal, Command command, State state) {
+    return message(Disclosure.of(refusal, state, CallerInterceptor.name()), command, state);
+  }
+
+  /// A refusal whose command is not known.
+  public static Refusal message(dev.holdfast.protocol.state.Refusal refusal) {
+    var text = refusal.text();
+    return Refusal.newBuilder()
+        .setRule(text.rule())
+        .setSubject(text.subject())
+        .setLimit(text.limit())
+        .setFigure(text.figure())
+        .setMessage(RefusalText.of(refusal))
+        .setCause(RefusalFields.cause(refusal))
+        .putAllFields(RefusalFields.of(refusal))
+        .build();
+  }
+
+  /// What a refused chunk left staged. The message has it because a stream of chunks has no
+  /// response for each chunk.
+  private static String left(Command command, State after) {
+    return command instanceof Command.StageRecordSets stage
+            && after.plans().find(stage.generation()).orElse(null) instanceof Plan.Open open
+        ? ". Plan %d holds %d chunks".formatted(open.generation(), open.chunks())
+        : "";
+  }
+
+  /// The next steps that depend on the command.
+  private static String nextSteps(
+      dev.holdfast.protocol.state.Refusal refusal, Command command, State after) {
+    if (command instanceof Command.EnactPlan enact && refusal instanceof GuardBroken broken) {
+      if (broken.rule().equals(NeverEmpty.RULE)
+          && after.zones().at(broken.name()).definition().failsClosed()) {
+        return ". The name has the policy fail-closed, so enact the plan yourself: run 'holdfast override grant --rule never-empty --at %s --for 1h --reason TEXT', and then 'holdfast plan enact %d --override ID'"
+            .formatted(broken.name(), enact.generation());
+      }
+      return (". Enactors use an override from 'holdfast override grant --rule %s --at %s --for 1h"
+              + " --reason TEXT --for-enactors'; without --for-enactors, run 'holdfast plan"
+              + " enact %d --override ID' afterwards")
+          .formatted(broken.rule(), broken.name(), enact.generation());
+    }
+    if (refusal instanceof NoEarlierContents
+        && command instanceof Command.RollBack back
+        && back.selection() instanceof Command.Selection.LiveFrom) {
+      return " there, so the plan cannot be rolled back as a whole; name its other endpoints instead";
+    }
+    return "";
+  }
+
+  /// The endpoint at which a write was refused. A reply that was stored before format 6 has that
+  /// name only as text, and a repeated request still gets such a reply.
+  public static DomainName endpoint(dev.holdfast.protocol.state.Refusal refusal) {
+    return refusal.endpoint().orElseGet(() -> DomainName.ofEndpoint(refusal.subject()));
+  }
+
+  /// The generation that a change of `owner` has to exceed.
+  public static long live(State state, DomainName owner) {
+    return state.zones().enclosing(owner).map(zone -> zone.generationAt(owner)).orElse(0L);
+  }
+}
