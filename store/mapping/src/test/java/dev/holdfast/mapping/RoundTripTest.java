@@ -43,7 +43,7 @@ class RoundTripTest {
         trip(
             samples.origin(),
             it -> PlannerMessages.request(it).build(),
-            it -> PlannerMessages.open(it).origin()),
+            it -> PlannerMessages.open(it).stated().orElseThrow()),
         trip(samples.report(), PlannerMessages::request, it -> PlannerMessages.report(it, "")),
         trip(samples.offer(), HeadMessages::message, it -> HeadMessages.offer(it, "")),
         trip(samples.files(), VersionMessages::message, VersionMessages::sample));

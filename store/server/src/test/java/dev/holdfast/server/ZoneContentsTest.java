@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.translation.plan.PlanRequests;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.ImportZoneResponse;
 import dev.holdfast.v1.PlannedEndpoint;
@@ -114,7 +114,8 @@ class ZoneContentsTest {
   @Test
   void refusesAnOpenPlanWithOtherContentsThanItsSealStates() {
     long generation = one.planner().open();
-    var stage = new Command.StageRecordSets(generation, 0, PlanRequests.endpoints(List.of(TOP)));
+    var stage =
+        new Command.StageRecordSets(generation, 0, EndpointMessages.endpoints(List.of(TOP)));
     one.replica().submit(Request.of("tester", stage)).join();
     var request =
         ImportZoneRequest.newBuilder()
