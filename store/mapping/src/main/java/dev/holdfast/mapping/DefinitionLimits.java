@@ -18,6 +18,8 @@ public final class DefinitionLimits {
   public static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+");
   public static final Pattern PATH = Pattern.compile("/[!-~]*");
 
+  // Only nodes apply the following limits, when a plan is submitted.
+
   /// The pools of one rule, including its fallbacks.
   static final int MOST_POOLS = 100;
 

@@ -135,7 +135,6 @@ public final class EndpointStatusMessages {
   }
 
   private static Waiting waiting(WaitingPlan plan) {
-
     return new Waiting(
         plan.getGeneration(),
         plan.getOpenedRevision(),

@@ -134,7 +134,6 @@ public final class HeadMessages {
 
   /// An extent of a later release counts as one with missing names.
   public static HeadStatus head(FollowedHead message) {
-
     return new HeadStatus(
         DomainName.of(message.getZone()),
         VersionMessages.version(Field.FROM_NODE, message.getVersion()),

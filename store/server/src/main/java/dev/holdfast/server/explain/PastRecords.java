@@ -70,7 +70,6 @@ final class PastRecords {
     }
 
     static Held of(NameContents message) {
-
       return new Held(
           RecordSetMessages.contents(message.getRecordSetsList()),
           DefinitionMessages.definition(message.getDefinition()));
