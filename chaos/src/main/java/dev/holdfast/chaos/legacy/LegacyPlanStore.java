@@ -21,10 +21,6 @@ final class LegacyPlanStore {
     return plans.lastEntry().getValue();
   }
 
-  synchronized boolean holds(long generation) {
-    return plans.containsKey(generation);
-  }
-
   /// Plans of generations below `generation`, oldest first.
   synchronized List<LegacyPlan> olderThan(long generation) {
     return List.copyOf(plans.headMap(generation).values());

@@ -9,6 +9,7 @@ import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.message.DnsjavaRecords;
@@ -170,7 +171,7 @@ class TargetEnactorTest {
     long waiting = plans.submit("a test", () -> second).getGeneration();
 
     ReportBackendsRequest.Builder report = ReportBackendsRequest.newBuilder().setPlanner("one");
-    Stream.concat(first.checks().stream(), second.checks().stream())
+    Stream.concat(PlannedViews.checks(first).stream(), PlannedViews.checks(second).stream())
         .distinct()
         .forEach(check ->
             report

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.contents.PlannedEntry;
+import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
@@ -114,7 +115,7 @@ class OctodnsLayoutTest {
   void readsNamesInUnicode() throws IOException {
     Path file = folder.resolve("bücher.example.yaml");
     Files.writeString(file, "straße: {type: CNAME, value: Bücher.example.}");
-    assertThat(PlanFolder.read(file).messages())
+    assertThat(PlannedViews.messages(PlanFolder.read(file)))
         .singleElement()
         .satisfies(endpoint -> {
           assertThat(endpoint.getName()).isEqualTo("xn--strae-oqa.xn--bcher-kva.example.");

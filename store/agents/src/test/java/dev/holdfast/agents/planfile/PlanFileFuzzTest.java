@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
@@ -94,9 +95,9 @@ class PlanFileFuzzTest {
         .endpoints()
         .keySet()
         .forEach(owner -> assertThat(owner.isWithin(ZONE)).as("%s", owner).isTrue());
-    contents.messages().forEach(endpoint -> checkMessage(contents, endpoint));
+    PlannedViews.messages(contents).forEach(endpoint -> checkMessage(contents, endpoint));
     assertThat(read(yaml(contents)).endpoints()).isEqualTo(contents.endpoints());
-    assertThat(read(yaml(contents)).digest()).isEqualTo(contents.digest());
+    assertThat(PlannedViews.digest(read(yaml(contents)))).isEqualTo(PlannedViews.digest(contents));
   }
 
   private PlannedContents read(byte[] octets) throws IOException {

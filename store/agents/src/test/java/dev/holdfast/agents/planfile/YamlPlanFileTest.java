@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.PlannedEndpoint;
@@ -229,7 +230,7 @@ class YamlPlanFileTest {
   @Test
   void anEmptyListRetiresTheEndpoint() throws IOException {
     PlannedContents contents = read("gone: []");
-    assertThat(contents.messages())
+    assertThat(PlannedViews.messages(contents))
         .singleElement()
         .satisfies(endpoint -> {
           assertThat(endpoint.getName()).isEqualTo("gone.eu.example.");
@@ -275,10 +276,11 @@ class YamlPlanFileTest {
     PlannedContents other =
         read(
             "# sorted\nB: [{value: 192.0.2.3, type: a}]\na: {ttl: 3600, type: A, values: [192.0.2.2, 192.0.2.1]}");
-    assertThat(one.digest()).isEqualTo(other.digest());
-    assertThat(one.digest())
+    assertThat(PlannedViews.digest(one)).isEqualTo(PlannedViews.digest(other));
+    assertThat(PlannedViews.digest(one))
         .isNotEqualTo(
-            read("a: {type: A, values: [192.0.2.1]}\nb: {type: A, value: 192.0.2.3}").digest());
+            PlannedViews.digest(
+                read("a: {type: A, values: [192.0.2.1]}\nb: {type: A, value: 192.0.2.3}")));
   }
 
   private PlannedContents read(String yaml) throws IOException {
@@ -293,20 +295,20 @@ class YamlPlanFileTest {
 
   private Digest digest(String yaml) {
     try {
-      return read(yaml).digest();
+      return PlannedViews.digest(read(yaml));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
   }
 
   private static List<RecordSet> sets(PlannedContents contents) {
-    return StreamSupport.stream(contents.messages().spliterator(), false)
+    return StreamSupport.stream(PlannedViews.messages(contents).spliterator(), false)
         .flatMap(endpoint -> endpoint.getRecordSetsList().stream())
         .toList();
   }
 
   private static List<String> lines(PlannedContents contents) {
-    return StreamSupport.stream(contents.messages().spliterator(), false)
+    return StreamSupport.stream(PlannedViews.messages(contents).spliterator(), false)
         .flatMap(endpoint ->
             endpoint.getRecordSetsList().stream().flatMap(set -> lines(endpoint, set).stream()))
         .toList();

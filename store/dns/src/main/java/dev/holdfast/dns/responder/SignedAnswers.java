@@ -30,11 +30,6 @@ public final class SignedAnswers {
   private final Signer signer;
   private final SignedZones signedElsewhere;
 
-  /// For a server without private zones.
-  public SignedAnswers(Signer signer) {
-    this(signer, new SignedZones(UnaryOperator.identity()));
-  }
-
   public SignedAnswers(Signer signer, SignedZones signedElsewhere) {
     this.signedElsewhere = signedElsewhere;
     this.signer = signer;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.dns.lookup.Rcode;
-import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.record.DomainName;
@@ -157,7 +156,7 @@ class AnswerCacheTest {
     CachedResponder responder =
         new CachedResponder(
             cache,
-            new SignedAnswers(Signer.withoutSecret()),
+            Responders.unsigned(),
             AnswerPolicy.ALWAYS,
             RandomSource.RANDOM,
             ResponseOptions.standard(),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.peer.Questions;
 import dev.holdfast.dns.peer.RandomZone;
-import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.dns.zonefile.ZoneFile;
@@ -56,12 +55,7 @@ class CachedResponderTest {
       Responders.withoutKeys(AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
   private CachedResponder cached =
       new CachedResponder(
-          cache,
-          new SignedAnswers(Signer.withoutSecret()),
-          AnswerPolicy.ALWAYS,
-          chance,
-          OPTIONS,
-          RateLimit.none());
+          cache, Responders.unsigned(), AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
 
   static LongStream seeds() {
     return LongStream.range(0, 40);
@@ -202,12 +196,7 @@ class CachedResponderTest {
     cache = new AnswerCache(() -> zones, 100_000, new CountedZones());
     cached =
         new CachedResponder(
-            cache,
-            new SignedAnswers(Signer.withoutSecret()),
-            AnswerPolicy.ALWAYS,
-            chance,
-            OPTIONS,
-            RateLimit.none());
+            cache, Responders.unsigned(), AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
     long most = 0;
     for (int i = 1; i <= 5000; i++) {
       assertThat(compare(Messages.query("h" + i + ".example. A").toWire())).isTrue();
@@ -224,12 +213,7 @@ class CachedResponderTest {
 
     CachedResponder silent =
         new CachedResponder(
-            cache,
-            new SignedAnswers(Signer.withoutSecret()),
-            () -> false,
-            chance,
-            OPTIONS,
-            RateLimit.none());
+            cache, Responders.unsigned(), () -> false, chance, OPTIONS, RateLimit.none());
 
     assertThat(silent.respond(request, request.length, Messages.LOOPBACK, response)).isZero();
   }

@@ -3,7 +3,6 @@ package dev.holdfast.dns.responder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.responder.RateLimit.Verdict;
-import dev.holdfast.dns.signer.Signer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +35,7 @@ class RateLimitTest {
   private final CachedResponder cached =
       new CachedResponder(
           new AnswerCache(() -> SampleZones.ALL, 1 << 20, new CountedZones()),
-          new SignedAnswers(Signer.withoutSecret()),
+          Responders.unsigned(),
           AnswerPolicy.ALWAYS,
           RandomSource.RANDOM,
           options,

@@ -1,11 +1,12 @@
 package dev.holdfast.dns.responder;
 
+import dev.holdfast.dns.lookup.SignedZones;
 import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 
 /// Creates responders that have neither TSIG keys nor signing keys.
-final class Responders {
+public final class Responders {
 
   private Responders() {}
 
@@ -16,11 +17,11 @@ final class Responders {
   static Responder withoutKeys(
       AnswerPolicy policy, RandomSource random, ResponseOptions options, RateLimit limit) {
     return new Responder(
-        policy,
-        new TsigVerifier(TsigKeys.NONE),
-        new SignedAnswers(Signer.withoutSecret()),
-        random,
-        options,
-        limit);
+        policy, new TsigVerifier(TsigKeys.NONE), unsigned(), random, options, limit);
+  }
+
+  /// For a server without signing keys and without private zones.
+  public static SignedAnswers unsigned() {
+    return new SignedAnswers(Signer.withoutSecret(), new SignedZones(zones -> zones));
   }
 }

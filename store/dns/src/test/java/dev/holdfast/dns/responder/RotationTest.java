@@ -3,7 +3,6 @@ package dev.holdfast.dns.responder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.zone.Zones;
 import java.lang.management.ManagementFactory;
@@ -41,7 +40,7 @@ class RotationTest {
   private static CachedResponder cached(RandomSource random) {
     return new CachedResponder(
         new AnswerCache(() -> ZONES, 1 << 20, new CountedZones()),
-        new SignedAnswers(Signer.withoutSecret()),
+        Responders.unsigned(),
         AnswerPolicy.ALWAYS,
         random,
         ResponseOptions.standard(),

@@ -4,7 +4,6 @@ import static dev.holdfast.record.RecordType.A;
 import static dev.holdfast.record.RecordType.CNAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.subnet.Varied;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.record.DomainName;
@@ -61,12 +60,7 @@ class VariantAnswersTest {
       Responders.withoutKeys(AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
   private final CachedResponder cached =
       new CachedResponder(
-          cache,
-          new SignedAnswers(Signer.withoutSecret()),
-          AnswerPolicy.ALWAYS,
-          chance,
-          OPTIONS,
-          RateLimit.none());
+          cache, Responders.unsigned(), AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
 
   VariantAnswersTest() {
     RecordSets www =

@@ -9,10 +9,9 @@ import dev.holdfast.dns.responder.Messages;
 import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Responder;
+import dev.holdfast.dns.responder.Responders;
 import dev.holdfast.dns.responder.ResponseOptions;
-import dev.holdfast.dns.responder.SignedAnswers;
 import dev.holdfast.dns.responder.Transport;
-import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.view.ZoneViews;
@@ -56,7 +55,7 @@ class ConnectionFuzzTest {
       new Responder(
           AnswerPolicy.ALWAYS,
           new TsigVerifier(TsigKeys.NONE),
-          new SignedAnswers(Signer.withoutSecret()),
+          Responders.unsigned(),
           _ -> 0,
           ResponseOptions.standard(),
           RateLimit.none());

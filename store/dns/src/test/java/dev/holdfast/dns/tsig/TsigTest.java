@@ -11,10 +11,9 @@ import dev.holdfast.dns.responder.RandomSource;
 import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Responder;
+import dev.holdfast.dns.responder.Responders;
 import dev.holdfast.dns.responder.ResponseOptions;
-import dev.holdfast.dns.responder.SignedAnswers;
 import dev.holdfast.dns.responder.Transport;
-import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.Digest;
@@ -69,7 +68,7 @@ class TsigTest {
     return new Responder(
         AnswerPolicy.ALWAYS,
         new TsigVerifier(keys, Clock.fixed(NOW, ZoneOffset.UTC)),
-        new SignedAnswers(Signer.withoutSecret()),
+        Responders.unsigned(),
         RandomSource.RANDOM,
         ResponseOptions.standard(),
         RateLimit.none());

@@ -3,19 +3,14 @@ package dev.holdfast.agents.planfile.contents;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.mapping.EndpointMessages;
-import dev.holdfast.plan.PlanDigest;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Definition;
-import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.PooledSet;
 import java.nio.file.Path;
@@ -30,7 +25,6 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The combined contents of plan files.
@@ -284,14 +278,6 @@ public record PlannedContents(
     return pools.values().stream().flatMap(List::stream).toList();
   }
 
-  /// The checks that decide over the addresses in these contents.
-  public Set<HealthCheck> checks() {
-    return pools.values().stream()
-        .flatMap(List::stream)
-        .flatMap(set -> set.definition().checks().stream())
-        .collect(Collectors.toSet());
-  }
-
   private RecordSets completed(
       DomainName owner, RecordSets planned, Collection<RecordType> types, RecordSets live) {
     RecordSets complete = planned;
@@ -308,24 +294,5 @@ public record PlannedContents(
           List.of(new PlanProblem(String.join(", ", files), 0, "", reason)), 1);
     }
     return complete;
-  }
-
-  /// The digest that the store computes for a plan with these contents, if they are staged in
-  /// canonical order.
-  public Digest digest() {
-    Digest digest = PlanDigest.EMPTY;
-    for (Map.Entry<DomainName, RecordSets> endpoint : endpoints.entrySet()) {
-      digest = PlanDigest.extend(digest, endpoint.getKey(), endpoint.getValue());
-    }
-    return digest;
-  }
-
-  /// The contents as API messages in canonical order. Each iterator converts them one at a time, so
-  /// that a large plan is never in memory twice.
-  public Iterable<PlannedEndpoint> messages() {
-    return () ->
-        endpoints.entrySet().stream()
-            .map(endpoint -> EndpointMessages.planned(endpoint.getKey(), endpoint.getValue()))
-            .iterator();
   }
 }

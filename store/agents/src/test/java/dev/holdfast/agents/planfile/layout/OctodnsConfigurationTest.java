@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.record.DomainName;
@@ -262,7 +263,7 @@ class OctodnsConfigurationTest {
 
   private static List<String> records(PlannedContents contents) {
     List<String> records = new ArrayList<>();
-    for (var endpoint : contents.messages()) {
+    for (var endpoint : PlannedViews.messages(contents)) {
       for (var set : endpoint.getRecordSetsList()) {
         records.add(
             "%s %d %s %s"

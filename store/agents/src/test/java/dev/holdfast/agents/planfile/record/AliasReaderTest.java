@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
@@ -28,7 +29,7 @@ class AliasReaderTest {
   void looksUpBothFamiliesAndKeepsTheNameServersOfTheApex() throws IOException {
     PlannedContents contents = read("{type: ALIAS, ttl: 30, value: lb.example.}");
 
-    assertThat(contents.checks())
+    assertThat(PlannedViews.checks(contents))
         .map(Object::toString)
         .containsExactlyInAnyOrder("lookup of lb.example. A", "lookup of lb.example. AAAA");
     assertThat(contents.kept().get(APEX)).containsExactly(RecordType.NS);
@@ -49,7 +50,7 @@ class AliasReaderTest {
             "{type: Route53Provider/ALIAS, ttl: 942942942, values: [{type: AAAA, name: www},"
                 + " {type: A, name: lb.example, hosted-zone-id: Z1, evaluate-target-health: true}]}");
 
-    assertThat(contents.checks())
+    assertThat(PlannedViews.checks(contents))
         .map(Object::toString)
         .containsExactlyInAnyOrder("lookup of lb.example. A", "lookup of www.eu.example. AAAA");
     assertThat(contents.definition(APEX).aliases()).extracting(Alias::ttlSeconds).containsOnly(60);

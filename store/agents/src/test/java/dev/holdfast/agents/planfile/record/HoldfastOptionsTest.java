@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.agents.health.TestPools;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.protocol.selection.Selection;
 import dev.holdfast.record.DomainName;
@@ -50,7 +51,7 @@ class HoldfastOptionsTest {
                 + " policy: keep-last}");
     assertThat(contents.remarks()).isEmpty();
     assertThat(pooled(contents).policy()).isEqualTo(new FailurePolicy(30, Action.KEEP_LAST));
-    assertThat(contents.checks())
+    assertThat(PlannedViews.checks(contents))
         .extracting(HealthCheck::options)
         .containsOnly(
             new Options(
@@ -64,7 +65,7 @@ class HoldfastOptionsTest {
 
   @Test
   void readsCapacityAtPortAndHostOfCheckByDefault() throws IOException {
-    assertThat(read("{capacity: {path: /load, pointer: /free}}").checks())
+    assertThat(PlannedViews.checks(read("{capacity: {path: /load, pointer: /free}}")))
         .extracting(check -> check.options().capacity().orElseThrow())
         .containsOnly(new Capacity(true, "www.eu.example", 443, "/load", "/free"));
   }
@@ -88,7 +89,7 @@ class HoldfastOptionsTest {
   void hasDefaultForEveryKey() throws IOException {
     PlannedContents contents = read("{}");
     assertThat(pooled(contents).policy()).isEqualTo(FailurePolicy.STANDARD);
-    assertThat(contents.checks())
+    assertThat(PlannedViews.checks(contents))
         .allSatisfy(check -> {
           assertThat(check.options().protocol()).isEqualTo(Protocol.HTTPS);
           assertThat(check.options().schedule()).isEqualTo(Schedule.STANDARD);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.agents.health.TestPools;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.record.DomainName;
@@ -58,7 +59,7 @@ class PoolReaderTest {
     assertThat(set(contents).weights()).containsExactly(2, 1);
     HealthCheck first = http("192.0.2.1");
     HealthCheck second = http("192.0.2.2");
-    assertThat(contents.checks()).containsExactlyInAnyOrder(first, second);
+    assertThat(PlannedViews.checks(contents)).containsExactlyInAnyOrder(first, second);
     assertThat(
             TestPools.select(
                     contents.pooled().getFirst().definition().pooled().getFirst(),
@@ -71,7 +72,8 @@ class PoolReaderTest {
 
   @Test
   void checksAsOctodnsByDefault() throws IOException {
-    assertThat(read(record("{a: {values: [{value: 192.0.2.1}]}}", "[{pool: a}]")).checks())
+    assertThat(
+            PlannedViews.checks(read(record("{a: {values: [{value: 192.0.2.1}]}}", "[{pool: a}]"))))
         .containsExactly(
             new HealthCheck(
                 InetAddress.ofLiteral("192.0.2.1"),
@@ -81,7 +83,7 @@ class PoolReaderTest {
   @Test
   void checksBackendOfSeveralNamesOnce() throws IOException {
     String record = RECORD.replace("www:", "%s:");
-    assertThat(read(record.formatted("a") + record.formatted("b")).checks()).hasSize(2);
+    assertThat(PlannedViews.checks(read(record.formatted("a") + record.formatted("b")))).hasSize(2);
   }
 
   @ParameterizedTest
@@ -172,7 +174,7 @@ class PoolReaderTest {
         "www: {type: %s, value: '%2$s', octodns: {healthcheck: {host: null}},"
             + " dynamic: {pools: {a: {values: [{value: '%2$s'}]}}, rules: [{pool: a}]}}";
 
-    assertThat(read(record.formatted(type, value)).checks())
+    assertThat(PlannedViews.checks(read(record.formatted(type, value))))
         .extracting(check -> check.options().host())
         .containsExactly(host);
   }
@@ -240,7 +242,7 @@ class PoolReaderTest {
   void remarksUnusedPool() throws IOException {
     String pools = "{a: {values: [{value: 192.0.2.1}]}, b: {values: [{value: 192.0.2.2}]}}";
     PlannedContents contents = read(record(pools, "[{pool: a}]"));
-    assertThat(contents.checks()).hasSize(1);
+    assertThat(PlannedViews.checks(contents)).hasSize(1);
     assertThat(contents.remarks())
         .singleElement()
         .satisfies(remark -> assertThat(remark.key()).isEqualTo("www.dynamic.pools.b"));

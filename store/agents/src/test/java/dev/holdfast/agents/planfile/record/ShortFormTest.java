@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
@@ -184,7 +185,7 @@ class ShortFormTest {
     PlannedContents expected = read(longForm);
 
     assertThat(actual.definition(OWNER)).isEqualTo(expected.definition(OWNER));
-    assertThat(actual.digest()).isEqualTo(expected.digest());
+    assertThat(PlannedViews.digest(actual)).isEqualTo(PlannedViews.digest(expected));
     assertThat(actual.remarks()).isEmpty();
   }
 

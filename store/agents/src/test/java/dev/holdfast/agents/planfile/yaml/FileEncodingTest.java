@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class FileEncodingTest {
     PlannedContents contents = PlanFolder.read(file);
     assertThat(contents.endpoints().keySet())
         .containsExactly(DomainName.of("10.eu.example."), DomainName.of("no.eu.example."));
-    assertThat(contents.messages().iterator().next().getRecordSets(0).getValuesList())
+    assertThat(PlannedViews.messages(contents).iterator().next().getRecordSets(0).getValuesList())
         .containsExactly("\"2026-01-01\"");
   }
 
