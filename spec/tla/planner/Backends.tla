@@ -75,6 +75,7 @@ Spec == Init /\ [][Next]_vars
 
 (* For the comparison with the state machine.                              *)
 CommandsSpec == Init /\ [][Reports]_vars
+Compared     == [reports |-> reports, isDown |-> IsDown]
 
 -----------------------------------------------------------------------------
 TypeOK ==

@@ -277,6 +277,20 @@ StepsNext == ChangeKeys \/ TimePasses
 
 Steps == StepsInit /\ [][StepsNext]_<<zone, made>>
 
+(* What the code must agree on.  The earlier TTL counts only while the     *)
+(* zone is starting.                                                       *)
+Compared ==
+    IF zone.stage = "unsigned" THEN "unsigned"
+    ELSE [field \in DOMAIN zone \ {"seen", "algorithm"} |->
+             IF field = "earlierTtl" /\ zone.stage # "starting" THEN 0 ELSE zone[field]]
+
+(* These hold when a command is within the bounds of the model.  The code  *)
+(* must then refuse the command unless it is a step.                       *)
+SendsRollKey(ksk)          == "roll" \in Commands /\ made < Keys /\ (OneKey => ksk)
+SendsRollAlgorithm(oneKey) == "algorithm" \in Commands /\ made + (IF oneKey THEN 1 ELSE 2) <= Keys
+SendsCancelRollover(ksk)   == "cancel" \in Commands
+SendsUnsignAtOnce          == "now" \in Commands
+
 (* One _bug_ configuration puts this in the place of BackTo.  It drops the *)
 (* new key even if that key is already in use.                             *)
 DropsNewKey(role, old) == [role EXCEPT !.next = 0]

@@ -224,6 +224,8 @@ AtOnce == \E p \in Principals, name \in Names : Write(p, name)
 
 CommandsSpec == Init /\ [][Commands \/ AtOnce]_vars
 
+Compared == [enabled |-> enabled, grants |-> grants, tokens |-> tokens]
+
 -----------------------------------------------------------------------------
 TypeOK ==
     /\ enabled \in BOOLEAN

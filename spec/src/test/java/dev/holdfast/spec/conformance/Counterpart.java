@@ -1,6 +1,8 @@
 package dev.holdfast.spec.conformance;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /// The state machine in the terms of one module of the specification.
 ///
@@ -16,4 +18,10 @@ public interface Counterpart<S> {
 
   /// The value that the module's operator `Compared` must have in this state.
   Object compared(S state);
+
+  /// The rules that have refused the action which led to this state. The result is absent if the
+  /// counterpart does not record them, for example because an action stands for several commands.
+  default Optional<Set<String>> refusals(S state) {
+    return Optional.empty();
+  }
 }

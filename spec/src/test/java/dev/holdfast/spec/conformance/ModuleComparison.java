@@ -31,10 +31,14 @@ import util.UniqueString;
 /// In every reachable state, each step of the module must lead the state machine to the same value
 /// of the operator `Compared`. If an action is not a step although its operator `Sends…` holds, the
 /// state machine must refuse the command, and so keep that value.
+///
+/// An action may have an operator `WhyNot…` instead. Its command is then sent in every state, and
+/// exactly the rules in the value of that operator must refuse it.
 final class ModuleComparison {
   /// @param taken the actions that were steps
   /// @param refused the actions that were refused
-  record Result(int states, Set<String> taken, Set<String> refused, Optional<String> difference) {}
+  /// @param rules the rules that refused them, if the counterpart records those
+  record Result(int states, Set<String> taken, Set<String> refused, Set<String> rules, Optional<String> difference) {}
 
   private record Call(Action action, String name, List<IValue> values, List<Object> arguments) {}
 
@@ -51,6 +55,7 @@ final class ModuleComparison {
 
   private final Set<String> taken = new TreeSet<>();
   private final Set<String> refused = new TreeSet<>();
+  private final Set<String> rules = new TreeSet<>();
 
   private ModuleComparison(Tool tool) {
     this.tool = tool;
@@ -70,7 +75,7 @@ final class ModuleComparison {
     ModuleComparison comparison =
         new ModuleComparison(SpecFolder.load(module(configuration), configuration));
     Optional<String> difference = comparison.search(machine.apply(comparison.constants()), width);
-    return new Result(comparison.seen.size(), comparison.taken, comparison.refused, difference);
+    return new Result(comparison.seen.size(), comparison.taken, comparison.refused, comparison.rules, difference);
   }
 
   static String module(String configuration) {
@@ -80,21 +85,19 @@ final class ModuleComparison {
   private <S> Optional<String> search(Counterpart<S> machine, int width) {
     TLCState start = tool.getInitStates().elementAt(0);
     seen.add(start.fingerPrint());
-    List<Visit<S>> level =
-        List.of(new Visit<>(start, compared(start), machine.start(), TreePVector.empty()));
+    Visit<S> first = new Visit<>(start, compared(start), machine.start(), TreePVector.empty());
+    Optional<String> difference = difference(first.compared(), machine.compared(first.machine()));
+    List<Visit<S>> level = List.of(first);
     Random random = new Random(1);
-    while (!level.isEmpty()) {
+    while (difference.isEmpty() && !level.isEmpty()) {
       List<Visit<S>> open = new ArrayList<>();
-      Optional<String> difference = compareSteps(machine, level, open);
-      if (difference.isPresent()) {
-        return difference;
-      }
+      difference = compareSteps(machine, level, open);
       while (open.size() > width) {
         open.remove(random.nextInt(open.size()));
       }
       level = open;
     }
-    return Optional.empty();
+    return difference;
   }
 
   /// Compares all steps from the states of `level`, and adds the new states to `open`.
@@ -112,9 +115,13 @@ final class ModuleComparison {
         S next = machine.after(visit.machine(), call.name(), call.arguments());
         PVector<Call> path = visit.path().plus(call);
         Object expected = steps.isEmpty() ? visit.compared() : compared(spec);
-        Object found = machine.compared(next);
-        if (!expected.equals(found)) {
-          return Optional.of("%sspec:    %s%nmachine: %s".formatted(text(path), expected, found));
+        Optional<Set<String>> refusals = machine.refusals(next);
+        refusals.ifPresent(rules::addAll);
+        Optional<String> difference =
+            difference(expected, machine.compared(next))
+                .or(() -> compareRefusals(call, visit.spec(), !steps.isEmpty(), refusals));
+        if (difference.isPresent()) {
+          return Optional.of(text(path) + difference.get());
         }
         if (!steps.isEmpty() && seen.add(spec.fingerPrint())) {
           open.add(new Visit<>(spec, expected, next, path));
@@ -122,6 +129,22 @@ final class ModuleComparison {
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<String> compareRefusals(
+      Call call, TLCState before, boolean isStep, Optional<Set<String>> refusals) {
+    Optional<IValue> specified = evaluate("WhyNot", call, before);
+    if (specified.isPresent()) {
+      return difference(TlcValues.plain(specified.get()), refusals.orElseThrow());
+    }
+    boolean isAccepted = refusals.filter(Set::isEmpty).isPresent();
+    return isAccepted && !isStep ? difference("refused", "accepted") : Optional.empty();
+  }
+
+  private static Optional<String> difference(Object spec, Object machine) {
+    return spec.equals(machine)
+        ? Optional.empty()
+        : Optional.of("spec:    %s%nmachine: %s".formatted(spec, machine));
   }
 
   private Object compared(TLCState state) {
@@ -135,15 +158,21 @@ final class ModuleComparison {
   }
 
   private boolean isSent(Call call, TLCState state) {
-    OpDefNode sends = definition("Sends" + call.name());
-    if (sends == null) {
-      return false;
+    return definition("WhyNot" + call.name()) != null
+        || evaluate("Sends", call, state).filter(TlcValues::truth).isPresent();
+  }
+
+  /// Applies the operator that has `prefix` before the name of the action, if the module has one.
+  private Optional<IValue> evaluate(String prefix, Call call, TLCState state) {
+    OpDefNode operator = definition(prefix + call.name());
+    if (operator == null) {
+      return Optional.empty();
     }
     Context bound = Context.Empty;
     for (int i = 0; i < call.values().size(); i++) {
-      bound = bound.cons(sends.getParams()[i], call.values().get(i));
+      bound = bound.cons(operator.getParams()[i], call.values().get(i));
     }
-    return TlcValues.truth(tool.eval(sends.getBody(), bound, state));
+    return Optional.of(tool.eval(operator.getBody(), bound, state));
   }
 
   private Call call(Action action) {

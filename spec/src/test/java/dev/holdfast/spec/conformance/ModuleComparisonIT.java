@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The state machine takes and refuses the same steps as the modules that have a store of their
-/// own. [ModuleComparisonTest] compares the small models of `Wanted`, `Retirement` and sources.
+/// own. [ModuleComparisonTest] compares the models that are small enough for every build.
 ///
 /// The small size compares a sample of the large models, and all states of the others.
 @Tag("long")

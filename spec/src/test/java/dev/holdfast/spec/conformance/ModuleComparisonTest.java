@@ -2,18 +2,19 @@ package dev.holdfast.spec.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.spec.Resources;
 import dev.holdfast.spec.conformance.machine.Counterparts;
 import dev.holdfast.wanted.SelectionStep;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The state machine takes and refuses the same steps as `Retirement.tla` and the modules in
-/// `tla/wanted`, `tla/sources` and `tla/undo`. [ModuleComparisonIT] compares more states of their
-/// large models, and the other modules.
+/// The state machine takes and refuses the same steps as the modules that have a store of their
+/// own. [ModuleComparisonIT] compares more states of the large models, and further modules.
 class ModuleComparisonTest {
   private static final int SAMPLE_WIDTH = 12;
 
@@ -56,6 +57,61 @@ class ModuleComparisonTest {
   }
 
   @Test
+  void specAndMachineRefuseAccessByTheSameRules() {
+    ModuleComparison.Result result = compare("Access_commands", ModuleComparison.ALL_STATES);
+
+    assertThat(result.states()).as("states compared").isGreaterThan(500);
+    assertThat(result.taken())
+        .containsExactlyInAnyOrder(
+            "EnableAccess",
+            "DisableAccess",
+            "GrantRole",
+            "RevokeRole",
+            "AddToken",
+            "RevokeToken",
+            "NoteMembers",
+            "ReportBackup",
+            "Write");
+    assertThat(result.rules())
+        .containsExactlyInAnyOrder(
+            Rule.NOT_PERMITTED,
+            Rule.ENABLER_NOT_ADMIN,
+            Rule.LAST_ADMIN,
+            Rule.ROLE_NOT_GRANTED,
+            Rule.TOKEN_EXISTS,
+            Rule.NO_SUCH_TOKEN);
+  }
+
+  @Test
+  void specAndMachineAgreeOnEveryReportOfFourPlanners() {
+    ModuleComparison.Result result = compare("Backends_commands", ModuleComparison.ALL_STATES);
+
+    assertThat(result.states()).isEqualTo(3 * 3 * 3 * 3);
+    assertThat(result.taken()).containsExactly("ReportBackends", "ReportExpires");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SigningSteps, 2000", "SigningSteps_one_key, 500"})
+  void specAndMachineAgreeOnTheStepsOfSigning(String configuration, int leastStates) {
+    assertThat(compare(configuration, ModuleComparison.ALL_STATES, "RollKey").states())
+        .isGreaterThan(leastStates);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "SigningSteps_cancel,         100, RollKey CancelRollover",
+    "SigningSteps_cancel_one_key, 100, RollKey CancelRollover",
+    "SigningSteps_confirm,         50, UnsignAtOnce",
+    "SigningSteps_algorithm,      100, RollAlgorithm CancelRollover",
+    "SigningSteps_validity,       100, RollKey"
+  })
+  void specAndMachineAgreeOnChangesOfKeysByHand(String configuration, int leastStates, String acceptedAndRefused) {
+    assertThat(compare(configuration, ModuleComparison.ALL_STATES, acceptedAndRefused).states())
+        .isGreaterThan(leastStates);
+  }
+
+  @Test
   void theSpecHasTheStepsOfTheSelectionInTheOrderOfTheCode() {
     Stream<String> ofPools =
         Pattern.compile("Step\\(\"([a-z-]+)\"")
@@ -70,11 +126,12 @@ class ModuleComparisonTest {
   }
 
   /// @param acceptedAndRefused the actions that must be a step in one state and refused in another
-  static void compare(String configuration, int width, String acceptedAndRefused) {
+  static ModuleComparison.Result compare(String configuration, int width, String acceptedAndRefused) {
     ModuleComparison.Result result = compare(configuration, width);
 
     assertThat(result.taken()).contains(acceptedAndRefused.split(" "));
     assertThat(result.refused()).contains(acceptedAndRefused.split(" "));
+    return result;
   }
 
   /// @param width from how many states the search goes on at each distance from the start

@@ -32,7 +32,7 @@ final class RulesInReach {
           Rule.BAD_RECORD_SET,
           Rule.TOO_MANY_GRANTS,
           Rule.TOO_MANY_TOKENS,
-          // Reports of backends are in Backends.tla, which BackendEqualityTest compares.
+          // Reports of backends are in Backends.tla, which ModuleComparisonTest compares.
           Rule.TOO_MANY_PLANNERS,
           Rule.TOO_MANY_CHECKS,
           Rule.NO_BACKEND_REPORT,
@@ -54,14 +54,14 @@ final class RulesInReach {
           Rule.NO_SUCH_ROLLOUT,
           Rule.STALE_VERDICT,
           Rule.NOT_RESUMED,
-          // Roles and tokens are in Access.tla, which AccessEqualityTest compares.
+          // Roles and tokens are in Access.tla, which ModuleComparisonTest compares.
           Rule.NOT_PERMITTED,
           Rule.ENABLER_NOT_ADMIN,
           Rule.LAST_ADMIN,
           Rule.ROLE_NOT_GRANTED,
           Rule.TOKEN_EXISTS,
           Rule.NO_SUCH_TOKEN,
-          // Keys are in SigningSteps.tla, which SigningEqualityTest compares.
+          // Keys are in SigningSteps.tla, which ModuleComparisonTest compares.
           Rule.NOT_SIGNED,
           Rule.KEYS_IN_USE,
           // Checked before a command enters the log.

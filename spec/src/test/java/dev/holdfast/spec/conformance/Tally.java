@@ -51,21 +51,6 @@ public final class Tally {
     return states;
   }
 
-  /// Commands compared, counted once per state.
-  public long commands() {
-    return commands;
-  }
-
-  /// Commands compared with a flaw.
-  public long flawedCommands() {
-    return flawed;
-  }
-
-  /// Commands not compared in a state, because they would draw a number beyond the bound.
-  public long commandsLeftOut() {
-    return leftOut;
-  }
-
   /// Edges of the graph.
   public long steps() {
     return stepsByAction.values().stream().mapToLong(Long::longValue).sum();

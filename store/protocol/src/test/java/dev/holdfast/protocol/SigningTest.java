@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What signing does to the rest of the store. `SigningEqualityTest` has the timing of all steps.
+/// What signing does to the rest of the store. `ModuleComparisonTest` has the timing of all steps.
 class SigningTest {
 
   private static final String CHILD = "child.example.";

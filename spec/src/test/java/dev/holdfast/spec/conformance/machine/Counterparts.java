@@ -25,6 +25,9 @@ public final class Counterparts {
       case "RollOut" -> new RollOutMachine(constants);
       case "Undo" -> new UndoMachine(constants);
       case "Repairs" -> new RepairsMachine();
+      case "Access" -> new AccessMachine();
+      case "Backends" -> new BackendsMachine(constants);
+      case "SigningSteps" -> new SigningStepsMachine(constants);
       default -> throw new IllegalArgumentException("no counterpart has the module " + module);
     };
   }

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.Restoration;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
@@ -45,7 +46,20 @@ record Sender(State state, Instant now) {
 
   /// Sends a command that may be refused.
   Sender trying(String caller, Command command) {
-    return new Sender(Protocol.apply(state, Request.of(caller, command), now).state(), now);
+    return attempt(caller, command).store();
+  }
+
+  /// @param refusals the rules that have refused a command; empty if it was accepted
+  record Attempt(Sender store, Set<String> refusals) {}
+
+  /// Sends a command that may be refused, and also returns the rules that refuse it.
+  Attempt attempt(String caller, Command command) {
+    Step step = Protocol.apply(state, Request.of(caller, command), now);
+    return new Attempt(
+        new Sender(step.state(), now),
+        step.reply().outcome() instanceof Outcome.Refused(List<Refusal> reasons)
+            ? reasons.stream().map(Refusal::rule).collect(Collectors.toSet())
+            : Set.of());
   }
 
   /// Sends a command that must be accepted.
