@@ -777,7 +777,7 @@ UndoIsFree ==
            => spent = 0
 
 -----------------------------------------------------------------------------
-(* The promises of Core *)
+(* The promises of Core.  WantedRefinement.tla maps this module to Core. *)
 
 (* Promise 1 is that what a name wants changes only under a newer fence,   *)
 (* and its answer only under a newer generation.                           *)

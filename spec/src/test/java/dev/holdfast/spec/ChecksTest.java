@@ -202,7 +202,7 @@ class ChecksTest {
   void theDefaultChecksShowAllProtectionsTogether() {
     assertThat(Checks.select(Extent.DEFAULT))
         .extracting(Check::configuration)
-        .contains("Wanted")
+        .contains("Wanted", "WantedRefinement")
         .anyMatch(name -> name.startsWith("Wanted_bug_"));
   }
 
