@@ -146,7 +146,7 @@ final class WantedMutations {
             edit(
                 "protocol/refresh/Refreshes.java",
                 "zones.aliases().followers() == 0",
-                "zones.aliases().followers() >= 0")),
+                "before.zones().aliases().followers() > 0")),
         Mutation.in(
             "Wanted_regions",
             "an ALIAS held by the guards of its zone",
