@@ -38,7 +38,12 @@ final class ModuleComparison {
   /// @param taken the actions that were steps
   /// @param refused the actions that were refused
   /// @param rules the rules that refused them, if the counterpart records those
-  record Result(int states, Set<String> taken, Set<String> refused, Set<String> rules, Optional<String> difference) {}
+  record Result(
+      int states,
+      Set<String> taken,
+      Set<String> refused,
+      Set<String> rules,
+      Optional<String> difference) {}
 
   private record Call(Action action, String name, List<IValue> values, List<Object> arguments) {}
 
@@ -75,7 +80,8 @@ final class ModuleComparison {
     ModuleComparison comparison =
         new ModuleComparison(SpecFolder.load(module(configuration), configuration));
     Optional<String> difference = comparison.search(machine.apply(comparison.constants()), width);
-    return new Result(comparison.seen.size(), comparison.taken, comparison.refused, comparison.rules, difference);
+    return new Result(
+        comparison.seen.size(), comparison.taken, comparison.refused, comparison.rules, difference);
   }
 
   static String module(String configuration) {

@@ -106,7 +106,8 @@ class ModuleComparisonTest {
     "SigningSteps_algorithm,      100, RollAlgorithm CancelRollover",
     "SigningSteps_validity,       100, RollKey"
   })
-  void specAndMachineAgreeOnChangesOfKeysByHand(String configuration, int leastStates, String acceptedAndRefused) {
+  void specAndMachineAgreeOnChangesOfKeysByHand(
+      String configuration, int leastStates, String acceptedAndRefused) {
     assertThat(compare(configuration, ModuleComparison.ALL_STATES, acceptedAndRefused).states())
         .isGreaterThan(leastStates);
   }
@@ -126,7 +127,8 @@ class ModuleComparisonTest {
   }
 
   /// @param acceptedAndRefused the actions that must be a step in one state and refused in another
-  static ModuleComparison.Result compare(String configuration, int width, String acceptedAndRefused) {
+  static ModuleComparison.Result compare(
+      String configuration, int width, String acceptedAndRefused) {
     ModuleComparison.Result result = compare(configuration, width);
 
     assertThat(result.taken()).contains(acceptedAndRefused.split(" "));

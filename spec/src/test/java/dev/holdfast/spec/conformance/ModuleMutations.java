@@ -10,11 +10,40 @@ final class ModuleMutations {
 
   static List<Mutation> all() {
     return List.of(
-Mutation.in("Access_commands","the last admin revoked","RevokeRole",edit("protocol/controls/AccessTransitions.java","access.enabled() && !after.hasAdmin()","false")),
-Mutation.in("Access_commands","the last admin kept by another rule","RevokeRole",edit("protocol/controls/AccessTransitions.java","new Refusal.LastAdmin(grant.principal())","new Refusal.RoleNotGranted(grant, java.util.List.of())")),
-Mutation.in("Backends_commands","a vote for each planner of a caller","ReportBackends",edit("backend/Votes.java","Reporter.of(key).caller()","key")),
-Mutation.in("SigningSteps_one_key","a longer TTL of the DS forgotten","AdvanceSigning",edit("signing/ParentView.java","Math.max(ttlSeconds, earlier.ttlSeconds)","ttlSeconds")),
-Mutation.in("SigningSteps","a key rolled during its roll-over","RollKey",edit("signing/KeySteps.java","&& !isBusy","")),
+        Mutation.in(
+            "Access_commands",
+            "the last admin revoked",
+            "RevokeRole",
+            edit(
+                "protocol/controls/AccessTransitions.java",
+                "access.enabled() && !after.hasAdmin()",
+                "false")),
+        Mutation.in(
+            "Access_commands",
+            "the last admin kept by another rule",
+            "RevokeRole",
+            edit(
+                "protocol/controls/AccessTransitions.java",
+                "new Refusal.LastAdmin(grant.principal())",
+                "new Refusal.RoleNotGranted(grant, java.util.List.of())")),
+        Mutation.in(
+            "Backends_commands",
+            "a vote for each planner of a caller",
+            "ReportBackends",
+            edit("backend/Votes.java", "Reporter.of(key).caller()", "key")),
+        Mutation.in(
+            "SigningSteps_one_key",
+            "a longer TTL of the DS forgotten",
+            "AdvanceSigning",
+            edit(
+                "signing/ParentView.java",
+                "Math.max(ttlSeconds, earlier.ttlSeconds)",
+                "ttlSeconds")),
+        Mutation.in(
+            "SigningSteps",
+            "a key rolled during its roll-over",
+            "RollKey",
+            edit("signing/KeySteps.java", "&& !isBusy", "")),
         Mutation.in(
             "ZoneGuard",
             "a plan judged by its slice",

@@ -34,7 +34,9 @@ final class AccessMachine implements Counterpart<Sender.Attempt> {
   @Override
   public Sender.Attempt after(Sender.Attempt before, String action, List<Object> arguments) {
     List<String> words = arguments.stream().map(String.class::cast).toList();
-    return before.store().attempt(words.getFirst(), command(action, words.subList(1, words.size())));
+    return before
+        .store()
+        .attempt(words.getFirst(), command(action, words.subList(1, words.size())));
   }
 
   private static Command command(String action, List<String> arguments) {
@@ -78,7 +80,8 @@ final class AccessMachine implements Counterpart<Sender.Attempt> {
     var access = last.store().state().access();
     return Map.of(
         "enabled", access.enabled(),
-        "grants", access.grants().keySet().stream().map(AccessMachine::tuple).collect(Collectors.toSet()),
+        "grants",
+            access.grants().keySet().stream().map(AccessMachine::tuple).collect(Collectors.toSet()),
         "tokens", access.tokens().keySet());
   }
 

@@ -38,7 +38,9 @@ final class BackendsMachine implements Counterpart<BackendsMachine.World> {
     twins = Sender.members(constants.get("Twins"), String.class);
     List<String> strangers = Sender.members(constants.get("Strangers"), String.class);
     Sender store =
-        Sender.EMPTY.with(grant(Sender.ROOT, Role.ADMIN, Scope.STORE)).with(new Command.EnableAccess());
+        Sender.EMPTY
+            .with(grant(Sender.ROOT, Role.ADMIN, Scope.STORE))
+            .with(new Command.EnableAccess());
     for (String planner : planners) {
       DomainName zone = DomainName.of(strangers.contains(planner) ? "other." : "zone.");
       store = store.with(grant(caller(planner), Role.PLANNER, new Scope.Suffix(zone)));
@@ -111,8 +113,12 @@ final class BackendsMachine implements Counterpart<BackendsMachine.World> {
   private Object value(Sender store) {
     Map<String, String> reports = new HashMap<>();
     planners.forEach(planner -> reports.put(planner, NONE));
-    store.state().backends().results(CHECK, store.now())
-        .forEach((key, result) -> reports.put(Reporter.of(key).planner(), result.isDown() ? "down" : "up"));
+    store
+        .state()
+        .backends()
+        .results(CHECK, store.now())
+        .forEach((key, result) ->
+            reports.put(Reporter.of(key).planner(), result.isDown() ? "down" : "up"));
     boolean isDown = new BackendHealth(store.state(), store.now()).votes(CHECK).isDown();
     return Map.of("reports", reports, "isDown", isDown);
   }

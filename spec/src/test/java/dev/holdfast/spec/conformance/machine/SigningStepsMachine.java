@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/// The state machine in the terms of `SigningSteps.tla`. The public part of key *n* is the octet *n*.
+/// The state machine in the terms of `SigningSteps.tla`. The public part of key *n* is the octet
+/// *n*.
 final class SigningStepsMachine implements Counterpart<SigningStepsMachine.World> {
   private static final DomainName APEX = Numbers.APEX;
 
@@ -88,29 +89,46 @@ final class SigningStepsMachine implements Counterpart<SigningStepsMachine.World
           case KeyChange.RollAlgorithm roll -> number(roll.zsk());
           default -> before.made() + (action.equals("RollKey") ? 1 : 0);
         };
-    return new World(attempt.store(), attempt.refusals().isEmpty() ? made : before.made(), attempt.refusals());
+    return new World(
+        attempt.store(), attempt.refusals().isEmpty() ? made : before.made(), attempt.refusals());
   }
 
   private KeyChange change(World world, String action, List<Object> arguments) {
     Instant now = world.store().now();
     return switch (action) {
       case "SignZone" ->
-          new KeyChange.SignZone(APEX, policy(1), world.nextKey(true), world.pairedKey(hasOneKey), false, List.of(), now, List.of());
+          new KeyChange.SignZone(
+              APEX,
+              policy(1),
+              world.nextKey(true),
+              world.pairedKey(hasOneKey),
+              false,
+              List.of(),
+              now,
+              List.of());
       case "SetSigning" -> setting(world.signing().orElseThrow().policy(), Optional.empty());
-      case "SetValidity" -> setting(policy(3 - validity(world.signing().orElseThrow())), Optional.of(now));
-      case "RollKey" -> new KeyChange.RollKey(APEX, world.nextKey((Boolean) arguments.getFirst()), false);
+      case "SetValidity" ->
+          setting(policy(3 - validity(world.signing().orElseThrow())), Optional.of(now));
+      case "RollKey" ->
+          new KeyChange.RollKey(APEX, world.nextKey((Boolean) arguments.getFirst()), false);
       case "Hurry" -> new KeyChange.RollKey(APEX, world.nextKey(hasOneKey), true);
       case "RollAlgorithm" ->
-          new KeyChange.RollAlgorithm(APEX, world.nextKey(true), world.pairedKey((Boolean) arguments.getFirst()));
+          new KeyChange.RollAlgorithm(
+              APEX, world.nextKey(true), world.pairedKey((Boolean) arguments.getFirst()));
       case "CancelRollover" -> new KeyChange.CancelRollover(APEX, (Boolean) arguments.getFirst());
       case "ConfirmDs" -> confirming(world.signing().orElseThrow(), (Integer) arguments.getFirst());
       case "UnsignZone" -> new KeyChange.UnsignZone(APEX, false, Optional.empty(), List.of());
       case "UnsignAtOnce" -> new KeyChange.UnsignZone(APEX, true, Optional.empty(), List.of());
       case "AdvanceSigning" ->
-          new KeyChange.AdvanceSigning(APEX, now, new SteadyTime(Instant.EPOCH, now),
+          new KeyChange.AdvanceSigning(
+              APEX,
+              now,
+              new SteadyTime(Instant.EPOCH, now),
               world.signing().orElseThrow().version(),
-              new KeySteps.Observation((Boolean) arguments.getFirst(), view((Map<?, ?>) arguments.get(1))),
-              List.of(), "");
+              new KeySteps.Observation(
+                  (Boolean) arguments.getFirst(), view((Map<?, ?>) arguments.get(1))),
+              List.of(),
+              "");
       default -> throw new IllegalArgumentException("the store has no action " + action);
     };
   }
@@ -122,15 +140,16 @@ final class SigningStepsMachine implements Counterpart<SigningStepsMachine.World
   private static KeyChange confirming(Signing signing, int ttl) {
     return new KeyChange.ConfirmDs(
         APEX,
-        signing.stage().kind() == Stage.Kind.ENDING ? OptionalInt.empty() : OptionalInt.of(signing.ksk().active().dnskey().tag()),
+        signing.stage().kind() == Stage.Kind.ENDING
+            ? OptionalInt.empty()
+            : OptionalInt.of(signing.ksk().active().dnskey().tag()),
         ttl == 0 ? Optional.empty() : Optional.of(duration(ttl)));
   }
 
   /// @param validity 1 or 2, as in the specification
   private static SigningPolicy policy(int validity) {
     Duration never = Duration.ZERO;
-    return new SigningPolicy(
-        duration(8 * validity), Duration.ZERO, never, never, false, List.of());
+    return new SigningPolicy(duration(8 * validity), Duration.ZERO, never, never, false, List.of());
   }
 
   private static int validity(Signing signing) {
@@ -139,11 +158,16 @@ final class SigningStepsMachine implements Counterpart<SigningStepsMachine.World
 
   private static Optional<ParentView> view(Map<?, ?> view) {
     int ttl = (Integer) view.get("ttl");
-    return ttl < 0 ? Optional.empty() : Optional.of(new ParentView(ds(view.get("all")), ds(view.get("some")), ttl * TICK_SECONDS));
+    return ttl < 0
+        ? Optional.empty()
+        : Optional.of(
+            new ParentView(ds(view.get("all")), ds(view.get("some")), ttl * TICK_SECONDS));
   }
 
   private static List<Rdata> ds(Object keys) {
-    return Sender.members(keys, Integer.class).stream().map(number -> key(Dnskey.KSK, number).dnskey().ds(APEX)).toList();
+    return Sender.members(keys, Integer.class).stream()
+        .map(number -> key(Dnskey.KSK, number).dnskey().ds(APEX))
+        .toList();
   }
 
   private static SigningKey key(int flags, int number) {
@@ -202,7 +226,9 @@ final class SigningStepsMachine implements Counterpart<SigningStepsMachine.World
   }
 
   private int age(Optional<Instant> seenAt, Instant now) {
-    return seenAt.map(at -> Math.min(oldest, ticks(Duration.between(at, now).toSeconds()))).orElse(NOT_SEEN);
+    return seenAt
+        .map(at -> Math.min(oldest, ticks(Duration.between(at, now).toSeconds())))
+        .orElse(NOT_SEEN);
   }
 
   private static int ticks(long seconds) {
