@@ -10,5 +10,5 @@
 ///
 /// [dev.holdfast.cli.follow] repeats the third step through `FollowedZone`.
 ///
-/// Invariant: a zone is imported completely or not at all.
+/// Invariant: one command of the store imports a whole zone, or refuses all of it.
 package dev.holdfast.cli.importing;

@@ -46,8 +46,8 @@ import java.util.stream.Stream;
 ///
 /// Enactors take every sealed plan, and would enact the allowed names of a refused import. So the
 /// commands that seal, import and abandon a plan are submitted without waiting in between. They
-/// keep their order, and are all queued before an enactor can read the plan. Only a leader that
-/// fails between them leaves the plan sealed.
+/// keep their order, and are all queued before an enactor can read the plan. A leader that fails or
+/// stalls between them can still expose the plan.
 final class ZoneImports {
 
   private final Changes changes;
