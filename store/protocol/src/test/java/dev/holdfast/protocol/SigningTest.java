@@ -995,7 +995,7 @@ class SigningTest {
     return RecordSet.of(RecordType.RRSIG, 60, Rdata.of(octets.array()));
   }
 
-  private static KeyChange unsignZone(DomainName zone, boolean atOnce) {
+  private static KeyChange.UnsignZone unsignZone(DomainName zone, boolean atOnce) {
     return new KeyChange.UnsignZone(zone, atOnce, Optional.empty(), List.of());
   }
 
