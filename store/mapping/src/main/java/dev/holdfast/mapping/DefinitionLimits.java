@@ -18,15 +18,13 @@ public final class DefinitionLimits {
   public static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+");
   public static final Pattern PATH = Pattern.compile("/[!-~]*");
 
-  // Only nodes apply the following limits, when a plan is submitted.
-
   /// The pools of one rule, including its fallbacks.
-  static final int MOST_POOLS = 100;
+  public static final int MOST_POOLS = 100;
 
-  static final int LONGEST_POOL_NAME = 255;
-  static final int LONGEST_TEXT = 8_192;
-  static final Pattern LINE = Pattern.compile("\\P{Cc}*");
-  static final Pattern POINTER = Pattern.compile("/\\P{Cc}*");
+  public static final int LONGEST_POOL_NAME = 255;
+  public static final int LONGEST_TEXT = 8_192;
+  public static final Pattern LINE = Pattern.compile("\\P{Cc}*");
+  public static final Pattern POINTER = Pattern.compile("/\\P{Cc}*");
 
   private DefinitionLimits() {}
 }

@@ -5,6 +5,7 @@ import static dev.holdfast.agents.planfile.record.HealthCheckReader.KEY;
 import dev.holdfast.agents.planfile.yaml.Fields;
 import dev.holdfast.agents.planfile.yaml.YamlPath;
 import dev.holdfast.agents.planfile.yaml.YamlTree;
+import dev.holdfast.mapping.DefinitionLimits;
 import dev.holdfast.wanted.HealthCheck.Protocol;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -56,7 +57,7 @@ record CheckUrl(Protocol protocol, Fields parts, String service) {
     return new CheckUrl(
         protocol,
         new Fields(YamlPath.below(record.key(), KEY), new YamlTree.Mapping(tree.line(), parts)),
-        path.substring(1));
+        PoolReader.line(record, KEY, path.substring(1), DefinitionLimits.LONGEST_TEXT));
   }
 
   private static Matcher match(Fields record, YamlTree tree) {

@@ -84,7 +84,8 @@ record HoldfastOptions(Fields fields) {
 
   /// The gRPC service to ask for; empty for the whole server.
   String service() {
-    return fields.text(SERVICE, "");
+    return PoolReader.line(
+        fields, SERVICE, fields.text(SERVICE, ""), DefinitionLimits.LONGEST_TEXT);
   }
 
   Schedule schedule() {
@@ -113,8 +114,10 @@ record HoldfastOptions(Fields fields) {
     }
     Fields capacity = Fields.of(fields.required(CAPACITY), YamlPath.below(fields.key(), CAPACITY));
     capacity.allowOnly(List.of(PORT, PATH, POINTER), "'capacity'");
-    String pointer = capacity.text(List.of(POINTER));
-    if (!pointer.startsWith("/")) {
+    String pointer =
+        PoolReader.line(
+            capacity, POINTER, capacity.text(List.of(POINTER)), DefinitionLimits.LONGEST_TEXT);
+    if (!DefinitionLimits.POINTER.matcher(pointer).matches()) {
       throw capacity.problem(
           POINTER, "'%s' is not a JSON pointer; write it as /free/requests".formatted(pointer));
     }

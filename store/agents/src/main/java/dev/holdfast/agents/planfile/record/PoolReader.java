@@ -5,6 +5,8 @@ import dev.holdfast.agents.planfile.problem.PlanRemarks;
 import dev.holdfast.agents.planfile.yaml.Fields;
 import dev.holdfast.agents.planfile.yaml.YamlPath;
 import dev.holdfast.agents.planfile.yaml.YamlTree;
+import dev.holdfast.contract.Limits;
+import dev.holdfast.mapping.DefinitionLimits;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -110,6 +112,10 @@ final class PoolReader {
       if (chain.contains(all.get(name))) {
         throw from.problem(key, "the fallbacks lead back to pool '%s'".formatted(name));
       }
+      if (chain.size() == DefinitionLimits.MOST_POOLS) {
+        throw from.problem(
+            key, "a rule can lead to at most %d pools; join some".formatted(chain.size()));
+      }
       chain.add(all.get(name));
       from = pools.child(name);
       key = FALLBACK;
@@ -128,6 +134,7 @@ final class PoolReader {
 
   private Pool pool(String name) {
     Fields pool = pools.child(name);
+    line(pools, name, name, DefinitionLimits.LONGEST_POOL_NAME);
     pool.allowOnly(List.of(VALUES, FALLBACK), "a pool");
     return pool(
         name, pool, VALUES, reader.type(), (tree, path) -> member(Fields.of(tree, path), reader));
@@ -152,11 +159,30 @@ final class PoolReader {
     if (members.isEmpty()) {
       throw parent.problem(key, "the list is empty");
     }
+    if (members.size() > Limits.VALUES_PER_RECORD_SET) {
+      throw parent.problem(
+          key,
+          "it has %d values; a pool can have at most %d"
+              .formatted(members.size(), Limits.VALUES_PER_RECORD_SET));
+    }
     if (distinct.size() < members.size()) {
       throw parent.problem(
           key, type.isAddress() ? "an address is given twice" : "a name is given twice");
     }
     return new Pool(name, members);
+  }
+
+  /// Returns `text`, which stands at `key`, if the nodes accept it in a definition. They would
+  /// otherwise refuse the whole plan, without naming a file.
+  static String line(Fields parent, String key, String text, int longest) {
+    if (text.length() > longest) {
+      throw parent.problem(
+          key, "it has %d characters; write at most %d".formatted(text.length(), longest));
+    }
+    if (!DefinitionLimits.LINE.matcher(text).matches()) {
+      throw parent.problem(key, "it has a line break or another control character; remove that");
+    }
+    return text;
   }
 
   static Pool.Member member(Fields member, ValueReader reader) {
