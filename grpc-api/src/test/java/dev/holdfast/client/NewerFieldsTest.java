@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -83,16 +82,15 @@ class NewerFieldsTest {
   @Test
   void listsEveryFieldThatAReleaseWouldIgnore() throws Exception {
     Set<String> newer = new TreeSet<>();
-    try (Stream<Path> releases = Files.list(RELEASED)) {
-      for (Path release : releases.toList()) {
-        String api = Files.readString(release.resolve("api.txt"));
-        Set<Descriptor> seen = new HashSet<>();
-        Matcher requests = Pattern.compile("holdfast\\.v1\\.\\w+Request\\b").matcher(api);
-        while (requests.find()) {
-          Object type =
-              Class.forName("dev." + requests.group()).getMethod("getDescriptor").invoke(null);
-          addUnknown((Descriptor) type, api, seen, newer);
-        }
+    String api = "";
+    for (String addedByRelease : Files.readString(RELEASED.resolve("api.txt")).split("\n# ")) {
+      api += addedByRelease + "\n";
+      Set<Descriptor> seen = new HashSet<>();
+      Matcher requests = Pattern.compile("holdfast\\.v1\\.\\w+Request\\b").matcher(api);
+      while (requests.find()) {
+        Object type =
+            Class.forName("dev." + requests.group()).getMethod("getDescriptor").invoke(null);
+        addUnknown((Descriptor) type, api, seen, newer);
       }
     }
 

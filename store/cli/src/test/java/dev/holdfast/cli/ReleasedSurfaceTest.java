@@ -22,12 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: whatever was written against a release keeps working.
 ///
-/// The folder `released` has the union of the surfaces of all releases, which `releases.txt` lists.
-/// The exception is `demands.txt`: it has what a command has required in every release that had the
-/// command. With `-Dgolden.rewrite=true`, this test adds the present surface if `.ci/releases` has
-/// a new commit.
+/// The folder `released` has the union of the surfaces of all releases. Each line stands once,
+/// below the commit of the first release that had it. The exception is `demands.txt`: it has what a
+/// command has required in every release that had the command. With `-Dgolden.rewrite=true`, this
+/// test adds the present surface if `.ci/releases` has a new commit.
 class ReleasedSurfaceTest {
 
+  private static final String HEADING = "# ";
   private static final Path TREE = Path.of("../..");
   private static final Path RELEASED = Path.of("src/test/resources/dev/holdfast/cli/released");
 
@@ -48,8 +49,7 @@ class ReleasedSurfaceTest {
             "metrics.txt", Surface.metrics(TREE.resolve("docs/reference/metrics.md")),
             "variables.txt", Surface.variables(TREE));
     releases = Files.readAllLines(TREE.resolve(".ci/releases"));
-    if (Boolean.getBoolean("golden.rewrite")
-        && !released("releases.txt").contains(releases.getLast())) {
+    if (Boolean.getBoolean("golden.rewrite") && !recordedReleases().contains(releases.getLast())) {
       addRelease(releases.getLast());
     }
   }
@@ -58,19 +58,31 @@ class ReleasedSurfaceTest {
   private static void addRelease(String commit) throws IOException {
     List<String> forbidden = newDemandsOfReleasedCommands();
     for (var file : today.entrySet()) {
+      Path path = RELEASED.resolve(file.getKey());
       SortedSet<String> lines = new TreeSet<>(file.getValue());
       if (file.getKey().equals("demands.txt")) {
         forbidden.forEach(lines::remove);
+        Files.write(path, lines);
       } else {
-        lines.addAll(released(file.getKey()));
+        released(file.getKey()).forEach(lines::remove);
+        Files.write(path, List.of(HEADING + commit), StandardOpenOption.APPEND);
+        Files.write(path, lines, StandardOpenOption.APPEND);
       }
-      Files.write(RELEASED.resolve(file.getKey()), lines);
     }
-    Files.write(RELEASED.resolve("releases.txt"), List.of(commit), StandardOpenOption.APPEND);
+  }
+
+  private static List<String> recordedReleases() throws IOException {
+    return Files.readAllLines(RELEASED.resolve("api.txt")).stream()
+        .filter(line -> line.startsWith(HEADING))
+        .map(line -> line.substring(HEADING.length()))
+        .toList();
   }
 
   private static List<String> released(String file) throws IOException {
-    List<String> lines = Files.readAllLines(RELEASED.resolve(file));
+    List<String> lines =
+        Files.readAllLines(RELEASED.resolve(file)).stream()
+            .filter(line -> !line.startsWith(HEADING))
+            .toList();
     assertThat(lines).as(file).isNotEmpty();
     return lines;
   }
@@ -90,7 +102,7 @@ class ReleasedSurfaceTest {
 
   @Test
   void unionContainsEveryRelease() throws IOException {
-    assertThat(released("releases.txt"))
+    assertThat(recordedReleases())
         .as("after a release, run this test with -Dgolden.rewrite=true")
         .isEqualTo(releases);
   }
