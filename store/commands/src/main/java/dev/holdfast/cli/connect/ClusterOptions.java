@@ -39,13 +39,12 @@ public final class ClusterOptions {
   @Option(
       names = "--data",
       paramLabel = "FOLDER",
-      defaultValue = DataFolder.STANDARD,
       description = {
         "The data folder of a cluster that 'holdfast up' has started. The command reads"
             + " that cluster's addresses and certificates from it.",
-        "Default: ${DEFAULT-VALUE}."
+        DataFolder.DEFAULT_HELP
       })
-  private Path data;
+  private Path data = DataFolder.standard().path();
 
   @Mixin private CredentialOptions credentials = new CredentialOptions();
 

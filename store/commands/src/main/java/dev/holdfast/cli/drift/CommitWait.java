@@ -95,9 +95,9 @@ record CommitWait(HoldfastClient client, Console console, LocalClone local) {
 
   private static String obstacles(CheckCommitRequest request, CheckCommitResponse response) {
     if (response.getSourcesCount() == 0) {
-      return "  no source%s%s that you may read has it yet"
+      return "  it has not reached %s%s yet, as far as your roles show"
           .formatted(
-              request.getSource().isEmpty() ? "" : " named " + request.getSource(),
+              request.getSource().isEmpty() ? "the store" : "source " + request.getSource(),
               request.getZone().isEmpty() ? "" : " in zone " + request.getZone());
     }
     List<String> lines =

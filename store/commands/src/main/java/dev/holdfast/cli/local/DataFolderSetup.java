@@ -97,6 +97,15 @@ final class DataFolderSetup {
     return folder.path().resolve(ZONE_FILE);
   }
 
+  /// A user who works inside the data folder may not expect `--fresh` to delete that work.
+  void refuseDeleting(Path current) {
+    if (current.startsWith(folder.path())) {
+      throw CommandException.refused(
+          "--fresh would delete the files of the current folder, %s. If you want that, run the command in %s."
+              .formatted(current, folder.path().getParent()));
+    }
+  }
+
   /// Files that are not ours are neither mixed with ours nor deleted.
   void refuseForeign() throws IOException {
     if (!Files.exists(folder.path()) || Files.exists(folder.marker())) {

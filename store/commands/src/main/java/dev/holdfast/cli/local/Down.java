@@ -37,9 +37,8 @@ public final class Down implements Callable<Integer> {
   @Option(
       names = "--data",
       paramLabel = "FOLDER",
-      defaultValue = DataFolder.STANDARD,
-      description = "The data folder of the cluster. Default: ${DEFAULT-VALUE}.")
-  private Path data;
+      description = "The data folder of the cluster. " + DataFolder.DEFAULT_HELP)
+  private Path data = DataFolder.standard().path();
 
   @Option(
       names = "--grace",

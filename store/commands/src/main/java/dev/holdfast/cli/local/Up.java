@@ -46,11 +46,9 @@ public final class Up implements Callable<Integer> {
   @Option(
       names = "--data",
       paramLabel = "FOLDER",
-      defaultValue = DataFolder.STANDARD,
       description =
-          "The folder for the cluster's data, logs and certificates. Default:"
-              + " ${DEFAULT-VALUE}.")
-  private Path data;
+          "The folder for the cluster's data, logs and certificates. " + DataFolder.DEFAULT_HELP)
+  private Path data = DataFolder.standard().path();
 
   @Option(
       names = "--base-port",
@@ -94,6 +92,9 @@ public final class Up implements Callable<Integer> {
     DataFolder folder = DataFolder.of(data);
     DataFolderSetup furnishing = new DataFolderSetup(folder, traced, !insecure);
     furnishing.refuseForeign();
+    if (fresh && !spec.commandLine().getParseResult().hasMatchedOption("--data")) {
+      furnishing.refuseDeleting(Path.of("").toAbsolutePath());
+    }
     if (detach && !fresh && showIfRunning(folder, furnishing)) {
       return ExitCode.DONE.code();
     }

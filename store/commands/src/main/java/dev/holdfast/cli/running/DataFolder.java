@@ -1,15 +1,35 @@
 package dev.holdfast.cli.running;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The folder in which `up` keeps everything.
 public record DataFolder(Path path) {
 
-  /// The default: a folder in the working directory.
-  public static final String STANDARD = "holdfast-data";
+  private static final String STANDARD = "holdfast-data";
 
+  /// Describes [#standard] in the help of an option.
+  public static final String DEFAULT_HELP =
+      "Default: " + STANDARD + " in the current folder, or else the " + STANDARD + " that you are in.";
+
+  /// The folder of a command without `--data`.
   public static DataFolder standard() {
-    return of(Path.of(STANDARD));
+    return standardFor(Path.of("").toAbsolutePath());
+  }
+
+  /// A data folder that only lies beside a parent of `current` does not count, because it may
+  /// belong to somebody else, as in `/tmp`.
+  static DataFolder standardFor(Path current) {
+    DataFolder below = of(current.resolve(STANDARD));
+    if (Files.exists(below.path())) {
+      return below;
+    }
+    for (Path around = current; around != null; around = around.getParent()) {
+      if (around.endsWith(STANDARD) && Files.exists(of(around).marker())) {
+        return of(around);
+      }
+    }
+    return below;
   }
 
   public static DataFolder of(Path path) {

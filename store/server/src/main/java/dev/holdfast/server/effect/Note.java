@@ -97,7 +97,7 @@ enum Note {
   STILL_REJECTED(
       EffectKind.EFFECT_KIND_STILL_REJECTED,
       Level.PLAIN,
-      "Values stay rejected at %s, until the files change them, or until 'holdfast records give-back'."),
+      "Values stay rejected at %s, until a plan from corrected files is live, or until 'holdfast records give-back'."),
   FROZEN(
       EffectKind.EFFECT_KIND_FROZEN,
       Level.PLAIN,
