@@ -12,21 +12,25 @@ import dev.holdfast.v1.PutRecordSetsRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Goal: the commands of the README, the tutorial and the page on git print what these pages show.
+/// Goal: a reader can follow the README, the tutorial and the page on git in this order. The commands
+/// print what the pages show, and leave neither a process nor a file that git would list.
 @Tag("thorough")
 class ManualEndToEnd {
 
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Pattern PORT = Pattern.compile("\\b72(\\d\\d)\\b");
 
   private static final Pattern GRPCURL =
@@ -34,84 +38,112 @@ class ManualEndToEnd {
           "(?s)grpcurl -cacert (\\S+) -cert (\\S+) -key (\\S+) .*-d '(.*)'.* (\\S+)"
               + " holdfast.v1.RecordSetService/PutRecordSets");
 
+  /// The commands that a reader repeats until a change has arrived, or until they succeed.
+  private static final Pattern REPEATED =
+      Pattern.compile("\\bdig @|holdfast (status|explain|drift shop|plan diff|cluster transfer)");
+
+  private static final Pattern REJECTED_PLAN = Pattern.compile("are rejected at .* of plan (\\d+)");
+  private static final Pattern YAML = Pattern.compile("(?s)```yaml\n(.*?)```");
+
+  /// Stands in for the script at the top of the tree. It gives the cluster this test's ports, and
+  /// lets calls outlast a machine that stalls.
+  private static final String LAUNCHER =
+      """
+      #!/bin/sh
+      case "$*" in
+        up*) set -- "$@" --base-port %d ;;
+        down* | check* | planner* | 'plan check'*) ;;
+        *) set -- "$@" --timeout 2m ;;
+      esac
+      exec '%s' "$@"
+      """;
+
+  /// The reader's checkout.
   @TempDir Path folder;
+
+  @TempDir Path scratch;
   private Terminal terminal;
 
-  /// The variables that the page has set so far. Each command runs in a shell of its own.
-  private final StringBuilder assignments = new StringBuilder();
+  /// The tutorial asks its reader to note this number, and to type it into a later command.
+  private String rejectedPlan = "";
 
   @BeforeEach
-  void openTerminal() throws IOException {
+  void checkOut() throws Exception {
     terminal = new Terminal(folder);
-    Files.createSymbolicLink(folder.resolve("holdfast"), terminal.launcher());
-    for (String part : List.of(".mvn", "store", "docs")) {
+    Path launcher = folder.resolve("holdfast");
+    Files.writeString(launcher, LAUNCHER.formatted(terminal.basePort(), terminal.launcher()));
+    Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+    for (String part : List.of(".mvn", "store")) {
       Files.createSymbolicLink(folder.resolve(part), Script.tree().resolve(part));
     }
+    assertThat(run("cp -R '%1$s/docs' '%1$s/.gitignore' .".formatted(Script.tree()))).isEmpty();
+    assertThat(run("git init -q && git add . && git commit -qm Holdfast")).isEmpty();
   }
 
   @AfterEach
   void nothingIsLeftRunning() throws Exception {
-    Path planners = folder.resolve("planners.pid");
-    for (String id : Files.exists(planners) ? Files.readAllLines(planners) : List.<String>of()) {
-      ProcessHandle.of(Long.parseLong(id)).ifPresent(ProcessHandle::destroyForcibly);
-    }
     terminal.end();
   }
 
   @Test
-  void theReadmeAndTheTutorialShowWhatTheirCommandsPrint() throws Exception {
-    List<Transcript> readme = transcripts("README.md");
-    List<Transcript> tutorial = transcripts("docs/tutorial.md");
-    assertThat(readme).hasSizeGreaterThan(5);
-    assertThat(tutorial).hasSizeGreaterThan(20);
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void thePagesWorkOneAfterTheOtherAndLeaveTheCheckoutClean() throws Exception {
+    String rollouts = page("docs/tasks/rollouts.md");
+    follow(page("README.md"));
+    // This example comes here because it can use the README's cluster without another start.
+    follow(rollouts.substring(rollouts.indexOf("## Try it")));
+    follow(page("docs/tutorial.md"));
+    follow(page("docs/tasks/git.md"));
+    terminal.nothingRuns();
 
-    // Both pages begin by starting a cluster. They share one, as the tutorial allows.
-    assertThat(tutorial.getFirst().command()).isEqualTo(readme.getFirst().command());
-    String started = run(readme.getFirst().command() + " --base-port " + terminal.basePort());
-    for (List<Transcript> page : List.of(readme, tutorial)) {
-      compare(page.getFirst(), started);
-      for (Transcript step : page.subList(1, page.size())) {
-        follow(step);
-      }
-    }
+    assertThat(run("cd holdfast-data/dns && ../../holdfast up --detach --fresh"))
+        .startsWith("--fresh would delete the files of the current folder");
+    assertThat(terminal.data().resolve("dns/.git")).exists();
   }
 
   @Test
-  void thePageOnGitChecksReviewsDeploysAndDeletes() throws Exception {
-    List<Transcript> page = transcripts("docs/tasks/git.md");
-    assertThat(page).hasSizeGreaterThan(20);
-    assignments.append(
-        "export GIT_CONFIG_GLOBAL=/dev/null EMAIL=test@example.invalid GIT_AUTHOR_NAME=test GIT_COMMITTER_NAME=test; ");
-    compare(
-        page.getFirst(), run(page.getFirst().command() + " --base-port " + terminal.basePort()));
-    for (Transcript step : page.subList(1, page.size())) {
-      follow(step);
+  void thePlanFileOfTheReadmeIsValid() throws Exception {
+    String shown = YAML.matcher(page("README.md")).results().findFirst().orElseThrow().group(1);
+    Path file = Files.writeString(scratch.resolve("example.com.yaml"), shown);
+    assertThat(terminal.done("plan", "check", "--strict", file.toString()).out()).contains("2 names");
+  }
+
+  /// The text of a page, with the ports of this test's cluster.
+  private String page(String path) throws IOException {
+    return PORT.matcher(Files.readString(Script.tree().resolve(path)))
+        .replaceAll(port -> "" + (terminal.basePort() + Integer.parseInt(port.group(1))));
+  }
+
+  private void follow(String page) throws Exception {
+    List<Transcript> steps = Transcript.in(page);
+    assertThat(steps).isNotEmpty().hasSameSizeAs(page.lines().filter(line -> line.startsWith("$ ")).toList());
+    try (ReaderShell shell = new ReaderShell(folder, scratch)) {
+      for (Transcript step : steps) {
+        follow(step, shell);
+      }
+      await().atMost(TIMEOUT).untilAsserted(() -> assertThat(shell.runningJobs()).isEmpty());
     }
+    assertThat(run("git status --porcelain")).as("files left in the checkout").isEmpty();
+    assertThat(run("git log --format=%s")).as("commits of the checkout").isEqualTo("Holdfast\n");
   }
 
-  /// The commands of a page, with the ports of this test's cluster.
-  private List<Transcript> transcripts(String page) throws IOException {
-    return Transcript.in(
-        PORT.matcher(Files.readString(Script.tree().resolve(page)))
-            .replaceAll(port -> "" + (terminal.basePort() + Integer.parseInt(port.group(1)))));
-  }
-
-  private void follow(Transcript step) throws Exception {
-    String command = step.command();
-    // A reader repeats a query until the change has arrived, and a transfer until it succeeds.
-    if (command.startsWith("dig ")
-        || command.contains("cluster transfer")
-        || command.contains("drift shop")) {
+  private void follow(Transcript step, ReaderShell shell) throws Exception {
+    String command = step.command().replaceFirst("(?<=plan enact )\\d+", rejectedPlan);
+    if (REPEATED.matcher(command).find()) {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(500))
-          .untilAsserted(() -> compare(step, run(command)));
+          .untilAsserted(() -> compare(step, shell.run(command)));
       return;
     }
-    String printed = command.startsWith("grpcurl ") ? call(command) : run(command);
+    String printed = command.startsWith("grpcurl ") ? call(command) : shell.run(command);
     compare(step, printed);
-    if (command.matches("\\w+=.*")) {
-      assignments.append(command).append("; ");
+    REJECTED_PLAN.matcher(printed).results().forEach(plan -> rejectedPlan = plan.group(1));
+  }
+
+  private String run(String command) throws Exception {
+    try (ReaderShell shell = new ReaderShell(folder, scratch)) {
+      return shell.run(command);
     }
   }
 
@@ -121,15 +153,6 @@ class ManualEndToEnd {
             "$ %s%nThe page shows:%n%s%nThe command printed:%n%s",
             step.command(), step.output(), printed)
         .isTrue();
-  }
-
-  private String run(String command) throws Exception {
-    return Script.at(Path.of("/bin/sh"))
-        .in(folder)
-        .with("HOLDFAST_SERVERS", "")
-        .with("HOLDFAST_JAVA_OPTIONS", "-Duser.name=ada")
-        .run("-c", "exec 2>&1; " + assignments + command)
-        .out();
   }
 
   /// Debian has no package of grpcurl, so the Java client sends the command's request, with its
@@ -147,7 +170,7 @@ class ManualEndToEnd {
     try (HoldfastClient client =
         HoldfastClient.connect(
             List.of(words.group(5)),
-            ClientOptions.DEFAULT.withCredentials(Credentials.of(files)))) {
+            ClientOptions.DEFAULT.withDeadline(TIMEOUT).withCredentials(Credentials.of(files)))) {
       return JsonFormat.printer()
           .preservingProtoFieldNames()
           .print(client.recordSets().put(request.build()));

@@ -29,7 +29,7 @@ record Terminal(Path launcher, Path folder, int basePort) {
   }
 
   Terminal(Path launcher, Path folder) {
-    this(launcher, folder, FreePorts.firstOf(34));
+    this(launcher, folder, FreePorts.firstOf(42));
   }
 
   Script.Run holdfast(String... arguments) throws Exception {

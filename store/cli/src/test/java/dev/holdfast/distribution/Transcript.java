@@ -10,16 +10,20 @@ record Transcript(String command, String output) {
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\n(.*?)^```$");
 
-  /// A command begins with a prompt, and continues after a backslash at the end of a line.
+  /// A command begins with a prompt, and continues after a backslash at the end of a line, or up
+  /// to the end of its here-document.
   private static final Pattern ENTRY =
-      Pattern.compile("(?m)^\\$ ((?:.*\\\\\n)*.*)\n((?:(?!\\$ ).*\n)*)");
+      Pattern.compile("(?m)^\\$ (.*<<'END'\n(?s:.*?)\nEND|(?:.*\\\\\n)*.*)\n((?:(?!\\$ ).*\n)*)");
 
-  /// What differs from run to run: generations, times of day, durations, and the times in the model
-  /// checker's table.
+  /// What differs from run to run: generations, commits, times, durations, and the times in the
+  /// model checker's table.
   private static final Pattern VARYING =
       Pattern.compile(
           String.join(
               "|",
+              "(?<=commit )\\p{XDigit}{8}",
+              "\\p{XDigit}+(?= or a later version)",
+              "[\\d-]{10}T[\\d:]{8}Z",
               "(?<=[Pp]lan |generation |enact |\"generation\": \")\\d+",
               "\\d\\d:\\d\\d(?= UTC)",
               "(?<=after )[\\d.]+(?= s)",
@@ -44,7 +48,7 @@ record Transcript(String command, String output) {
     int from = 0;
     while (gap.find()) {
       parts.add(Pattern.quote(compact(output.substring(from, gap.start()))));
-      parts.add(gap.group().equals("...") ? ".*" : "[\\d.:]+");
+      parts.add(gap.group().equals("...") ? ".*" : "[\\da-f.:TZ-]+");
       from = gap.end();
     }
     parts.add(Pattern.quote(compact(output.substring(from))));
