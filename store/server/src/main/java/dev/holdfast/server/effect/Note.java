@@ -75,7 +75,7 @@ enum Note {
   HELD_BY_HAND(
       EffectKind.EFFECT_KIND_HELD_BY_HAND,
       Level.PLAIN,
-      "The plan files differ at %s. The change stays until the files change that record set, or until 'holdfast records give-back'."),
+      "Planners leave the change of %s alone until their files change that record set, or until 'holdfast records give-back'."),
   FOLLOWS_FILES(
       EffectKind.EFFECT_KIND_FOLLOWS_FILES, Level.PLAIN, "The plan files decide again at %s."),
   GIVEN_BACK(
