@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Goal: a reader can follow the README, the tutorial and the page on git in this order. The commands
-/// print what the pages show, and leave neither a process nor a file that git would list.
+/// Goal: a reader can follow the README, the tutorial and the page on git in this order. The
+/// commands print what the pages show, and leave neither a process nor a file that git would list.
 @Tag("thorough")
 class ManualEndToEnd {
 
@@ -67,6 +68,9 @@ class ManualEndToEnd {
   /// The tutorial asks its reader to note this number, and to type it into a later command.
   private String rejectedPlan = "";
 
+  /// A run takes minutes, so it reports all outdated outputs and not only the first.
+  private final SoftAssertions outputs = new SoftAssertions();
+
   @BeforeEach
   void checkOut() throws Exception {
     terminal = new Terminal(folder);
@@ -78,6 +82,11 @@ class ManualEndToEnd {
     }
     assertThat(run("cp -R '%1$s/docs' '%1$s/.gitignore' .".formatted(Script.tree()))).isEmpty();
     assertThat(run("git init -q && git add . && git commit -qm Holdfast")).isEmpty();
+  }
+
+  @AfterEach
+  void allOutputsAreAsShown() {
+    outputs.assertAll();
   }
 
   @AfterEach
@@ -105,7 +114,8 @@ class ManualEndToEnd {
   void thePlanFileOfTheReadmeIsValid() throws Exception {
     String shown = YAML.matcher(page("README.md")).results().findFirst().orElseThrow().group(1);
     Path file = Files.writeString(scratch.resolve("example.com.yaml"), shown);
-    assertThat(terminal.done("plan", "check", "--strict", file.toString()).out()).contains("2 names");
+    assertThat(terminal.done("plan", "check", "--strict", file.toString()).out())
+        .contains("2 names");
   }
 
   /// The text of a page, with the ports of this test's cluster.
@@ -116,7 +126,9 @@ class ManualEndToEnd {
 
   private void follow(String page) throws Exception {
     List<Transcript> steps = Transcript.in(page);
-    assertThat(steps).isNotEmpty().hasSameSizeAs(page.lines().filter(line -> line.startsWith("$ ")).toList());
+    assertThat(steps)
+        .isNotEmpty()
+        .hasSameSizeAs(page.lines().filter(line -> line.startsWith("$ ")).toList());
     try (ReaderShell shell = new ReaderShell(folder, scratch)) {
       for (Transcript step : steps) {
         follow(step, shell);
@@ -137,7 +149,7 @@ class ManualEndToEnd {
       return;
     }
     String printed = command.startsWith("grpcurl ") ? call(command) : shell.run(command);
-    compare(step, printed);
+    outputs.check(() -> compare(step, printed));
     REJECTED_PLAN.matcher(printed).results().forEach(plan -> rejectedPlan = plan.group(1));
   }
 

@@ -44,7 +44,9 @@ final class ReaderShell implements AutoCloseable {
   /// Returns the output of the command together with its errors.
   String run(String command) throws IOException, InterruptedException {
     String printed =
-        shell.run("-c", SCRIPT.formatted(command), "sh", variables.toString(), jobIds.toString()).out();
+        shell
+            .run("-c", SCRIPT.formatted(command), "sh", variables.toString(), jobIds.toString())
+            .out();
     for (String id : Files.readAllLines(jobIds)) {
       ProcessHandle.of(Long.parseLong(id)).ifPresent(jobs::add);
     }

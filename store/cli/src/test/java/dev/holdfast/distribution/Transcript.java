@@ -10,8 +10,8 @@ record Transcript(String command, String output) {
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\n(.*?)^```$");
 
-  /// A command begins with a prompt, and continues after a backslash at the end of a line, or up
-  /// to the end of its here-document.
+  /// A command begins with a prompt, and continues after a backslash at the end of a line, or up to
+  /// the end of its here-document.
   private static final Pattern ENTRY =
       Pattern.compile("(?m)^\\$ (.*<<'END'\n(?s:.*?)\nEND|(?:.*\\\\\n)*.*)\n((?:(?!\\$ ).*\n)*)");
 
@@ -22,7 +22,6 @@ record Transcript(String command, String output) {
           String.join(
               "|",
               "(?<=commit )\\p{XDigit}{8}",
-              "\\p{XDigit}+(?= or a later version)",
               "[\\d-]{10}T[\\d:]{8}Z",
               "(?<=[Pp]lan |generation |enact |\"generation\": \")\\d+",
               "\\d\\d:\\d\\d(?= UTC)",

@@ -10,7 +10,11 @@ public record DataFolder(Path path) {
 
   /// Describes [#standard] in the help of an option.
   public static final String DEFAULT_HELP =
-      "Default: " + STANDARD + " in the current folder, or else the " + STANDARD + " that you are in.";
+      "Default: "
+          + STANDARD
+          + " in the current folder, or else the "
+          + STANDARD
+          + " that you are in.";
 
   /// The folder of a command without `--data`.
   public static DataFolder standard() {
