@@ -64,6 +64,29 @@
         <directory>tla</directory>
       </resource>
     </resources>
+    <plugins>
+      <!-- Maven keeps its copy of a deleted file. A configuration that has become a row of a table would then exist twice. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>forget-deleted-models</id>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <phase>generate-resources</phase>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.outputDirectory}/dev/holdfast/spec/tla</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
