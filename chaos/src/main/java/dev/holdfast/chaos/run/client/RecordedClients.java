@@ -26,12 +26,14 @@ public record RecordedClients(Cluster cluster, History history, Stopwatch stopwa
     return connect(name, cluster.grpcAddresses(), LONG_TIMEOUTS);
   }
 
-  /// The same as [#anywhere], but each call also passes `interceptor`.
+  /// The same as [#anywhere], but each call also passes `interceptor`. A name may connect again, as
+  /// a restarted planner does. That is another session, because it starts its watch anew.
   public HoldfastClient through(String name, ClientInterceptor interceptor) {
+    String session = "%s@%dms".formatted(name, stopwatch.elapsed().toMillis());
     return HoldfastClient.connect(
         cluster.grpcAddresses(),
         LONG_TIMEOUTS.withCaller(name),
-        List.of(new Recorder(history, name, stopwatch), interceptor));
+        List.of(new Recorder(history, session, stopwatch), interceptor));
   }
 
   /// A client for the calls that prepare a run. They must succeed, and the first calls to a new
