@@ -4,7 +4,6 @@ import dev.holdfast.replica.port.GrpcConnectionLimit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
@@ -51,11 +50,14 @@ final class RaftPortThreads {
     ServerChannel listener =
         new ReflectiveChannelFactory<>(NettyUtils.getServerChannelClass(acceptor)).newChannel();
     listener.pipeline().addLast(new RaftConnections());
-    // The time counts from here, because gRPC needs the threads to close the listener.
-    listener
-        .closeFuture()
-        .addListener(_ -> acceptor.schedule(this::end, grace.toMillis(), TimeUnit.MILLISECONDS));
+    listener.closeFuture().addListener(_ -> endConnectionsLater());
     return listener;
+  }
+
+  /// The acceptor stays until the port has closed. Only its thread can tell gRPC that the listener
+  /// is closed, however late gRPC asks.
+  private void endConnectionsLater() {
+    acceptor.schedule(() -> end(workers), grace.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /// Closes the port, and after the grace period the connections that are still open.
@@ -65,13 +67,12 @@ final class RaftPortThreads {
     try {
       port.close();
     } finally {
-      end();
+      end(workers);
+      end(acceptor);
     }
   }
 
-  private void end() {
-    for (EventLoopGroup group : List.of(acceptor, workers)) {
-      group.shutdownGracefully(0, GRACE.toMillis(), TimeUnit.MILLISECONDS);
-    }
+  private static void end(EventLoopGroup threads) {
+    threads.shutdownGracefully(0, GRACE.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -11,6 +11,7 @@ import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -88,6 +89,30 @@ class RaftPortThreadsTest {
     });
 
     assertThat(server.isTerminated()).isTrue();
+  }
+
+  /// A thread that is delayed within gRPC's shutdown waits for the acceptor after the grace period.
+  @Test
+  @Timeout(60)
+  void keepsTheAcceptorUntilThePortHasClosed() throws Exception {
+    RaftPortThreads portThreads = new RaftPortThreads("delayed", Duration.ZERO);
+    Server server = silent(portThreads);
+    callAndStayConnected();
+
+    portThreads.close(() -> {
+      server.shutdown();
+      await().atMost(TestTimeouts.WAIT).until(() -> threadsOf("delayed").size() <= 1);
+      assertThat(threadsOf("delayed")).singleElement().asString().contains("acceptor");
+    });
+
+    await().atMost(TestTimeouts.WAIT).until(() -> threadsOf("delayed").isEmpty());
+  }
+
+  private static List<String> threadsOf(String node) {
+    return Thread.getAllStackTraces().keySet().stream()
+        .map(Thread::getName)
+        .filter(name -> name.startsWith(node + "-port"))
+        .toList();
   }
 
   private Future<TermReply> callAndStayConnected() {
