@@ -128,8 +128,7 @@ class UpgradeEndToEnd {
     return new ServerSocket(port, 4096, InetAddress.getByName(address));
   }
 
-  /// Switches access control on, and stores names whose text or place is unusual. The client asks
-  /// the old node first.
+  /// The client asks the old node first.
   private void readTraffic(HoldfastClient client) {
     cluster.untilAsserted(
         "the new node names the old one as missing from the traffic",
@@ -141,6 +140,7 @@ class UpgradeEndToEnd {
                     TrafficState.TRAFFIC_STATE_OLDER_RELEASE, TrafficState.TRAFFIC_STATE_COUNTED));
   }
 
+  /// Switches access control on, and stores names whose text or place is unusual.
   private void setUp(Api api) {
     Subjects subjects = new Subjects(api, cluster.dnsAddress());
     api.call(
