@@ -32,7 +32,7 @@
       <id>pit</id>
       <properties>
         <!-- PIT splits the tags of Surefire at spaces, and cannot start with the parts of an expression. -->
-        <tests.excluded>thorough|long|full-only</tests.excluded>
+        <tests.excluded>thorough|long|full-only|not-for-pit</tests.excluded>
         <!-- PIT starts a short-lived JVM for each class. -->
         <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
       </properties>
@@ -46,10 +46,6 @@
               <targetClasses>
                 <param>dev.holdfast.*</param>
               </targetClasses>
-              <!-- Its long random histories would be played once for each change that no other test notices. -->
-              <excludedTestClasses>
-                <param>dev.holdfast.protocol.PromisesTest</param>
-              </excludedTestClasses>
               <threads>${tests.jvms}</threads>
               <mutationThreshold>90</mutationThreshold>
               <timestampedReports>false</timestampedReports>

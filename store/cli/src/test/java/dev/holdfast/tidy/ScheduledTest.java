@@ -17,7 +17,7 @@ record ScheduledTest() implements Rule {
   private static final String LONG = "@Tag(\"long\")";
   private static final String FULL_ONLY = "@Tag(\"full-only\")";
   private static final Pattern UNKNOWN_TAG =
-      Pattern.compile("@Tag\\(\"(?!(thorough|long|full-only)\")");
+      Pattern.compile("@Tag\\(\"(?!(thorough|long|full-only|not-for-pit)\")");
   private static final Pattern SIZE = Pattern.compile("^import .*\\.TestSize;");
   private static final Pattern TEST =
       Pattern.compile(".*src/test/java/.*(Test|IT|EndToEnd)\\.java");
@@ -29,7 +29,7 @@ record ScheduledTest() implements Rule {
       if (!TEST.matcher(file.path().toString()).matches()) {
         continue;
       }
-      file.linesWith(UNKNOWN_TAG, NAME, "an unknown tag; use thorough, long or full-only")
+      file.linesWith(UNKNOWN_TAG, NAME, "an unknown tag; use thorough, long, full-only or not-for-pit")
           .forEach(findings::add);
       boolean isFullOnly = file.text().contains(FULL_ONLY);
       if (isFullOnly && !isNamedOnPage(file, tree)) {

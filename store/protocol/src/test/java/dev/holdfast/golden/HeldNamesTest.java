@@ -58,6 +58,7 @@ final class HeldNamesTest {
   }
 
   /// The allocated bytes stand for the work. To examine one name takes hundreds of them.
+  @Tag("not-for-pit")
   @ParameterizedTest
   @CsvSource({
     "freeze zone example., unfreeze zone example.",

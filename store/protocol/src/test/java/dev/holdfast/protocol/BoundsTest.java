@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: everything callers can accumulate is limited, and the refusal names the limit.
@@ -63,6 +64,7 @@ class BoundsTest {
     assertThat(store.refusals(new Command.OpenPlan())).isEmpty();
   }
 
+  @Tag("not-for-pit")
   @Test
   void limitsTheOctetsInAllOpenPlansOfACaller() {
     long first = open("bulk");
@@ -78,6 +80,7 @@ class BoundsTest {
     assertThat(store.refusals(chunk(second, 1, 100))).as("sealed ones do not count").isEmpty();
   }
 
+  @Tag("not-for-pit")
   @Test
   void limitsTheOctetsOfAllOpenAndSealedPlans() {
     int fit = (int) (Limit.STAGED_OCTETS_OF_CALLER.usual() / (65_000 + 40));

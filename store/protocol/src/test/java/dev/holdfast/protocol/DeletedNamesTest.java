@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// When the store forgets a deleted name, and that no late plan can bring it back.
@@ -139,6 +140,7 @@ class DeletedNamesTest {
     assertThat(forget(Duration.ZERO)).isEqualTo(1);
   }
 
+  @Tag("not-for-pit")
   @Test
   void outsideTargetsGetADayToSeeADirectDeletion() {
     long plan = store.plan("www.example.", only(a(1)));
@@ -193,6 +195,7 @@ class DeletedNamesTest {
     assertThat(forget(Duration.ZERO)).isZero();
   }
 
+  @Tag("not-for-pit")
   @Test
   void withoutAnyCleanUpAZoneKeepsABoundedNumberAndTheNewestCanBeRolledBack() {
     for (int round = 0; round < 35; round++) {

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An independent slice merges most of its names into the zone together. The result must be that of
@@ -39,6 +40,7 @@ class IndependentSliceTest {
           Optional.empty(),
           Optional.empty());
 
+  @Tag("not-for-pit")
   @Test
   void aSliceChangesTheSameNamesAsOneCommandForEach() {
     for (int seed = 0; seed < 2_000; seed++) {

@@ -31,12 +31,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks the promises that the state machine alone can keep on random histories: forward only,
 /// never empty, clean-up cannot hurt, no wedge, whole plans. A failure names its seed.
+@Tag("not-for-pit")
 final class PromisesTest {
 
   private static final int COMMANDS = 1_500;

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A cluster is saved, goes on, and is lost; a new one starts from the saved state. No number that
 /// the lost cluster returned after the save is used again, and none of its late enactors changes an
 /// answer.
+@Tag("not-for-pit")
 final class RestorationTest {
 
   private static final long LEAP = Restoration.USUAL_LEAP;

@@ -15,6 +15,7 @@ import dev.holdfast.record.Digest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ class StoredRefusalsTest {
 
   private static final Digest BODY = Digest.ofContent(new byte[0]);
 
+  @Tag("not-for-pit")
   @ParameterizedTest
   @ValueSource(ints = {3, 5, 6})
   void storesCausesOnlyFromFormatSixOn(int format) {

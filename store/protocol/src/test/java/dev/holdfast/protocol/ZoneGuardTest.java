@@ -31,6 +31,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -370,6 +371,7 @@ class ZoneGuardTest {
         .isEmpty();
   }
 
+  @Tag("not-for-pit")
   @Test
   void theStoredCountsAlwaysEqualAFreshCount() {
     Random random = new Random(49);
