@@ -103,6 +103,7 @@ final class GoldenScriptTest {
       case "deploy" -> agents.deploy(parts[1]);
       case "submit" -> agents.submit(parts[1]);
       case "diff" -> ScriptViews.diff(store.state(), parts[1]);
+      case "missing" -> ScriptViews.missing(store.state(), parts[1]);
       case "preview" ->
           ScriptViews.preview(
               store.state(), (Command.EnactPlan) ScriptCommand.parse(store.state(), parts[1]));

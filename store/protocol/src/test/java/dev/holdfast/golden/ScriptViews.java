@@ -1,5 +1,8 @@
 package dev.holdfast.golden;
 
+import dev.holdfast.protocol.plans.MissingNames;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Provenance;
@@ -26,13 +29,38 @@ final class ScriptViews {
 
   /// What the [entries][ScriptFiles] of plan files would do.
   static List<String> diff(State state, String files) {
-    SortedMap<DomainName, Command.Desired> entries = new TreeMap<>();
-    ScriptFiles.parse(files).forEach(entry -> entries.put(entry.owner(), entry));
+    SortedMap<DomainName, Command.Desired> entries = entries(files);
     FilesPreview preview =
         FilesPreview.of(state, entries, Optional.empty(), FilesPreview.NEW_DIGEST, state.clock());
     List<String> lines = new ArrayList<>();
     lines.add(preview.plan().origin().isPlanner() ? "as a planner's plan" : "as a person's plan");
     lines.addAll(preview(preview.state(), preview.command()));
+    return lines;
+  }
+
+  private static SortedMap<DomainName, Command.Desired> entries(String files) {
+    SortedMap<DomainName, Command.Desired> entries = new TreeMap<>();
+    ScriptFiles.parse(files).forEach(entry -> entries.put(entry.owner(), entry));
+    return entries;
+  }
+
+  /// Which source these files of `example.` belong to, and what becomes of the names they lack.
+  static List<String> missing(State state, String text) {
+    SortedMap<DomainName, Command.Desired> entries = entries(text);
+    DomainName zone = DomainName.of("example.");
+    SortedSet<DomainName> lacking = new TreeSet<>(state.zones().find(zone).orElseThrow().endpoints().keySet());
+    lacking.removeIf(it -> it.equals(zone) || entries.containsKey(it));
+    var lists = List.of(new MissingNames.OfZone(zone, lacking, 0, false));
+    Optional<String> source = MissingNames.sourceOf(state, lists, _ -> true);
+    FilesPreview files = FilesPreview.of(state, entries, source, FilesPreview.NEW_DIGEST, state.clock());
+    MissingNames missing =
+        new MissingNames(files, PlanPreview.of(files.state(), files.command(), state.clock()), lists, false);
+
+    List<String> lines = new ArrayList<>();
+    lines.add("as a %s's plan of %s".formatted(files.plan().origin().isPlanner() ? "planner" : "person", source.orElse("no source")));
+    files.ofOtherSources().keySet().forEach(it -> lines.add(it + " belongs to another source"));
+    lines.addAll(ScriptRetirement.fates(List.copyOf(missing.fates().keySet()), missing.fates()));
+    missing.undecided().forEach(it -> lines.add(it + " is undecided"));
     return lines;
   }
 

@@ -1,5 +1,14 @@
 package dev.holdfast.protocol;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.protocol.legacy.OldPlanners;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.protocol.state.Request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.format.Feature;
@@ -116,6 +125,34 @@ class TraitsTest {
         .extracting(
             it -> of(new Command.ReportGate(ZONE, 1, new GateAnswer(it, "", Instant.EPOCH))).work())
         .containsExactly(new Work.Aborting(ZONE), Work.LITTLE);
+  }
+
+  @Test
+  void aFullHeapAdmitsOnlyAReportThatAddsNoEntry() {
+    var zones = List.of(new Command.ReportedZone(ZONE, ""));
+    var drifts = List.of(new Command.ReportedDrift(ZONE, new Drift(Drift.Cause.CHANGED_BY_HAND, "")));
+
+    assertThat(List.of(report(List.of(), List.of()), report(zones, List.of()), report(List.of(), drifts)))
+        .extracting(it -> of(it).admission())
+        .containsExactly(Admission.ALWAYS, Admission.DURING_ALARMS, Admission.DURING_ALARMS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HEALTH, true", "FILES, false"})
+  void everyStepOfAHealthPlanIsRecognised(PlanOrigin.Source source, boolean isHealth) {
+    long plan = store.plan(source, List.of(new Command.Desired(ZONE, RecordSets.of(StoreFixture.a(1)))));
+
+    assertThat(List.of(
+            new Command.OpenPlan(store.state().plans().find(plan).map(Plan::origin)),
+            new Command.StageRecordSets(plan, 0, List.of()),
+            new Command.SealPlan(plan, Digest.ofContent(new byte[0]), 0, 0),
+            store.enact(plan, Command.Mode.ATOMIC)))
+        .extracting(it -> OldPlanners.isForHealthPlan(Request.of("planner", it), store.state()))
+        .containsOnly(isHealth);
+  }
+
+  private static Command report(List<Command.ReportedZone> zones, List<Command.ReportedDrift> drifts) {
+    return new Command.ReportPlanner("one", new PlannerStatus.Summary("", 0, 0), true, zones, List.of(), drifts, List.of());
   }
 
   private Traits of(Command command) {
