@@ -29,7 +29,8 @@ record ScheduledTest() implements Rule {
       if (!TEST.matcher(file.path().toString()).matches()) {
         continue;
       }
-      file.linesWith(UNKNOWN_TAG, NAME, "an unknown tag; use thorough, long, full-only or not-for-pit")
+      file.linesWith(
+              UNKNOWN_TAG, NAME, "an unknown tag; use thorough, long, full-only or not-for-pit")
           .forEach(findings::add);
       boolean isFullOnly = file.text().contains(FULL_ONLY);
       if (isFullOnly && !isNamedOnPage(file, tree)) {

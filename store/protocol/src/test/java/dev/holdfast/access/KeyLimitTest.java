@@ -2,12 +2,14 @@ package dev.holdfast.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import org.junit.jupiter.params.provider.CsvSource;
+
 import dev.holdfast.record.DomainName;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.holdfast.record.RecordType;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class KeyLimitTest {
 
   @Test

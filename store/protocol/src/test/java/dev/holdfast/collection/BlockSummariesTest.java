@@ -1,24 +1,28 @@
 package dev.holdfast.collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
 class BlockSummariesTest {
 
   private final List<SortedTable<Integer, Integer>> read = new ArrayList<>();
-  private final BlockSummaries<Integer, Integer, Integer> sums = new BlockSummaries<>(block -> {
-    read.add(block);
-    return block.values().stream().mapToInt(it -> it).sum();
-  });
+  private final BlockSummaries<Integer, Integer, Integer> sums =
+      new BlockSummaries<>(block -> {
+        read.add(block);
+        return block.values().stream().mapToInt(it -> it).sum();
+      });
 
   @Test
   void aSmallTableGetsNoSummary() {
-    assertThat(sums.of(ones(3))).containsExactly(new BlockSummaries.Block<>(ones(3), Optional.empty()));
+    assertThat(sums.of(ones(3)))
+        .containsExactly(new BlockSummaries.Block<>(ones(3), Optional.empty()));
   }
 
   @Test

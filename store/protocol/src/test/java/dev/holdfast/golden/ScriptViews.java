@@ -1,13 +1,11 @@
 package dev.holdfast.golden;
 
-import dev.holdfast.protocol.plans.MissingNames;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.FilesPreview;
+import dev.holdfast.protocol.plans.MissingNames;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.AuditEntry;
@@ -20,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Shows what planners and operators read in golden scripts: previews, statuses and the audit log.
 final class ScriptViews {
@@ -48,16 +48,23 @@ final class ScriptViews {
   static List<String> missing(State state, String text) {
     SortedMap<DomainName, Command.Desired> entries = entries(text);
     DomainName zone = DomainName.of("example.");
-    SortedSet<DomainName> lacking = new TreeSet<>(state.zones().find(zone).orElseThrow().endpoints().keySet());
+    SortedSet<DomainName> lacking =
+        new TreeSet<>(state.zones().find(zone).orElseThrow().endpoints().keySet());
     lacking.removeIf(it -> it.equals(zone) || entries.containsKey(it));
     var lists = List.of(new MissingNames.OfZone(zone, lacking, 0, false));
     Optional<String> source = MissingNames.sourceOf(state, lists, _ -> true);
-    FilesPreview files = FilesPreview.of(state, entries, source, FilesPreview.NEW_DIGEST, state.clock());
+    FilesPreview files =
+        FilesPreview.of(state, entries, source, FilesPreview.NEW_DIGEST, state.clock());
     MissingNames missing =
-        new MissingNames(files, PlanPreview.of(files.state(), files.command(), state.clock()), lists, false);
+        new MissingNames(
+            files, PlanPreview.of(files.state(), files.command(), state.clock()), lists, false);
 
     List<String> lines = new ArrayList<>();
-    lines.add("as a %s's plan of %s".formatted(files.plan().origin().isPlanner() ? "planner" : "person", source.orElse("no source")));
+    lines.add(
+        "as a %s's plan of %s"
+            .formatted(
+                files.plan().origin().isPlanner() ? "planner" : "person",
+                source.orElse("no source")));
     files.ofOtherSources().keySet().forEach(it -> lines.add(it + " belongs to another source"));
     lines.addAll(ScriptRetirement.fates(List.copyOf(missing.fates().keySet()), missing.fates()));
     missing.undecided().forEach(it -> lines.add(it + " is undecided"));

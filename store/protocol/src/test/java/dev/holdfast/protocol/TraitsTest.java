@@ -1,19 +1,16 @@
 package dev.holdfast.protocol;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.holdfast.drift.Drift;
-import dev.holdfast.protocol.legacy.OldPlanners;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.holdfast.plan.Plan;
-import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.drift.PlannerStatus;
-import dev.holdfast.record.RecordSets;
-import dev.holdfast.protocol.state.Request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.format.Feature;
 import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.traits.Admission;
 import dev.holdfast.protocol.traits.Priority;
@@ -21,6 +18,7 @@ import dev.holdfast.protocol.traits.Traits;
 import dev.holdfast.protocol.traits.Work;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.zone.Serial;
 import java.time.Duration;
@@ -29,6 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Goal: the traits that depend on a command's arguments or on the state. [PermissionsTest] has the
 /// roles, and [AuditingTest] has the subjects.
@@ -130,9 +130,12 @@ class TraitsTest {
   @Test
   void aFullHeapAdmitsOnlyAReportThatAddsNoEntry() {
     var zones = List.of(new Command.ReportedZone(ZONE, ""));
-    var drifts = List.of(new Command.ReportedDrift(ZONE, new Drift(Drift.Cause.CHANGED_BY_HAND, "")));
+    var drifts =
+        List.of(new Command.ReportedDrift(ZONE, new Drift(Drift.Cause.CHANGED_BY_HAND, "")));
 
-    assertThat(List.of(report(List.of(), List.of()), report(zones, List.of()), report(List.of(), drifts)))
+    assertThat(
+            List.of(
+                report(List.of(), List.of()), report(zones, List.of()), report(List.of(), drifts)))
         .extracting(it -> of(it).admission())
         .containsExactly(Admission.ALWAYS, Admission.DURING_ALARMS, Admission.DURING_ALARMS);
   }
@@ -140,19 +143,23 @@ class TraitsTest {
   @ParameterizedTest
   @CsvSource({"HEALTH, true", "FILES, false"})
   void everyStepOfAHealthPlanIsRecognised(PlanOrigin.Source source, boolean isHealth) {
-    long plan = store.plan(source, List.of(new Command.Desired(ZONE, RecordSets.of(StoreFixture.a(1)))));
+    long plan =
+        store.plan(source, List.of(new Command.Desired(ZONE, RecordSets.of(StoreFixture.a(1)))));
 
-    assertThat(List.of(
-            new Command.OpenPlan(store.state().plans().find(plan).map(Plan::origin)),
-            new Command.StageRecordSets(plan, 0, List.of()),
-            new Command.SealPlan(plan, Digest.ofContent(new byte[0]), 0, 0),
-            store.enact(plan, Command.Mode.ATOMIC)))
+    assertThat(
+            List.of(
+                new Command.OpenPlan(store.state().plans().find(plan).map(Plan::origin)),
+                new Command.StageRecordSets(plan, 0, List.of()),
+                new Command.SealPlan(plan, Digest.ofContent(new byte[0]), 0, 0),
+                store.enact(plan, Command.Mode.ATOMIC)))
         .extracting(it -> OldPlanners.isForHealthPlan(Request.of("planner", it), store.state()))
         .containsOnly(isHealth);
   }
 
-  private static Command report(List<Command.ReportedZone> zones, List<Command.ReportedDrift> drifts) {
-    return new Command.ReportPlanner("one", new PlannerStatus.Summary("", 0, 0), true, zones, List.of(), drifts, List.of());
+  private static Command report(
+      List<Command.ReportedZone> zones, List<Command.ReportedDrift> drifts) {
+    return new Command.ReportPlanner(
+        "one", new PlannerStatus.Summary("", 0, 0), true, zones, List.of(), drifts, List.of());
   }
 
   private Traits of(Command command) {

@@ -1,17 +1,19 @@
 package dev.holdfast.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.holdfast.protocol.state.Backend;
+
 import dev.holdfast.backend.CheckResult;
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.verdicts.Voting;
+/// Goal: the store keeps a vote and its planner for as long as they are needed, and within a limit.
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import dev.holdfast.backend.Reporter;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import dev.holdfast.protocol.verdicts.Voting;
-/// Goal: the store keeps a vote and its planner for as long as they are needed, and within a limit.
+
 class VotersTest {
 
   private final StoreFixture store = new StoreFixture();
@@ -72,7 +74,9 @@ class VotersTest {
   }
 
   private List<String> voters() {
-    return store.state().verdicts().voters().keySet().stream().map(it -> Reporter.of(it).planner()).toList();
+    return store.state().verdicts().voters().keySet().stream()
+        .map(it -> Reporter.of(it).planner())
+        .toList();
   }
 
   private List<String> votersOf(String check) {

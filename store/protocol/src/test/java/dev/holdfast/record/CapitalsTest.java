@@ -2,13 +2,15 @@ package dev.holdfast.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.provider.CsvSource;
+
 import dev.holdfast.protocol.state.Formats;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 /// Goal: a value keeps its capitals, and still equals the same value without them.
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class CapitalsTest {
 
   private static final Rdata PLAIN = Rdata.of(DomainName.of("az.example.").toWire());
@@ -53,12 +55,15 @@ class CapitalsTest {
     RecordSet set = withVariant(written, written);
 
     assertThat(((RecordSet) Formats.withLettersOf(format, set)).hasCapitals()).isEqualTo(areKept);
-    assertThat(((RecordSets) Formats.withLettersOf(format, RecordSets.of(set))).hasCapitals()).isEqualTo(areKept);
+    assertThat(((RecordSets) Formats.withLettersOf(format, RecordSets.of(set))).hasCapitals())
+        .isEqualTo(areKept);
   }
 
   private static RecordSet withVariant(Rdata catchAll, Rdata variant) {
     return RecordSet.joined(
-        List.of(RecordSet.of(RecordType.CNAME, 60, catchAll), RecordSet.of(RecordType.CNAME, 60, variant)),
+        List.of(
+            RecordSet.of(RecordType.CNAME, 60, catchAll),
+            RecordSet.of(RecordType.CNAME, 60, variant)),
         List.of(new Clients(List.of(Network.of("10.0.0.0/8")), List.of())));
   }
 
