@@ -191,11 +191,25 @@ Awaited(p, n) == If(n \in plans[p].names, Differing(Merged(Stated(p), n), Has(n)
 
 Repeats(p) == p > 1 /\ plans[p].commit = plans[p - 1].commit /\ plans[p].names \subseteq plans[p - 1].names
 
+(* The fence before the puts of other record sets than t, if those are the *)
+(* newest of `edits`.  Such a put stops a plan, but does not finish it.    *)
+RECURSIVE FenceOfSet(_, _, _)
+FenceOfSet(t, fence, edits) ==
+    IF /\ OvertakenIsUnfinished /\ edits # <<>>
+       /\ edits[1].by = ByPut /\ edits[1].to = fence /\ edits[1].was[t] = edits[1].is[t]
+    THEN FenceOfSet(t, edits[1].from, Tail(edits)) ELSE fence
+
+(* How far earlier plans had got at the record sets of n that q changed.   *)
+FencesBefore(q, n) ==
+    LET edits == live[n].history IN
+    UNION {{FenceOfSet(t, edits[i].from, SubSeq(edits, i + 1, Len(edits))) : t \in Differing(edits[i].was, edits[i].is)} :
+              i \in {i \in DOMAIN edits : edits[i].by = q}}
+
 (* The oldest plan for which p stands.  It stands for the plans that it    *)
 (* repeats, unless these had finished wherever the repeat has work to do.  *)
 First(p) ==
-    LET Fences(q) == UNION {{edit.from : edit \in {edit \in Range(live[n].history) : edit.by = q}}
-                            \cup If(q = p /\ p \in Waiting(n) /\ Awaited(p, n) # {}, {live[n].fence}) : n \in Names}
+    LET Ahead(n)  == {FenceOfSet(t, live[n].fence, live[n].history) : t \in If(p \in Waiting(n), Awaited(p, n))}
+        Fences(q) == UNION {FencesBefore(q, n) \cup If(q = p, Ahead(n)) : n \in Names}
         RECURSIVE Back(_, _)
         Back(q, known) ==
             LET finished == IF Fences(q) = {} THEN known ELSE Min(Fences(q))
@@ -407,11 +421,12 @@ UndoneStaysOut == [][acts' = acts => Brought \cap (asked.undone \cup asked.abort
 
 (* The roll-back of the first plan of a commit must leave none of that     *)
 (* commit's values, whichever plans have brought them.  The same holds for *)
-(* a deployment that has merely run twice.                                 *)
+(* a deployment that has merely run twice, and for the rest of a plan that *)
+(* a put of another record set has overtaken.                              *)
 UndoIsComplete ==
     \A p \in If(MayAct("roll back plan"), DOMAIN plans) :
-        (acts = <<"submit">> \/ \A q \in 1..(p - 1) : Stated(q) # Stated(p)) =>
-            \A value \in ValuesOf(p) : Restored(First(p), p, value[1])[value[2]] # value[3]
+        (acts \in {<<"submit">>, <<"put TXT">>} \/ \A q \in 1..(p - 1) : Stated(q) # Stated(p)) =>
+            \A value \in ValuesOf(p), n \in Names : Restored(First(p), p, n)[value[2]] # value[3]
 
 IsAtRest(n) ==
     /\ rollOut.phase # "aborted" /\ n \notin frozen

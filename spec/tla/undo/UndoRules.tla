@@ -8,7 +8,8 @@ ASSUME Without \subseteq
     { "unreached is rejected", "overtaken is rejected",
       "roll-out is rejected", "rejected is left out", "copies are revised",
       "abort holds zone", "repeat stands for plan", "carried is restored",
-      "overtaken is carried", "undo is no origin", "other sets pass",
+      "overtaken is unfinished", "overtaken is carried",
+      "undo is no origin", "other sets pass",
       "correction is unmarked", "marks are by set",
       "correction ends rejection", "only newer corrects",
       "give-back ends rejection", "freeze stops plans",
@@ -38,6 +39,9 @@ AbortHoldsZone == "abort holds zone" \notin Without
 
 \* The roll-back of a plan includes the plans that it repeats.
 RepeatStandsForPlan == "repeat stands for plan" \notin Without
+
+\* That also holds for a plan that a put of another record set has overtaken.
+OvertakenIsUnfinished == "overtaken is unfinished" \notin Without
 
 \* It includes the values that a later plan has carried for it.
 CarriedIsRestored == "carried is restored" \notin Without

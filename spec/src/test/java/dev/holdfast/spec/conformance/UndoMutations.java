@@ -56,6 +56,11 @@ final class UndoMutations {
             "RollBackPlan",
             edit("protocol/plans/PlanEdits.java", "alike.add(earlier);", "")),
         Mutation.in(
+            "Undo_repeats",
+            "an overtaken plan taken as finished",
+            "RollBackPlan",
+            edit("protocol/plans/PlanEdits.java", "fence = before.fence();", "break;")),
+        Mutation.in(
             "Undo_other_set",
             "a carried value not restored",
             "RollBackPlan",

@@ -1,6 +1,8 @@
 package dev.holdfast.protocol.plans;
 
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.SetEdit;
 import dev.holdfast.plan.Plan;
@@ -91,20 +93,7 @@ public final class PlanEdits {
   /// put must not take back last month's deployment.
   private List<Plan> ofOneChange() {
     Map<Long, Long> lowestFences = new HashMap<>();
-    names()
-        .forEach(name -> {
-          if (plan() instanceof Plan.Sealed sealed
-              && Fence.admits(sealed.generation(), name)
-              && !awaited(sealed, name).isEmpty()) {
-            lowestFences.merge(sealed.generation(), name.generation(), Math::min);
-          }
-          name.endpoint()
-              .ifPresent(endpoint ->
-                  SetEdit.types(endpoint).stream()
-                      .flatMap(type -> SetEdit.all(endpoint, type).stream())
-                      .forEach(it ->
-                          lowestFences.merge(it.generation(), it.before().fence(), Math::min)));
-        });
+    names().forEach(name -> addFences(name, lowestFences));
     List<Plan> ofOne = new ArrayList<>();
     long finished = 0;
     for (Plan plan : plans) {
@@ -115,6 +104,54 @@ public final class PlanEdits {
       finished = lowestFences.getOrDefault(plan.generation(), finished);
     }
     return ofOne;
+  }
+
+  /// For each plan that has work at the name, notes how far earlier plans had got there.
+  private void addFences(NameState name, Map<Long, Long> lowestFences) {
+    List<Live> versions = new ArrayList<>();
+    name.endpoint()
+        .ifPresent(it -> {
+          versions.add(it.live());
+          versions.addAll(it.history());
+        });
+    if (plan() instanceof Plan.Sealed sealed && Fence.admits(sealed.generation(), name)) {
+      for (RecordType type : awaited(sealed, name).keySet()) {
+        lowestFences.merge(
+            sealed.generation(), fenceOfSet(type, name.generation(), versions), Math::min);
+      }
+    }
+    for (int i = 1; i < versions.size(); i++) {
+      Live after = versions.get(i - 1);
+      Live before = versions.get(i);
+      for (RecordType type : after.wanted().differing(before.wanted())) {
+        long fence = fenceOfSet(type, before.fence(), versions.subList(i, versions.size()));
+        lowestFences.merge(after.change().generation(), fence, Math::min);
+      }
+    }
+  }
+
+  /// The name's fence before the puts of other record sets that came last. Such a put stops a plan,
+  /// but does not finish its work.
+  ///
+  /// @param versions newest first
+  private long fenceOfSet(RecordType type, long fenceOfName, List<Live> versions) {
+    long fence = fenceOfName;
+    for (int i = 1; i < versions.size(); i++) {
+      Live after = versions.get(i - 1);
+      Live before = versions.get(i);
+      if (isPut(after.change(), fence) && after.wanted().isSameAt(type, before.wanted())) {
+        fence = before.fence();
+      } else if (!after.change().isRefresh()) {
+        break;
+      }
+    }
+    return fence;
+  }
+
+  private boolean isPut(Change change, long generation) {
+    return change.generation() == generation
+        && !change.isUndo()
+        && state.plans().find(generation).isEmpty();
   }
 
   public Plan plan() {
