@@ -161,6 +161,13 @@ final class ScriptSources {
 
   private boolean differs(Command.Desired entry) {
     EndpointStatus status = EndpointStatus.reader(store.state(), store.now()).apply(entry.owner());
+    if (status.waiting().isEmpty()
+        && status.provenance() instanceof Provenance.ByHand put
+        && entry.contents().asList().stream()
+            .anyMatch(set ->
+                !put.types().contains(set.type()) && !status.live().asList().contains(set))) {
+      return true;
+    }
     return !entry
         .contents()
         .equals(

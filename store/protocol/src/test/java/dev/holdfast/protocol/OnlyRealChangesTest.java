@@ -9,6 +9,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.DeletedZones;
 import dev.holdfast.zone.Serial;
@@ -91,6 +92,24 @@ class OnlyRealChangesTest {
 
     assertThat(store.refusals(store.enact(old, Command.Mode.ATOMIC)))
         .containsExactly("stale-generation www.gone.test.");
+  }
+
+  @Test
+  void aPutChangesCapitalsButAPlanDoesNot() {
+    RecordSet plain = StoreFixture.cname("a.");
+    RecordSet capital = plain.withValues(it -> it.writtenAs(new byte[] {1, 'A', 0}));
+    store.apply(store.put("link.example.", plain));
+
+    store.apply(store.put("link.example.", capital));
+    Serial serial = store.serial("example.");
+    store.apply(store.put("link.example.", capital));
+    store.apply(
+        store.enact(store.plan("link.example.", RecordSets.of(plain)), Command.Mode.ATOMIC));
+    assertThat(store.contents("link.example.").hasCapitals()).isTrue();
+    assertThat(store.serial("example.")).isEqualTo(serial);
+
+    store.apply(store.put("link.example.", plain));
+    assertThat(store.contents("link.example.").hasCapitals()).isFalse();
   }
 
   @Test

@@ -68,6 +68,44 @@ class VotersTest {
     assertThat(votersOf("shop")).containsExactly("newest");
   }
 
+  @Test
+  void aPlannerIsLostOnlyIfItsSilenceCostsItAVote() {
+    report("peer", "team", "web");
+    report("gone", "team", "web");
+    report("alone", "team", "mail");
+
+    renew("peer", 5);
+
+    assertThat(votersOf("web")).containsExactly("peer");
+    assertThat(votersOf("mail")).containsExactly("alone");
+    assertThat(voters())
+        .filteredOn(
+            it -> store.state().verdicts().voters().get(new Reporter(it, "team").key()).isLost())
+        .containsExactly("gone");
+  }
+
+  @Test
+  void aRestartedPlannerLosesOnlyItsOwnUnconfirmedVotes() {
+    report("a", "team", "web", "mail");
+    report("b", "team", "mail");
+    store.pass(Duration.ofMinutes(5));
+    report("a", "team", "web");
+
+    renew("a", 5);
+
+    assertThat(votersOf("mail")).containsExactly("b");
+  }
+
+  private void renew(String planner, int times) {
+    for (int i = 0; i < times; i++) {
+      store.pass(Duration.ofSeconds(15));
+      store.apply(
+          "team",
+          "",
+          new Command.ReportBackends(new Reporter(planner, "team").key(), List.of(), true));
+    }
+  }
+
   private boolean counts(String planner, String problem) {
     CheckResult result = new CheckResult(problem, 0, List.of(), store.now(), Optional.empty());
     return store.state().verdicts().counts(new Reporter(planner, "team").key(), "web", result);
