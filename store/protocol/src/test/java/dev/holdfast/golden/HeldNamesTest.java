@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.write.AnswerWriter;
+import dev.holdfast.record.DomainName;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.stream.Collectors;
@@ -113,6 +114,20 @@ final class HeldNamesTest {
 
     run("freeze www.example.");
     assertThat(due()).isZero();
+  }
+
+  @Test
+  void anAliasIsDueWhenItsStaticTargetChanges() {
+    agents.deploy("lb.example. A 60 10.0.0.1; www.example. ALIAS 60 lb.example.");
+    run("freeze www.example.");
+    settle();
+
+    run("put lb.example. A 60 10.0.0.2");
+    assertThat(due()).isZero();
+    assertThat(index.abnormal()).containsOnlyKeys(DomainName.of("www.example."));
+
+    run("unfreeze www.example.");
+    assertThat(due()).isOne();
   }
 
   static IntStream seeds() {

@@ -221,6 +221,25 @@ class DeletedNamesTest {
   }
 
   @Test
+  void aNameStaysWhileAPlannerListsItAsChangedByHand() {
+    createAndDelete(List.of(JOB, DomainName.of("other.example.")));
+    var drift = new Command.ReportedDrift(JOB, new Drift(Drift.Cause.CHANGED_BY_HAND, ""));
+    store.apply(
+        new Command.ReportPlanner(
+            "one",
+            new PlannerStatus.Summary("", 0, 0),
+            false,
+            List.of(new Command.ReportedZone(ZONE, "")),
+            List.of(),
+            List.of(drift),
+            List.of()));
+
+    store.apply(new Command.SetHistoryLimit(ZONE, 0));
+
+    assertThat(zone().endpoints()).containsOnlyKeys(ZONE, JOB);
+  }
+
+  @Test
   void switchingTheHistoryOffForgetsThemAtOnce() {
     createAndDelete(batch(0, 3));
 

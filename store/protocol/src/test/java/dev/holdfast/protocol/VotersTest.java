@@ -7,13 +7,13 @@ import dev.holdfast.backend.Reporter;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.verdicts.Voting;
-/// Goal: the store keeps a vote and its planner for as long as they are needed, and within a limit.
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/// Goal: the store keeps a vote and its planner for as long as they are needed, and within a limit.
 class VotersTest {
 
   private final StoreFixture store = new StoreFixture();

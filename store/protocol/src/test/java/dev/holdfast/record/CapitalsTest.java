@@ -7,10 +7,10 @@ import dev.holdfast.protocol.state.Formats;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-/// Goal: a value keeps its capitals, and still equals the same value without them.
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// Goal: a value keeps its capitals, and still equals the same value without them.
 class CapitalsTest {
 
   private static final Rdata PLAIN = Rdata.of(DomainName.of("az.example.").toWire());
