@@ -157,7 +157,7 @@ class DeletedNamesTest {
 
   @Test
   void aNameThatWasDeletedAgainstThePlanFilesStays() {
-    createAndDelete(List.of(JOB));
+    createAndDelete(List.of(JOB, DomainName.of("other.example.")));
     store.apply(
         new Command.ReportPlanner(
             "planner-1",
@@ -168,7 +168,8 @@ class DeletedNamesTest {
             List.of(new Command.ReportedDrift(JOB, new Drift(Drift.Cause.CHANGED_BY_HAND, "TXT"))),
             List.of()));
 
-    assertThat(forget(Duration.ZERO)).isZero();
+    assertThat(forget(Duration.ZERO)).isOne();
+    assertThat(zone().endpoints()).containsOnlyKeys(ZONE, JOB);
   }
 
   @Test
@@ -218,25 +219,6 @@ class DeletedNamesTest {
     store.pass(Duration.ofDays(2));
     store.apply(cleanUp);
     assertThat(zone().deleted()).isZero();
-  }
-
-  @Test
-  void aNameStaysWhileAPlannerListsItAsChangedByHand() {
-    createAndDelete(List.of(JOB, DomainName.of("other.example.")));
-    var drift = new Command.ReportedDrift(JOB, new Drift(Drift.Cause.CHANGED_BY_HAND, ""));
-    store.apply(
-        new Command.ReportPlanner(
-            "one",
-            new PlannerStatus.Summary("", 0, 0),
-            false,
-            List.of(new Command.ReportedZone(ZONE, "")),
-            List.of(),
-            List.of(drift),
-            List.of()));
-
-    store.apply(new Command.SetHistoryLimit(ZONE, 0));
-
-    assertThat(zone().endpoints()).containsOnlyKeys(ZONE, JOB);
   }
 
   @Test
