@@ -73,13 +73,17 @@ final class GoldenScriptTest {
     for (String line : script) {
       if (line.startsWith("> ")) {
         played.add(line);
-        String command = SHORT_ADDRESS.matcher(line.substring(2)).replaceAll("192.0.2.");
+        String command = withWholeAddresses(line.substring(2));
         carryOut(command).forEach(outcome -> played.add("  " + outcome));
       } else if (!line.startsWith("  ")) {
         played.add(line);
       }
     }
     return String.join("\n", played) + "\n";
+  }
+
+  static String withWholeAddresses(String line) {
+    return SHORT_ADDRESS.matcher(line).replaceAll("192.0.2.");
   }
 
   private List<String> carryOut(String line) {
