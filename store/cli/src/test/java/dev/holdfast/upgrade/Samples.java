@@ -32,8 +32,8 @@ final class Samples {
       "generation: $open digest: '$digest' endpoint_count: 1 record_set_count: 1 ";
   private static final String OPEN =
       "source: PLAN_SOURCE_FILES planner: 'one' files_version {digest: 1} ";
-  private static final String OFFER =
-      "offer {source: 'team' checkout {} zones {zone: '$zone' extent: HEAD_EXTENT_PLANNED}}";
+  static final String OFFER =
+      "offer {source: '$source' checkout {} zones {zone: '$zone' extent: HEAD_EXTENT_PLANNED}}";
 
   /// By method. A further request is needed for fields that exclude those of the first one. A
   /// placeholder in a comment only prepares the store.
@@ -43,7 +43,7 @@ final class Samples {
           entry("AbortRollOut", List.of("zone: '$zone' id: $rollout")),
           entry(
               "AcceptVersions",
-              List.of("source: 'team' versions {zone: '$zone' version {digest: 1}}")),
+              List.of("source: '$headed' versions {zone: '$zone' version {digest: 1}}")),
           entry(
               "AddToken",
               List.of(
@@ -60,7 +60,7 @@ final class Samples {
           entry(
               "EnactPlan",
               List.of(ENACT + "all_endpoints: true", ENACT + "endpoints: 'mail.$zone'")),
-          entry("ForgetSource", List.of("source: 'team'")),
+          entry("ForgetSource", List.of("source: '$headed'")),
           entry("ForgetTarget", List.of("target: '$target'")),
           entry("Freeze", List.of("zone: '$zone'", "")),
           entry("GrantOverride", List.of(OVERRIDE + "expires_in {seconds: 60} uses: 1", OVERRIDE)),

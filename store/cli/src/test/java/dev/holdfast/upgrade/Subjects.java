@@ -1,6 +1,9 @@
 package dev.holdfast.upgrade;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.TextFormat;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.v1.DrainResponse;
 import dev.holdfast.v1.GetRollOutResponse;
 import dev.holdfast.v1.GrantOverrideResponse;
@@ -9,6 +12,9 @@ import dev.holdfast.v1.OpenPlanResponse;
 import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.RollOut;
 import dev.holdfast.v1.StageRecordSetsResponse;
+import dev.holdfast.wanted.HealthCheck;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -80,8 +86,9 @@ final class Subjects {
       case "zone" -> zone();
       case "frozen" -> after("Freeze", "zone: '$zone'", "$zone");
       case "signed" -> after("SignZone", "zone: '$zone'", "$zone");
-      case "open" -> open();
-      case "digest" -> stage();
+      case "open" -> open("");
+      case "digest" -> stage("record_sets {type: 'A' ttl_seconds: 1 values: '192.0.2.9'}");
+      case "pooled" -> pooledPlan();
       case "plan" ->
           after(
               "SealPlan",
@@ -101,6 +108,8 @@ final class Subjects {
       case "step" -> Long.toString(rollOut().getStep());
       case "aborted" -> after("AbortRollOut", "zone: '$zone' id: $rollout", "$rollout");
       case "approval" -> Long.toString(override(List.of("staged-rollout")));
+      case "source" -> afterIfKnown("JoinSource", "source: '$unique' files {}", "$unique");
+      case "headed" -> afterIfKnown("OfferVersions", Samples.OFFER, "$source");
       case "drain" -> drain();
       case "planner" -> after("ReportPlanner", "planner: 'one' zones {name: '$zone'}", "one");
       case "override" -> Long.toString(override(List.of("never-empty", "zone-not-empty")));
@@ -126,6 +135,18 @@ final class Subjects {
     return fill(value);
   }
 
+  /// For a method that the leader or another member may lack.
+  private String afterIfKnown(String method, String request, String value) {
+    try {
+      assertThat(api.refusals(method, fill(request))).isSubsetOf(Rule.FORMAT_NOT_YET);
+    } catch (StatusRuntimeException failed) {
+      if (failed.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+        throw failed;
+      }
+    }
+    return fill(value);
+  }
+
   private String zone() {
     values.put("zone", fill("$unique." + PARENT));
     api.call("CreateZone", fill("name: '$zone' $soa apex {$ns}"));
@@ -142,10 +163,10 @@ final class Subjects {
   }
 
   /// The zone comes first, so that the plan is newer than its records.
-  private String open() {
+  private String open(String request) {
     value("zone");
     makeRoomForPlans();
-    return Long.toString(((OpenPlanResponse) api.call("OpenPlan", "")).getGeneration());
+    return Long.toString(((OpenPlanResponse) api.call("OpenPlan", request)).getGeneration());
   }
 
   /// An old leader accepts every field that it does not know, so its sweep of chunks leaves more
@@ -172,12 +193,24 @@ final class Subjects {
     return Long.toString(drained.getDrain().getId());
   }
 
-  private String stage() {
-    String chunk =
+  /// A `$plan` that gives `mail.$zone` a pool of one backend.
+  private String pooledPlan() {
+    String set = "type: 'A' ttl_seconds: 1 values: '127.0.0.6'";
+    String contents =
         """
-        generation: $open
-        endpoints {name: 'mail.$zone' record_sets {type: 'A' ttl_seconds: 1 values: '192.0.2.9'}}
-        """;
+        record_sets {%s}
+        definition {pooled {%s policy: POLICY_FAIL_OPEN min_healthy_percent: 50
+                            pools {name: 'main' members {value: '127.0.0.6' weight: 1 status: STATUS_OBEY}}
+                            check {protocol: PROTOCOL_TCP port: 9 rise: %d fall: %d}}}
+        """
+            .formatted(set, set, HealthCheck.Schedule.RISE, HealthCheck.Schedule.FALL);
+    values.put("open", open("states_definitions: true"));
+    values.put("digest", stage(contents));
+    return value("plan");
+  }
+
+  private String stage(String contents) {
+    String chunk = "generation: $open endpoints {name: 'mail.$zone' %s}".formatted(contents);
     var staged = (StageRecordSetsResponse) api.call("StageRecordSets", fill(chunk));
     return TextFormat.escapeBytes(staged.getStagedDigest());
   }

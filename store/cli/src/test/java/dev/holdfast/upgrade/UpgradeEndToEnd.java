@@ -224,6 +224,9 @@ class UpgradeEndToEnd {
     broken.addAll(enactAfterAbort(api));
 
     List<String> known = releasedGuards(api, subjects);
+    if (known.contains(Guards.DEAD_ANSWER)) {
+      broken.addAll(enactDeadPool(api));
+    }
     assertThat(broken).as("the guards that this test has broken").containsAll(known);
     for (int count = 1; count <= known.size(); count++) {
       api.refusals(
@@ -248,6 +251,16 @@ class UpgradeEndToEnd {
     return api.refusals(
         "EnactPlan",
         subjects.fill("generation: $plan all_endpoints: true mode: ENACT_MODE_ATOMIC"));
+  }
+
+  private Collection<String> enactDeadPool(Api api) {
+    api.call(
+        "ReportBackends",
+        "planner: 'one' backends {check: 'TCP 127.0.0.6 port 9' problem: 'timeout'}");
+    return api.refusals(
+        "EnactPlan",
+        new Subjects(api, cluster.dnsAddress())
+            .fill("generation: $pooled all_endpoints: true mode: ENACT_MODE_ATOMIC"));
   }
 
   /// The guards whose overrides the cluster accepts while it has a member of the old release.
