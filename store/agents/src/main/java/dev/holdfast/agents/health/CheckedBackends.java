@@ -128,13 +128,16 @@ final class CheckedBackends {
     List<Backend> started = unstarted.stream().limit(mostChecks - size()).toList();
     started.forEach(unstarted::remove);
     withoutResult += started.size();
-    checks.start(started.stream().map(backend -> backend.check).toList());
-    touched.addAll(started);
+    checks.start(started.stream().map(backend -> backend.check).toList(), this::sourceOf);
     for (Backend backend : touched) {
       if (!backend.users.isEmpty() && !unstarted.contains(backend)) {
-        checks.name(backend.check, backend.users.firstEntry().getValue().source());
+        checks.name(backend.check, sourceOf(backend.check));
       }
     }
+  }
+
+  private String sourceOf(HealthCheck check) {
+    return backends.get(check.key()).users.firstEntry().getValue().source();
   }
 
   private List<Backend> backendsOf(Definition definition, Set<Backend> touched) {

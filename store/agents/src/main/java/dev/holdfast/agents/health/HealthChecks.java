@@ -32,6 +32,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -130,7 +131,7 @@ public final class HealthChecks implements AutoCloseable {
     volatile Optional<List<Rdata>> resolved = Optional.empty();
 
     Optional<List<Rdata>> found = Optional.empty();
-    String source = "Backend";
+    String source = "";
     String problem = "";
 
     /// The revision before the check that last read a usable weight.
@@ -277,7 +278,9 @@ public final class HealthChecks implements AutoCloseable {
 
   /// Starts checks that are not running. They run as soon as possible, and from then on at times
   /// that are spread over the interval.
-  synchronized void start(List<HealthCheck> checks) {
+  ///
+  /// @param sources gives each check its first [#name]
+  synchronized void start(List<HealthCheck> checks, Function<HealthCheck, String> sources) {
     long now = System.nanoTime();
     for (int i = 0; i < checks.size(); i++) {
       HealthCheck check = checks.get(i);
@@ -285,6 +288,7 @@ public final class HealthChecks implements AutoCloseable {
       Backend backend =
           new Backend(check, added++, CheckTimes.spread(now, every, i, checks.size()));
       backend.dueNanos = now + i * Math.min(every.toNanos() / checks.size(), FIRST_GAP.toNanos());
+      backend.source = sources.apply(check);
       backends.put(check, backend);
       others.add(backend);
     }

@@ -41,7 +41,7 @@ class HealthChecksTest {
     try (TestBackend backend = new TestBackend("127.0.0.1", 0)) {
       HealthCheck check = check(backend.port());
       assertThat(checks.result(check)).isEmpty();
-      checks.start(List.of(check));
+      checks.start(List.of(check), _ -> "Backend");
       awaitDown(check, false);
       backend.answerWith(503);
       awaitDown(check, true);
@@ -57,7 +57,7 @@ class HealthChecksTest {
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
         HealthChecks slow = new HealthChecks(interval, interval)) {
       long start = System.nanoTime();
-      slow.start(List.of(check(backend.port())));
+      slow.start(List.of(check(backend.port())), _ -> "Backend");
       await().atMost(Duration.ofMinutes(1)).until(() -> backend.requests().size() >= 2);
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(interval.dividedBy(2));
     }
@@ -68,7 +68,7 @@ class HealthChecksTest {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
         HealthChecks hasty = new HealthChecks(TestPools.OFTEN, Duration.ofMillis(100))) {
       HealthCheck check = check(silent.getLocalPort());
-      hasty.start(List.of(check));
+      hasty.start(List.of(check), _ -> "Backend");
       await().atMost(TestTimeouts.WAIT).until(() -> hasty.result(check).isPresent());
       assertThat(hasty.result(check).orElseThrow().isDown()).isTrue();
     }
@@ -78,7 +78,7 @@ class HealthChecksTest {
   void forgetsBackendThatIsNoLongerWatched() throws IOException {
     try (TestBackend backend = new TestBackend("127.0.0.1", 0)) {
       HealthCheck check = check(backend.port());
-      checks.start(List.of(check));
+      checks.start(List.of(check), _ -> "Backend");
       awaitDown(check, false);
       checks.stop(check);
       assertThat(checks.result(check)).isEmpty();
@@ -90,7 +90,7 @@ class HealthChecksTest {
     try (TestBackend backend = new TestBackend("127.0.0.1", 0)) {
       HealthCheck check = checkWithCapacity(backend.port());
       backend.answerWith("{\"free\": 40}");
-      checks.start(List.of(check));
+      checks.start(List.of(check), _ -> "Backend");
       awaitDown(check, false);
       assertThat(weightIfUp(check)).contains(40);
       for (String unusable : List.of("{\"free\": -1}", "{}", "x".repeat(100_000))) {
@@ -114,9 +114,9 @@ class HealthChecksTest {
             new HealthChecks(
                 TestPools.OFTEN, Duration.ofHours(1), new Probe(), 2, System::nanoTime)) {
       HealthCheck web = check(backend.port());
-      few.start(List.of(web));
+      few.start(List.of(web), _ -> "Backend");
       await().atMost(Duration.ofMinutes(1)).until(() -> few.result(web).isPresent());
-      few.start(many(silent.getLocalPort(), 10));
+      few.start(many(silent.getLocalPort(), 10), _ -> "Backend");
       try (Socket _ = silent.accept();
           Socket _ = silent.accept()) {
         backend.answerWith(503);
@@ -136,7 +136,7 @@ class HealthChecksTest {
       HealthCheck web = check(backend.port());
       List<HealthCheck> all = new ArrayList<>(many(FreePorts.next(), 5 * LogBudget.LINES));
       all.add(web);
-      patient.start(all);
+      patient.start(all, _ -> "Backend");
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> all.stream().allMatch(it -> patient.result(it).isPresent()));
@@ -159,7 +159,7 @@ class HealthChecksTest {
         HealthChecks paused =
             new HealthChecks(TestPools.OFTEN, Duration.ofMillis(10), new Probe(), 1, leaping)) {
       HealthCheck check = TestPools.check(silent.getLocalPort(), "/", TestPools.OFTEN);
-      paused.start(List.of(check));
+      paused.start(List.of(check), _ -> "Backend");
 
       await()
           .atMost(TestTimeouts.WAIT)

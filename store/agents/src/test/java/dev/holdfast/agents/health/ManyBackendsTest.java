@@ -52,7 +52,7 @@ class ManyBackendsTest {
         HealthChecks checks = new HealthChecks(HealthChecks.INTERVAL, PATIENCE)) {
       Set<HealthCheck> all = checks(ports(servers.output()));
       long start = System.nanoTime();
-      checks.start(List.copyOf(all));
+      checks.start(List.copyOf(all), _ -> "Backend");
       await().atMost(Duration.ofMinutes(2)).until(() -> areUp(checks, all));
       long earlier = requests(servers);
       long before = processorTime();
