@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,9 @@ final class LimitJudge {
 
   /// What each name wanted before its last edit, unless that was an undo.
   private final Map<DomainName, Replaced> replaced = new HashMap<>();
+
+  /// The names that have not followed their files since a give-back. Their next plan always counts.
+  private final Set<DomainName> givenBack = new HashSet<>();
 
   /// What each name wanted before a person deleted its TXT record, while that record is missing.
   private final Map<DomainName, Replaced> deletedTexts = new HashMap<>();
@@ -87,6 +91,11 @@ final class LimitJudge {
       follow(moved);
     }
     noteRepair(act);
+    if (act.command() instanceof Command.GiveBack given) {
+      givenBack.addAll(given.names());
+    } else if (act.isEnactment()) {
+      act.edited().forEach(givenBack::remove);
+    }
     rollingOut = rollingOut.filter(plan -> !act.deletes(plan.generation()));
     act.outcome().refusals().forEach(refusal -> judgeRefusal(act, refusal));
     List<DomainName> edited = act.edited().stream().filter(owner -> owner.isWithin(zone)).toList();
@@ -196,6 +205,8 @@ final class LimitJudge {
   /// @param waitsForPerson the names whose newest plan is a person's, with the same entry as the
   ///   files or without addresses. Enactors write only that plan there, and it always counts
   void judgeRest(View view, PlanFiles files, Predicate<DomainName> waitsForPerson) {
+    givenBack.removeIf(owner ->
+        !files.entries().containsKey(owner) || files.differences(view.at(owner)).isEmpty());
     files
         .entries()
         .forEach((owner, entry) -> {
@@ -205,6 +216,7 @@ final class LimitJudge {
                   .equals(View.differences(view.at(owner).wanted(), replaced.get(owner).wanted))
               && !edits.isByHand(owner)
               && Slot.at(owner).stream().noneMatch(slot -> holds.mayHold(slot, files))
+              && !givenBack.contains(owner)
               && !waitsForPerson.test(owner)
               && !world.isFrozen(owner)
               && !DeadEditJudge.hasDeadValue(world, view, owner, entry)
