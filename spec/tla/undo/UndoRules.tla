@@ -1,6 +1,6 @@
 ------------------------------ MODULE UndoRules -----------------------------
 (***************************************************************************)
-(* The rules of Undo and Repairs, each with a switch, as in Rules.         *)
+(* The rules of this folder's modules, each with a switch, as in Rules.    *)
 (***************************************************************************)
 CONSTANT Without    \* the rules switched off; {} is the store as it is
 
@@ -15,7 +15,8 @@ ASSUME Without \subseteq
       "give-back ends rejection", "freeze stops plans",
       "fail-over passes freeze", "repair passes freeze",
       "own freeze replaces", "no change no freeze", "ttl keeps pool",
-      "whole pool is kept", "static pins", "static is listed" }
+      "whole pool is kept", "static pins", "static is listed",
+      "part of return counts" }
 
 \* The roll-back of a plan also rejects its values where they still wait.
 UnreachedIsRejected == "unreached is rejected" \notin Without
@@ -69,6 +70,9 @@ OnlyNewerCorrects == "only newer corrects" \notin Without
 
 \* A give-back ends the rejections of its name.
 GiveBackEndsRejection == "give-back ends rejection" \notin Without
+
+\* A return counts as an edit where a rejection keeps a part of it out.
+PartOfReturnCounts == "part of return counts" \notin Without
 
 \* The freeze of a roll-back stops plans.
 FreezeStopsPlans == "freeze stops plans" \notin Without

@@ -116,6 +116,7 @@ class ChecksTest {
             "Returns",
             "Undo",
             "Repairs",
+            "PartialReturns",
             "Wanted",
             "Verdicts",
             "Policies",

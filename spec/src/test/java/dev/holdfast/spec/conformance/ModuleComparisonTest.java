@@ -36,6 +36,7 @@ class ModuleComparisonTest {
     "Returns,             GiveBack",
     "Undo_retried,        RollBackPlan RollBackName",
     "Undo_overtaken,      EnactPlan RollBackPlan",
+    "PartialReturns,      EnactPlan",
     "Retirement_together, Delete"
   })
   void specAndMachineAgreeInEveryStateOfASmallModel(

@@ -41,6 +41,19 @@ final class UndoMutations {
             "EnactPlan",
             edit("protocol/write/Proposals.java", "rejected.allowed(name, stated)", "stated")),
         Mutation.in(
+            "PartialReturns",
+            "a part of a return taken as free",
+            "EnactPlan",
+            edit("protocol/write/PlanEffects.java", "allowed != stated", "false")),
+        Mutation.in(
+            "PartialReturns",
+            "a count that misses a change of rejections",
+            "EnactPlan",
+            edit(
+                "protocol/write/PlanEffects.java",
+                "effects.rejectionsChanged(state.rejections());",
+                "")),
+        Mutation.in(
             "Undo_twice",
             "an undone value left in the copies",
             "RollBackPlan",

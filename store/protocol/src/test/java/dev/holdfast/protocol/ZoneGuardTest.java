@@ -412,8 +412,7 @@ class ZoneGuardTest {
       }
       State state = store.state();
       for (Plan.Sealed sealed : state.plans().sealedNewestFirst()) {
-        int waiting =
-            PlanEffects.count(state.zones(), sealed, zone()).map(PlanEffect::waiting).orElse(0);
+        int waiting = PlanEffects.count(state, sealed, zone()).map(PlanEffect::waiting).orElse(0);
         assertThat(
                 state.plans().effect(sealed.generation(), ZONE).map(PlanEffect::waiting).orElse(0))
             .as("plan %d after step %d", sealed.generation(), step)

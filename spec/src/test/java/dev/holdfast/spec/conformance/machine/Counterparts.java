@@ -24,6 +24,7 @@ public final class Counterparts {
       case "Returns" -> new ReturnsMachine();
       case "RollOut" -> new RollOutMachine(constants);
       case "Undo" -> new UndoMachine(constants);
+      case "PartialReturns" -> new PartialReturnsMachine(constants);
       case "Repairs" -> new RepairsMachine();
       case "Access" -> new AccessMachine();
       case "Backends" -> new BackendsMachine(constants);

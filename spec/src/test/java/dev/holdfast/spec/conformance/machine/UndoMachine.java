@@ -149,7 +149,7 @@ final class UndoMachine implements Counterpart<UndoMachine.World> {
         selection, new Command.Destination.Previous(), List.of(), false, type);
   }
 
-  private static List<Command.Desired> edits(Map<?, ?> entry, List<String> planned) {
+  static List<Command.Desired> edits(Map<?, ?> entry, List<String> planned) {
     RecordSets contents =
         RecordSets.of(recordSet("A", entry.get("A")), recordSet("TXT", entry.get("TXT")));
     return planned.stream().map(name -> new Command.Desired(owner(name), contents)).toList();
@@ -175,7 +175,7 @@ final class UndoMachine implements Counterpart<UndoMachine.World> {
         .orElse("none");
   }
 
-  private static Map<String, String> entry(RecordSets contents) {
+  static Map<String, String> entry(RecordSets contents) {
     return Map.of("A", value(contents, RecordType.A), "TXT", value(contents, RecordType.TXT));
   }
 

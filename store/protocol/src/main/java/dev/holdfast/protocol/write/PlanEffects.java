@@ -9,6 +9,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rejection.Rejections;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;
@@ -17,8 +18,10 @@ import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Keeps the [PlanEffect] of each sealed plan on each zone that has the guard
 /// `max-endpoints-changed` or a roll-out policy.
@@ -30,10 +33,12 @@ public final class PlanEffects {
 
   private final Zones before;
   private final Zones after;
+  private final Rejections rejections;
   private Plans plans;
 
-  private PlanEffects(Zones before, State state) {
-    this.before = before;
+  private PlanEffects(State earlier, State state) {
+    this.before = earlier.zones();
+    this.rejections = earlier.rejections();
     this.after = state.zones();
     this.plans = state.plans();
   }
@@ -44,7 +49,7 @@ public final class PlanEffects {
     return state
         .plans()
         .effect(plan.generation(), zone.name())
-        .or(() -> count(state.zones(), plan, zone))
+        .or(() -> count(state, plan, zone))
         .orElse(PlanEffect.NONE);
   }
 
@@ -61,26 +66,65 @@ public final class PlanEffects {
           .filter(Zone::countsPlans)
           .ifPresent(zone -> guarded.putIfAbsent(zone.name(), zone));
     }
-    PlanEffects effects = new PlanEffects(state.zones(), state);
+    PlanEffects effects = new PlanEffects(state, state);
     guarded.values().forEach(zone -> effects.recount(plan, zone));
     return state.with(effects.plans);
   }
 
-  /// `state` with the effects that follow from the changes of its zones since `earlier`.
+  /// `state` with the effects that follow from the changes of its zones and rejections since
+  /// `earlier`.
   public static State updated(State earlier, State state, Command command) {
     boolean mayMatter =
         !state.plans().effects().isEmpty()
             || command instanceof Command.SetGuards
             || command instanceof Command.SetRollOutPolicy;
-    if (!state.has(Feature.WHOLE_PLAN_GUARD) || !mayMatter || earlier.zones() == state.zones()) {
+    boolean isSame = earlier.zones() == state.zones() && earlier.rejections() == state.rejections();
+    if (!state.has(Feature.WHOLE_PLAN_GUARD) || !mayMatter || isSame) {
       return state;
     }
-    PlanEffects effects = new PlanEffects(earlier.zones(), state);
+    PlanEffects effects = new PlanEffects(earlier, state);
     earlier.zones().byName().differences(state.zones().byName(), effects::zoneChanged);
     if (earlier.zones().apexes() != state.zones().apexes()) {
       earlier.zones().byName().differences(state.zones().byName(), effects::cutChanged);
     }
+    effects.rejectionsChanged(state.rejections());
     return effects.plans == state.plans() ? state : state.with(effects.plans);
+  }
+
+  /// This comes last, because the other corrections count with the earlier rejections.
+  private void rejectionsChanged(Rejections next) {
+    Set<DomainName> owners = new TreeSet<>();
+    rejections
+        .byName()
+        .differences(
+            next.byName(),
+            (owner, _, _) -> {
+              owners.add(owner);
+              after
+                  .enclosing(owner)
+                  .map(Zone::name)
+                  .filter(owner::isBelow)
+                  .map(owner::in)
+                  .ifPresent(owners::add);
+            });
+    for (DomainName owner : owners) {
+      NameState name = after.at(owner);
+      for (long generation : name.zone().map(this::plansWithEffectOn).orElse(List.of())) {
+        Plan.Sealed plan = (Plan.Sealed) plans.find(generation).orElseThrow();
+        if (plan.contents().covers(owner)) {
+          DomainName apex = name.zone().orElseThrow().name();
+          int more = waiting(plan, owner, name, next) - waiting(plan, owner, name, rejections);
+          PlanEffect effect = plans.effect(generation, apex).orElseThrow();
+          plans = plans.with(generation, apex, effect.plus(new PlanEffect(0, more, 0)));
+        }
+      }
+    }
+  }
+
+  private List<Long> plansWithEffectOn(Zone zone) {
+    return plans.effects().keySet().stream()
+        .filter(generation -> plans.effect(generation, zone.name()).isPresent())
+        .toList();
   }
 
   private void zoneChanged(DomainName apex, Optional<Zone> was, Optional<Zone> is) {
@@ -109,7 +153,7 @@ public final class PlanEffects {
 
   private void recount(Plan.Sealed plan, Zone zone) {
     Optional<PlanEffect> known = plans.effect(plan.generation(), zone.name());
-    Optional<PlanEffect> counted = count(after, plan, zone);
+    Optional<PlanEffect> counted = count(plan, zone);
     if (known.isPresent() || counted.isPresent()) {
       PlanEffect past = known.orElseGet(counted::get);
       int waiting = counted.map(PlanEffect::waiting).orElse(0);
@@ -122,8 +166,12 @@ public final class PlanEffects {
   }
 
   /// Counts the endpoints that the plan would still change; empty if it has no name in the zone.
-  public static Optional<PlanEffect> count(Zones zones, Plan.Sealed plan, Zone zone) {
-    NameLookup names = new NameLookup(zones);
+  public static Optional<PlanEffect> count(State state, Plan.Sealed plan, Zone zone) {
+    return new PlanEffects(state, state).count(plan, zone);
+  }
+
+  private Optional<PlanEffect> count(Plan.Sealed plan, Zone zone) {
+    NameLookup names = new NameLookup(after);
     boolean hasName = false;
     int waiting = 0;
     int overtaken = 0;
@@ -134,11 +182,11 @@ public final class PlanEffects {
       NameState name = names.at(owner);
       if (isIn(zone, name)) {
         hasName = true;
-        waiting += waits(plan, owner, name) ? 1 : 0;
+        waiting += waiting(plan, owner, name, rejections);
         // A put while the plan was open must not cut it down either.
         if (plan.isOfDefiningPlanner()
             && name.generation() > plan.generation()
-            && counts(plan, owner, name)) {
+            && counts(plan, owner, name, rejections)) {
           overtaken++;
         }
       }
@@ -147,10 +195,7 @@ public final class PlanEffects {
   }
 
   private void correct(Zone was, Zone is) {
-    List<Long> generations =
-        plans.effects().keySet().stream()
-            .filter(generation -> plans.effect(generation, is.name()).isPresent())
-            .toList();
+    List<Long> generations = plansWithEffectOn(is);
     if (generations.isEmpty()) {
       return;
     }
@@ -195,7 +240,7 @@ public final class PlanEffects {
     if (!isIn(zone, then) || !isIn(zone, now)) {
       return PlanEffect.NONE;
     }
-    int waited = waits(plan, owner, then) ? 1 : 0;
+    int waited = waiting(plan, owner, then, rejections);
     if (then.generation() < plan.generation() && now.generation() == plan.generation()) {
       int added = (now.contents().isEmpty() ? 0 : 1) - (then.contents().isEmpty() ? 0 : 1);
       return new PlanEffect(waited, -waited, added);
@@ -205,7 +250,7 @@ public final class PlanEffects {
       // The name stays in the count, or a put would cut a refused plan down to a rest that passes.
       return new PlanEffect(waited, -waited, 0);
     }
-    return new PlanEffect(0, (waits(plan, owner, now) ? 1 : 0) - waited, 0);
+    return new PlanEffect(0, waiting(plan, owner, now, rejections) - waited, 0);
   }
 
   private boolean isOfHealth(long generation) {
@@ -216,19 +261,31 @@ public final class PlanEffects {
     return name.zone().filter(it -> it.name().equals(zone.name())).isPresent();
   }
 
-  /// Whether the plan can still go live at the name, and would make a change that counts.
-  private static boolean waits(Plan.Sealed plan, DomainName owner, NameState name) {
-    return Fence.admits(plan.generation(), name) && counts(plan, owner, name);
+  /// 1 if the plan can still go live at the name, and would make a change that counts; else 0.
+  private static int waiting(
+      Plan.Sealed plan, DomainName owner, NameState name, Rejections rejections) {
+    return Fence.admits(plan.generation(), name) && counts(plan, owner, name, rejections) ? 1 : 0;
   }
 
-  private static boolean counts(Plan.Sealed plan, DomainName owner, NameState name) {
+  /// A rejection can turn a return into an edit. It never lowers the count, or it would cut a
+  /// refused plan down to a rest that passes.
+  private static boolean counts(
+      Plan.Sealed plan, DomainName owner, NameState name, Rejections rejections) {
     if (name.wanted().isEmpty() && !plan.statesDefinitions()) {
       return false;
     }
     return Edit.of(plan, owner, plan.contents().endpoints().get(owner), name)
-        .map(edit -> edit.with(asWritten(name, edit.wanted().contents())))
-        .filter(edit -> ChangeKind.of(name, edit, Optional.of(plan)) == ChangeKind.COUNTED)
+        .filter(stated -> {
+          Edit allowed = RejectedValues.allowed(rejections, plan, name, stated);
+          return isCounted(plan, name, stated)
+              || allowed != stated && isCounted(plan, name, allowed);
+        })
         .isPresent();
+  }
+
+  private static boolean isCounted(Plan.Sealed plan, NameState name, Edit edit) {
+    Edit written = edit.with(asWritten(name, edit.wanted().contents()));
+    return ChangeKind.of(name, written, Optional.of(plan)) == ChangeKind.COUNTED;
   }
 
   /// The plan's contents as [LiveWriter] would write them. Whether the nodes keep the DS of an

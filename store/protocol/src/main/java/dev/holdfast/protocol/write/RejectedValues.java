@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.DomainName;
@@ -26,10 +27,13 @@ record RejectedValues(Rejections rejections, Writer writer, long generation) {
   /// hand. The roll-back could not set that mark if the name was frozen, or if no plan with the
   /// value waited there.
   Edit allowed(NameState name, Edit edit) {
+    return writer instanceof Writer.OfPlan it ? allowed(rejections, it.plan(), name, edit) : edit;
+  }
+
+  static Edit allowed(Rejections rejections, Plan.Sealed plan, NameState name, Edit edit) {
     if (rejections.at(name.owner()).isEmpty()
-        || !(writer instanceof Writer.OfPlan it
-            && it.origin().followsFiles()
-            && it.plan().statesDefinitions())) {
+        || !plan.origin().followsFiles()
+        || !plan.statesDefinitions()) {
       return edit;
     }
     List<RecordType> types =
@@ -47,7 +51,7 @@ record RejectedValues(Rejections rejections, Writer writer, long generation) {
     return new Edit(
         rest.get(),
         edit.pools(),
-        Optional.of(Provenance.of(it.origin().files(), files, types, rest.get())));
+        Optional.of(Provenance.of(plan.origin().files(), files, types, rest.get())));
   }
 
   Optional<Refusal> refusal(Proposal proposal) {
