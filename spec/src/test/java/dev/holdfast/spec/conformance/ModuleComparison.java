@@ -2,6 +2,7 @@ package dev.holdfast.spec.conformance;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +25,6 @@ import tlc2.util.Context;
 import tlc2.util.FP64;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
-import util.UniqueString;
 
 /// Compares a module that has a small store of its own with the state machine.
 ///
@@ -45,15 +45,27 @@ final class ModuleComparison {
       Set<String> rules,
       Optional<String> difference) {}
 
-  private record Call(Action action, String name, List<IValue> values, List<Object> arguments) {}
+  private record Call(Action action, String name, List<IValue> values, List<Object> arguments) {
+    String text() {
+      return name + values;
+    }
+  }
 
   /// @param compared the value of `Compared` in `spec`
   private record Visit<S>(TLCState spec, Object compared, S machine, PVector<Call> path) {}
+
+  /// Removes the states from which the search does not go on.
+  private interface Pruning {
+    void prune(List<? extends Visit<?>> open);
+  }
 
   static final int ALL_STATES = Integer.MAX_VALUE;
 
   private final Tool tool;
   private final List<Call> calls;
+
+  /// By name. TLC itself would search a list of all definitions at each step.
+  private final Map<String, OpDefNode> definitions = new HashMap<>();
 
   /// The fingerprints of the visited states; TLC's states have no hash code.
   private final Set<Long> seen = new HashSet<>();
@@ -64,6 +76,9 @@ final class ModuleComparison {
 
   private ModuleComparison(Tool tool) {
     this.tool = tool;
+    for (OpDefNode definition : tool.getRootModule().getOpDefs()) {
+      definitions.putIfAbsent(definition.getName().toString(), definition);
+    }
     this.calls = Arrays.stream(tool.getActions()).map(this::call).toList();
   }
 
@@ -76,10 +91,39 @@ final class ModuleComparison {
   ///   sample is the same in every run
   static Result of(
       String configuration, Function<Map<String, Object>, Counterpart<?>> machine, int width) {
+    Random random = new Random(1);
+    return run(
+        configuration,
+        machine,
+        open -> {
+          while (open.size() > width) {
+            open.remove(random.nextInt(open.size()));
+          }
+        });
+  }
+
+  /// Follows only these calls, as a difference prints them, and compares all steps on the way.
+  static Result along(
+      String configuration,
+      Function<Map<String, Object>, Counterpart<?>> machine,
+      List<String> path) {
+    return run(
+        configuration,
+        machine,
+        open ->
+            open.removeIf(visit ->
+                Collections.indexOfSubList(path, visit.path().stream().map(Call::text).toList())
+                    != 0));
+  }
+
+  private static Result run(
+      String configuration,
+      Function<Map<String, Object>, Counterpart<?>> machine,
+      Pruning pruning) {
     FP64.Init();
     ModuleComparison comparison =
         new ModuleComparison(SpecFolder.load(module(configuration), configuration));
-    Optional<String> difference = comparison.search(machine.apply(comparison.constants()), width);
+    Optional<String> difference = comparison.search(machine.apply(comparison.constants()), pruning);
     return new Result(
         comparison.seen.size(), comparison.taken, comparison.refused, comparison.rules, difference);
   }
@@ -88,19 +132,16 @@ final class ModuleComparison {
     return configuration.split("_", 2)[0];
   }
 
-  private <S> Optional<String> search(Counterpart<S> machine, int width) {
+  private <S> Optional<String> search(Counterpart<S> machine, Pruning pruning) {
     TLCState start = tool.getInitStates().elementAt(0);
     seen.add(start.fingerPrint());
     Visit<S> first = new Visit<>(start, compared(start), machine.start(), TreePVector.empty());
     Optional<String> difference = difference(first.compared(), machine.compared(first.machine()));
     List<Visit<S>> level = List.of(first);
-    Random random = new Random(1);
     while (difference.isEmpty() && !level.isEmpty()) {
       List<Visit<S>> open = new ArrayList<>();
       difference = compareSteps(machine, level, open);
-      while (open.size() > width) {
-        open.remove(random.nextInt(open.size()));
-      }
+      pruning.prune(open);
       level = open;
     }
     return difference;
@@ -159,7 +200,7 @@ final class ModuleComparison {
 
   private static String text(List<Call> path) {
     return path.stream()
-        .map(call -> "%s%s%n".formatted(call.name(), call.arguments()))
+        .map(call -> call.text() + System.lineSeparator())
         .collect(Collectors.joining());
   }
 
@@ -203,6 +244,6 @@ final class ModuleComparison {
   }
 
   private OpDefNode definition(String name) {
-    return tool.getRootModule().getOpDef(UniqueString.uniqueStringOf(name));
+    return definitions.get(name);
   }
 }

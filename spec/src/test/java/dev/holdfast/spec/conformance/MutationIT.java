@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,33 +37,41 @@ class MutationIT {
 
   @TempDir private Path folder;
 
+  @BeforeAll
+  static void deleteOldReport() throws IOException {
+    Files.deleteIfExists(REPORT);
+  }
+
   @TestFactory
-  Stream<DynamicTest> findsEveryMutation() throws IOException {
+  Stream<DynamicTest> findsEveryMutation() {
     Map<String, Specification> specs =
         Mutations.all().stream()
             .map(Mutation::model)
             .distinct()
             .collect(toMap(Function.identity(), Specification::load));
-    Map<String, List<Search>> paths = TestSize.choose(knownPaths(), Map.of());
-    Files.deleteIfExists(REPORT);
     return Mutations.all().stream()
         .map(mutation ->
             DynamicTest.dynamicTest(
                 mutation.name(),
-                () ->
-                    finds(
-                        mutation,
-                        specs.get(mutation.model()),
-                        paths.getOrDefault(mutation.name(), List.of(Search.COMPLETE)))));
+                () -> finds(mutation, specs.get(mutation.model()), searches(mutation))));
   }
 
-  private static Map<String, List<Search>> knownPaths() throws IOException {
-    return Files.readAllLines(PATHS).stream()
+  private static Optional<List<String>> knownPath(Mutation mutation) throws IOException {
+    return TestSize.choose(Files.readAllLines(PATHS), List.<String>of()).stream()
         .map(line -> List.of(line.split("; ")))
-        .collect(
-            toMap(
-                List::getFirst,
-                parts -> List.of(Search.along(parts.subList(1, parts.size())), Search.COMPLETE)));
+        .filter(parts -> parts.getFirst().equals(mutation.name()))
+        .map(parts -> parts.subList(1, parts.size()))
+        .findFirst();
+  }
+
+  private static List<Search> searches(Mutation mutation) throws IOException {
+    return knownPath(mutation)
+        .map(path -> List.of(Search.along(path), Search.COMPLETE))
+        .orElse(List.of(Search.COMPLETE));
+  }
+
+  private static void report(Mutation mutation, Object disagreement) throws IOException {
+    Files.writeString(REPORT, "--- %s%n%s%n%n".formatted(mutation, disagreement), CREATE, APPEND);
   }
 
   private void finds(Mutation mutation, Specification spec, List<Search> searches)
@@ -76,8 +86,7 @@ class MutationIT {
         System.out.println("A search did not find the mutation: " + mutation);
       }
       assertThat(disagreement).as("a disagreement because of: %s", mutation).isPresent();
-      Files.writeString(
-          REPORT, "--- %s%n%s%n%n".formatted(mutation, disagreement.get()), CREATE, APPEND);
+      report(mutation, disagreement.get());
       assertThat(disagreement.get().command())
           .as("the command of the disagreement")
           .startsWith(mutation.command());
@@ -123,12 +132,18 @@ class MutationIT {
   private void findsInModule(Mutation mutation) throws IOException {
     String module = ModuleComparison.module(mutation.model());
     try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(folder, "mutant"))) {
+      Function<Map<String, Object>, Counterpart<?>> machine =
+          constants -> mutant.counterpart(module, constants);
+      Pattern atCommand = Pattern.compile("(?m)^" + mutation.command() + ".*\\Rspec:");
       Optional<String> difference =
-          ModuleComparison.of(mutation.model(), constants -> mutant.counterpart(module, constants))
-              .difference();
+          knownPath(mutation)
+              .flatMap(path -> ModuleComparison.along(mutation.model(), machine, path).difference())
+              .filter(atCommand.asPredicate())
+              .or(() -> ModuleComparison.of(mutation.model(), machine).difference());
 
       assertThat(difference).as("a difference because of: %s", mutation).isPresent();
-      assertThat(difference.get()).containsPattern("(?m)^" + mutation.command() + ".*\\Rspec:");
+      report(mutation, difference.get());
+      assertThat(difference.get()).containsPattern(atCommand);
     }
   }
 
