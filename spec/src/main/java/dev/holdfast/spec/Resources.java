@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Reads the files of `spec/tla`: modules, their models, and the tables of checks. They come from
 /// the jar, unless the variable `HOLDFAST_SPEC` names such a folder. `./holdfast` sets it, so that
@@ -38,6 +40,9 @@ public final class Resources {
   private static final String ORIGIN = FOLDER.map(it -> it + " (HOLDFAST_SPEC)").orElse("the jar");
 
   private static Optional<CheckList> checks = Optional.empty();
+
+  /// The texts by file name. Each subject that lacks a file costs a search of the whole class path.
+  private static final Map<String, Optional<String>> FOUND = new ConcurrentHashMap<>();
 
   private Resources() {}
 
@@ -76,7 +81,9 @@ public final class Resources {
   }
 
   private static Optional<String> inAnySubject(String file) {
-    return SUBJECTS.stream().flatMap(subject -> text(subject + "/" + file).stream()).findFirst();
+    return FOUND.computeIfAbsent(
+        file,
+        _ -> SUBJECTS.stream().flatMap(subject -> text(subject + "/" + file).stream()).findFirst());
   }
 
   private static Optional<String> text(String path) {

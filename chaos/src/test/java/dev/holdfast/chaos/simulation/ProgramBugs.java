@@ -75,13 +75,18 @@ final class ProgramBugs {
             CONTAINMENT,
             edit(WRITE + "RoutineWrites.java", ".allMatch(set ->", ".anyMatch(set ->")),
         Mutation.of(
-            "a server with a DHCID taken for a lease",
-            CONTAINMENT,
-            edit(WRITE + "RoutineWrites.java", "&& !update.before().charges().hasLateDhcid()", "")),
+                "a server with a DHCID taken for a lease",
+                CONTAINMENT,
+                edit(
+                    WRITE + "RoutineWrites.java",
+                    "&& !update.before().charges().hasLateDhcid()",
+                    ""))
+            .from(6),
         Mutation.of(
-            "a server that returns as a lease",
-            CONTAINMENT,
-            edit(WRITE + "Refunds.java", "|| !sets.open().isEmpty()", "")),
+                "a server that returns as a lease",
+                CONTAINMENT,
+                edit(WRITE + "Refunds.java", "|| !sets.open().isEmpty()", ""))
+            .from(24),
         Mutation.of(
             "a free return with other addresses",
             CONTAINMENT,

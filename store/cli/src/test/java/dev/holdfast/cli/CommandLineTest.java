@@ -40,7 +40,8 @@ class CommandLineTest {
   void everyExampleIsAValidCommandLine(String example) {
     List<String> words = words(example);
     assertThat(words.removeFirst()).isEqualTo("holdfast");
-    CommandLines.create().parseArgs(words.toArray(String[]::new));
+    String[] arguments = words.toArray(String[]::new);
+    CommandLines.create(arguments).parseArgs(arguments);
   }
 
   @ParameterizedTest

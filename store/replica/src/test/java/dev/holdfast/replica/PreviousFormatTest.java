@@ -23,7 +23,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,11 +33,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Goal: an earlier release can save a backup of a newer state, and that backup lacks nothing.
 class PreviousFormatTest {
 
+  /// By format. Several tests read each story, which takes seconds to play.
+  private static final Map<Integer, List<State>> STORIES = new HashMap<>();
+
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   /// All states that the story of `format` passes through.
   private static List<State> story(int format) {
-    return new FormatLog(format).states();
+    return STORIES.computeIfAbsent(format, it -> new FormatLog(it).states());
   }
 
   private static byte[] previous(State state, int format) throws IOException {
