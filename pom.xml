@@ -47,12 +47,13 @@
     <!-- Options for the compiler of the JVMs that run unit tests. A test that starts nodes and ends them is over before the
          optimising compiler has repaid its own time. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
-    <!-- By default, the first size of a heap depends on the machine's memory, and each growth of the space for classes costs
-         a full collection. -->
-    <tests.memory>-XX:+UseSerialGC -Xms192m -XX:MetaspaceSize=192m</tests.memory>
+    <!-- By default, the first size of a heap depends on the machine's memory, and each growth of the space for classes or
+         compiled code costs a full collection. ./mvnw asks for large pages where the machine has them. -->
+    <tests.memory>-XX:+UseSerialGC -Xms192m -XX:MetaspaceSize=192m -XX:ReservedCodeCacheSize=240m ${tests.pages}</tests.memory>
+    <tests.pages/>
     <!-- The same for integration tests. Those that run long or put nodes in their own JVM under load need the optimising
-         compiler; it waits for ten times as many calls as usual, which spares a third of its work. -->
-    <integration.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</integration.compiler>
+         compiler; it waits for ten times as many calls as usual and inlines less, which spares much of its work. -->
+    <integration.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500</integration.compiler>
     <!-- The class cache for the nodes that integration tests start. They inherit these options. -->
     <integration.cache>-XX:AOTCache=${project.build.directory}/nodes.aot -Xlog:aot*=off -Xlog:cds*=off</integration.cache>
     <!-- The order of integration tests is the same on every machine. It should begin with the classes that take longest. -->
@@ -596,7 +597,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${holdfast.jvm} ${integration.compiler} -Xmx2g ${tests.memory} -ea</argLine>
+            <argLine>${holdfast.jvm} ${integration.compiler} -Xmx2g ${tests.memory} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -ea</argLine>
             <forkCount>${tests.jvms}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <properties>
@@ -684,18 +685,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- The slower tests repay the optimising compiler, except in the modules that set this property themselves. -->
-      <id>slower-tests</id>
-      <activation>
-        <property>
-          <name>tests.excluded</name>
-        </property>
-      </activation>
-      <properties>
-        <tests.compiler/>
-      </properties>
-    </profile>
     <!-- At the full size, one test checks all long models, which take up to a few minutes each. -->
     <profile>
       <id>full-size</id>

@@ -15,7 +15,7 @@
   <description>TLA+ modules, model configurations, the checker’s runner, checks of recorded traces.</description>
 
   <properties>
-    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <integration.order>alphabetical</integration.order>
   </properties>
 
   <dependencies>

@@ -15,7 +15,6 @@
   <description>The commands that check and compare, and the distribution of all commands.</description>
 
   <properties>
-    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <integration.compiler>-XX:TieredStopAtLevel=1 ${integration.cache}</integration.compiler>
     <integration.order>alphabetical</integration.order>
     <!-- For how long a load trains the class cache of a package. -->

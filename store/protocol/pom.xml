@@ -33,8 +33,6 @@
       <properties>
         <!-- PIT splits the tags of Surefire at spaces, and cannot start with the parts of an expression. -->
         <tests.excluded>thorough|long|full-only|not-for-pit</tests.excluded>
-        <!-- PIT starts a short-lived JVM for each class. -->
-        <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
       </properties>
       <build>
         <plugins>

@@ -16,7 +16,6 @@
 
   <properties>
     <tests.jvms>4</tests.jvms>
-    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
   </properties>
 
   <dependencies>

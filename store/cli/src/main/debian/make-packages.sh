@@ -38,7 +38,8 @@ make_package() { # distribution, architecture, sentence on Java, further line of
     s/^@more@$/${4:-}/; /^$/d" "$sources/control/control" >"$work/DEBIAN/control"
   chmod -R u=rwX,go=rX "$work"
   chmod 755 "$work"/DEBIAN/p*
-  dpkg-deb --root-owner-group -Zgzip --build "$work" "$target/holdfast_${version}_$2.deb"
+  # The default level of 9 takes several times as long, and saves hardly any space.
+  dpkg-deb --root-owner-group -Zgzip -z6 --build "$work" "$target/holdfast_${version}_$2.deb"
   rm -rf "$work"
 }
 

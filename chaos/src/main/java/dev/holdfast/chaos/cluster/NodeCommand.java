@@ -23,6 +23,7 @@ final class NodeCommand {
           CLASS_CACHE,
           "-XX:+UseCompactObjectHeaders",
           "-XX:+PerfDisableSharedMem",
+          "-XX:+UseTransparentHugePages",
           "-Xlog:aot",
           "-Xlog:cds",
           "-Dholdfast.",
