@@ -15,6 +15,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.planner.DefinitionFeed;
+import dev.holdfast.testing.TestSize;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -120,12 +121,12 @@ class DefinitionFeedTest {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, 100);
+    return IntStream.range(0, TestSize.choose(30, 100));
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("long")
   void theChangesAddUpToAllDefinitions(int seed) {
     Random random = new Random(seed);
     if (seed % 3 > 0) {

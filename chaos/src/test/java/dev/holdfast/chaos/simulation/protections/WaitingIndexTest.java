@@ -10,6 +10,7 @@ import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.PlanObstacles;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.v1.PlanProgress;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +20,10 @@ import org.junit.jupiter.api.Test;
 
 /// Goal: in histories with pools, verdicts and drains, an index of waiting names that has followed
 /// each command equals a new one.
-@Tag("thorough")
+@Tag("long")
 class WaitingIndexTest {
 
-  private static final int SEEDS = Integer.getInteger("seeds", 40);
+  private static final int SEEDS = Integer.getInteger("seeds", TestSize.choose(12, 40));
 
   private int waitsForBackends;
 

@@ -13,6 +13,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import dev.holdfast.zone.Zone;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Goal: promise 2, checked on answers. After any accepted command, a name that was answered with
 /// an address still is, unless an override names it. Names are few and close together, so that
 /// wildcards, aliases, delegations and empty non-terminals combine in many ways.
-@Tag("thorough")
+@Tag("long")
 class KeptAnswersTest {
 
   private static final DomainName APEX = DomainName.of("example.");
@@ -40,7 +41,7 @@ class KeptAnswersTest {
       List.of(DomainName.of("one.example."), DomainName.of("two.example."));
 
   static LongStream seeds() {
-    return LongStream.range(0, 100);
+    return LongStream.range(0, TestSize.choose(30, 100));
   }
 
   @ParameterizedTest(name = "seed {0}")

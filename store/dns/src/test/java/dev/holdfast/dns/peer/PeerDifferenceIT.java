@@ -15,6 +15,7 @@ import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.dns.zonefile.ZoneFileWriter;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.ZoneFileServer;
 import dev.holdfast.zone.Zones;
@@ -38,10 +39,10 @@ import org.xbill.DNS.Message;
 ///
 /// Needs `nsd`, `knotd` and `named` on the PATH. The seed is always the same, unless
 /// `-Dholdfast.seed` gives another one.
-@Tag("thorough")
+@Tag("long")
 class PeerDifferenceIT {
 
-  private static final int RANDOM_ZONES = 25;
+  private static final int RANDOM_ZONES = TestSize.choose(8, 25);
 
   private final long seed = Long.getLong("holdfast.seed", 20_251_019);
   private final Random random = new Random(seed);

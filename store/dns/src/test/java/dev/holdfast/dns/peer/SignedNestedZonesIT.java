@@ -30,6 +30,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.ZoneFileServer;
 import dev.holdfast.zone.Serial;
@@ -79,14 +80,14 @@ import org.xbill.DNS.dnssec.ValidatingResolver;
 /// order: other servers give the same answers, signatures, proofs and transfers from the files.
 ///
 /// Needs `nsd`, `knotd`, BIND and `ldns-signzone` on the PATH.
-@Tag("thorough")
+@Tag("long")
 class SignedNestedZonesIT {
 
   private static final DomainName OUTER = DomainName.of("example.");
   private static final DomainName INNER = DomainName.of("a.example.");
   private static final DomainName SERVER = DomainName.of("ns.a.example.");
   private static final String INVALID = "not secure, SERVFAIL";
-  private static final int ROUNDS = 5;
+  private static final int ROUNDS = TestSize.choose(2, 5);
   private static final int QUESTIONS = 100;
 
   private final long seed = Long.getLong("holdfast.seed", 20_251_019);

@@ -11,6 +11,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.time.Clock;
@@ -34,7 +35,7 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.NSIDOption;
 
 /// Compiled answers equal those of a [Responder] octet for octet, also while the zones change.
-@Tag("thorough")
+@Tag("long")
 class CachedResponderTest {
 
   private static final int MAX_OCTETS = 1 << 20;
@@ -58,7 +59,7 @@ class CachedResponderTest {
           cache, Responders.unsigned(), AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
 
   static LongStream seeds() {
-    return LongStream.range(0, 40);
+    return LongStream.range(0, TestSize.choose(12, 40));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -3,6 +3,7 @@ package dev.holdfast.dns.zonefile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.Seed;
+import dev.holdfast.testing.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /// A damaged zone file is read, or its bad lines are reported. A zone that was read is written as
 /// text that reads back as equal.
-@Tag("thorough")
+@Tag("long")
 class ZoneFileFuzzTest {
 
   static final String GOOD =
@@ -41,8 +42,9 @@ class ZoneFileFuzzTest {
   void damagedFilesAreReadOrReported() {
     long seed = Seed.draw();
     Random random = new Random(seed);
+    int rounds = TestSize.choose(5_000, 20_000);
     int read = 0;
-    for (int round = 0; round < 20_000; round++) {
+    for (int round = 0; round < rounds; round++) {
       String text = damaged(random);
       try {
         ZoneFile zone = ZoneFiles.read(text);
@@ -56,7 +58,7 @@ class ZoneFileFuzzTest {
         throw new AssertionError("-Dholdfast.seed=%d: %s".formatted(seed, text), thrown);
       }
     }
-    assertThat(read).isBetween(1_000, 19_000);
+    assertThat(read).isBetween(rounds / 20, rounds - rounds / 20);
   }
 
   @Test

@@ -19,6 +19,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.PlanProgress;
 import dev.holdfast.zone.Zone;
@@ -34,10 +35,10 @@ import org.junit.jupiter.api.Test;
 
 /// Goal: whatever happens to zones, plans, guards and reports, the index yields what a computation
 /// from scratch does.
-@Tag("thorough")
+@Tag("long")
 class RandomHistoriesTest {
 
-  private static final int SEEDS = Integer.getInteger("seeds", 50);
+  private static final int SEEDS = Integer.getInteger("seeds", TestSize.choose(20, 50));
   private static final int STEPS = 200;
   private static final List<DomainName> ZONES =
       Stream.of("example.", "in.example.", "test.").map(DomainName::of).toList();
