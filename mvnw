@@ -39,9 +39,7 @@ case "$MAVEN_OPTS ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
 esac
 # Maven need not verify the bytecode of its plugins, and javac is faster with small objects in large pages.
 MAVEN_OPTS="-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseCompactObjectHeaders $MAVEN_OPTS"
-if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
-  MAVEN_OPTS="-XX:+UseTransparentHugePages -Dtests.pages=-XX:+UseTransparentHugePages $MAVEN_OPTS"
-fi
+if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then MAVEN_OPTS="-XX:+UseTransparentHugePages $MAVEN_OPTS"; fi
 # Without a limit, Maven's heap fills with garbage that takes memory from the tests. Profiles such as lint may need more, and so may the
 # builds of releases in the slower tests, which inherit these options.
 case "$MAVEN_OPTS ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${MAVEN_ARGS:-} $*" in

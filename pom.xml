@@ -48,7 +48,7 @@
          optimising compiler has repaid its own time. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!-- By default, the first size of a heap depends on the machine's memory, and each growth of the space for classes or
-         compiled code costs a full collection. ./mvnw asks for large pages where the machine has them. -->
+         compiled code costs a full collection. .ci/run asks for large pages where the machine has them. -->
     <tests.memory>-XX:+UseSerialGC -Xms192m -XX:MetaspaceSize=192m -XX:ReservedCodeCacheSize=240m ${tests.pages}</tests.memory>
     <tests.pages/>
     <!-- The same for integration tests. Those that run long or put nodes in their own JVM under load need the optimising
