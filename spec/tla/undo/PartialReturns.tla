@@ -37,7 +37,7 @@ GiveBack(n) ==
     /\ rejected' = rejected \ {n} /\ UNCHANGED <<live, isSealed>>
 
 Waits(n) == isSealed /\ live[n] = "new"
-Counted  == IF PartOfReturnCounts THEN rejected ELSE {}
+Counted  == IF PartialReturnCounts THEN rejected ELSE {}
 
 (* An enactor makes the plan of the return live at one name.               *)
 EnactPlan(n) ==

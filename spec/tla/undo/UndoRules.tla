@@ -16,7 +16,7 @@ ASSUME Without \subseteq
       "fail-over passes freeze", "repair passes freeze",
       "own freeze replaces", "no change no freeze", "ttl keeps pool",
       "whole pool is kept", "static pins", "static is listed",
-      "part of return counts" }
+      "partial return counts" }
 
 \* The roll-back of a plan also rejects its values where they still wait.
 UnreachedIsRejected == "unreached is rejected" \notin Without
@@ -72,7 +72,7 @@ OnlyNewerCorrects == "only newer corrects" \notin Without
 GiveBackEndsRejection == "give-back ends rejection" \notin Without
 
 \* A return counts as an edit where a rejection keeps a part of it out.
-PartOfReturnCounts == "part of return counts" \notin Without
+PartialReturnCounts == "partial return counts" \notin Without
 
 \* The freeze of a roll-back stops plans.
 FreezeStopsPlans == "freeze stops plans" \notin Without
