@@ -100,6 +100,7 @@ public final class PlanEffects {
             next.byName(),
             (owner, _, _) -> {
               owners.add(owner);
+              // A plan may also name the endpoint as its zone's side of a cut.
               after
                   .enclosing(owner)
                   .map(Zone::name)
