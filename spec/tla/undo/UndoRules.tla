@@ -16,7 +16,7 @@ ASSUME Without \subseteq
       "fail-over passes freeze", "repair passes freeze",
       "own freeze replaces", "no change no freeze", "ttl keeps pool",
       "whole pool is kept", "static pins", "static is listed",
-      "partial return counts" }
+      "partial return counts", "manual repeat is rejected" }
 
 \* The roll-back of a plan also rejects its values where they still wait.
 UnreachedIsRejected == "unreached is rejected" \notin Without
@@ -73,6 +73,9 @@ GiveBackEndsRejection == "give-back ends rejection" \notin Without
 
 \* A return counts as an edit where a rejection keeps a part of it out.
 PartialReturnCounts == "partial return counts" \notin Without
+
+\* A roll-back also rejects what only a person's repeat of a plan would write.
+ManualRepeatIsRejected == "manual repeat is rejected" \notin Without
 
 \* The freeze of a roll-back stops plans.
 FreezeStopsPlans == "freeze stops plans" \notin Without

@@ -117,6 +117,7 @@ class ChecksTest {
             "Undo",
             "Repairs",
             "PartialReturns",
+            "ManualRepeats",
             "Wanted",
             "Verdicts",
             "Policies",

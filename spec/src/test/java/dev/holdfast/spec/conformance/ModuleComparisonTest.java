@@ -37,6 +37,7 @@ class ModuleComparisonTest {
     "Undo_retried,        RollBackPlan RollBackName",
     "Undo_overtaken,      EnactPlan RollBackPlan",
     "PartialReturns,      EnactPlan",
+    "ManualRepeats,       EnactPlan",
     "Retirement_together, Delete"
   })
   void specAndMachineAgreeInEveryStateOfASmallModel(

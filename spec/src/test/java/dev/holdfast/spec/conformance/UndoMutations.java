@@ -46,6 +46,14 @@ final class UndoMutations {
             "EnactPlan",
             edit("protocol/write/PlanEffects.java", "allowed != stated", "false")),
         Mutation.in(
+            "ManualRepeats",
+            "a manual repeat taken for its predecessor",
+            "RollBackPlan",
+            edit(
+                "protocol/plans/PlanEdits.java",
+                "awaited(sealed, name).forEach(values::putIfAbsent);",
+                "")),
+        Mutation.in(
             "PartialReturns",
             "a count that misses a change of rejections",
             "EnactPlan",

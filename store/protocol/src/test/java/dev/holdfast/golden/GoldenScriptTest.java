@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// scripts are examples of the protocol; read them beside `docs/explanations/protocol.md`.
 ///
 /// A line such as `> ada: freeze store` is one [command][ScriptCommand] of a caller. The lines
-/// `plan`, `deploy`, `submit`, `checks`, `votes`, `renew` and `refresh` stand for [several
-/// commands][ScriptAgents]. In every line, `.1` is short for `192.0.2.1`.
+/// `plan`, `plan-by-hand`, `deploy`, `submit`, `checks`, `votes`, `renew` and `refresh` stand for
+/// [several commands][ScriptAgents]. In every line, `.1` is short for `192.0.2.1`.
 ///
 /// [ScriptSources] has the lines for planners that have a source.
 ///
@@ -106,6 +106,7 @@ final class GoldenScriptTest {
       case "plan" -> List.of("plan %d sealed".formatted(agents.plan(parts[1])));
       case "deploy" -> agents.deploy(parts[1]);
       case "submit" -> agents.submit(parts[1]);
+      case "plan-by-hand" -> List.of("plan %d sealed".formatted(agents.planByHand(parts[1])));
       case "diff" -> ScriptViews.diff(store.state(), parts[1]);
       case "missing" -> ScriptViews.missing(store.state(), parts[1]);
       case "preview" ->

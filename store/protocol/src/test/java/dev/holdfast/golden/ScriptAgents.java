@@ -77,7 +77,11 @@ final class ScriptAgents {
 
   /// Enacts the entries as a person's plan.
   List<String> submit(String files) {
-    return enact(plan(PlanOrigin.Source.OTHER, files));
+    return enact(planByHand(files));
+  }
+
+  long planByHand(String files) {
+    return plan(PlanOrigin.Source.OTHER, files);
   }
 
   private List<String> enact(long plan) {

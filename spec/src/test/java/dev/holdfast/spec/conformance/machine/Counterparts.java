@@ -25,6 +25,7 @@ public final class Counterparts {
       case "RollOut" -> new RollOutMachine(constants);
       case "Undo" -> new UndoMachine(constants);
       case "PartialReturns" -> new PartialReturnsMachine(constants);
+      case "ManualRepeats" -> new ManualRepeatsMachine(constants);
       case "Repairs" -> new RepairsMachine();
       case "Access" -> new AccessMachine();
       case "Backends" -> new BackendsMachine(constants);

@@ -106,12 +106,7 @@ final class UndoMachine implements Counterpart<UndoMachine.World> {
                   last.equals(Set.of("A")) ? Optional.of(RecordType.A) : Optional.empty()));
       case "GiveBack" -> world.sending(new Command.GiveBack(List.of(owner(first))));
       case "GiveBackPlan" -> world.sending(new Command.GiveBack(List.of(), world.plan(first)));
-      case "Put" ->
-          world.sending(
-              new Command.PutRecordSets(
-                  List.of(new Command.Put(owner(first), recordSet(last, "put"))),
-                  List.of(),
-                  List.of()));
+      case "Put" -> world.sending(put(first, last));
       case "SwitchFreeze" -> world.sending(world.store().freezeOrUnfreeze(owner(first)));
       default -> throw new IllegalArgumentException("Undo has no action " + action);
     };
@@ -144,7 +139,12 @@ final class UndoMachine implements Counterpart<UndoMachine.World> {
         sealed, world.commit(), world.entry(), world.plans().plus(sealed.state().lastGeneration()));
   }
 
-  private static Command rollBack(Command.Selection selection, Optional<RecordType> type) {
+  static Command put(Object name, Object type) {
+    return new Command.PutRecordSets(
+        List.of(new Command.Put(owner(name), recordSet(type, "put"))), List.of(), List.of());
+  }
+
+  static Command rollBack(Command.Selection selection, Optional<RecordType> type) {
     return new Command.RollBack(
         selection, new Command.Destination.Previous(), List.of(), false, type);
   }

@@ -269,6 +269,14 @@ public final class PlanEdits {
                       .filter(it -> it.generation() >= firstGeneration())
                       .isPresent());
     }
+    // The plan of a person also overwrites the changes by hand that a planner's plan leaves alone.
+    for (Plan repeat : plans.subList(0, plans.size() - 1)) {
+      if (repeat instanceof Plan.Sealed sealed
+          && !sealed.origin().followsFiles()
+          && Fence.admits(sealed.generation(), name)) {
+        awaited(sealed, name).forEach(values::putIfAbsent);
+      }
+    }
     return values;
   }
 
