@@ -15,6 +15,12 @@ import javax.tools.ToolProvider;
 /// Classes compiled from sources that were changed on purpose.
 public final class ChangedClasses {
 
+  private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+
+  /// It stays open, because indexing the jars takes longer than compiling a changed source.
+  private static final StandardJavaFileManager FILES =
+      COMPILER.getStandardFileManager(null, null, null);
+
   private ChangedClasses() {}
 
   /// @param folder an empty one, for the changed sources and their classes
@@ -47,17 +53,13 @@ public final class ChangedClasses {
     return sources;
   }
 
-  private static void compile(List<Path> sources, Path classes, String classPath)
-      throws IOException {
-    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+  private static synchronized void compile(List<Path> sources, Path classes, String classPath) {
     List<String> options =
         List.of("-proc:none", "-nowarn", "-d", classes.toString(), "-cp", classPath);
     StringWriter complaints = new StringWriter();
-    try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-      var units = files.getJavaFileObjectsFromPaths(sources);
-      if (!compiler.getTask(complaints, files, null, options, null, units).call()) {
-        throw new IllegalStateException("the change does not compile: " + complaints);
-      }
+    var units = FILES.getJavaFileObjectsFromPaths(sources);
+    if (!COMPILER.getTask(complaints, FILES, null, options, null, units).call()) {
+      throw new IllegalStateException("the change does not compile: " + complaints);
     }
   }
 }
