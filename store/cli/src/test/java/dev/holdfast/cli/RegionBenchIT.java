@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.holdfast.testing.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -15,20 +14,20 @@ import org.junit.jupiter.api.Test;
 class RegionBenchIT {
 
   @Test
-  @Tag("long")
+  @Tag("full-only")
   void everyChangeReachesAllNodes() {
     Cli run =
         Cli.run(
             "bench",
             "region",
             "--endpoints",
-            TestSize.choose("100", "500"),
+            "500",
             "--backends",
-            TestSize.choose("10", "50"),
+            "50",
             "--checks",
-            TestSize.choose("20", "100"),
+            "100",
             "--duration",
-            TestSize.choose("5s", "20s"),
+            "20s",
             "--json");
 
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();

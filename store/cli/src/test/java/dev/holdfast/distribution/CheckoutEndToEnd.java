@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: in a fresh copy of the sources, `./holdfast` builds only what each command needs.
-@Tag("thorough")
+@Tag("full-only")
 class CheckoutEndToEnd {
 
   @TempDir Path tree;

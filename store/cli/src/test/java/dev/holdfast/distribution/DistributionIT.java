@@ -102,6 +102,7 @@ class DistributionIT {
   }
 
   @Test
+  @Tag("full-only")
   void theFirstUpMakesACacheThatWorksInAMovedCopyUntilAJarChanges() throws Exception {
     var unpacked = copy();
     assertThat(originOfMain(unpacked)).startsWith("file:");

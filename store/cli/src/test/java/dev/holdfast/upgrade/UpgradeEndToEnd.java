@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A rolling upgrade from a real release to this build.
 @Tag("long")
@@ -65,8 +65,12 @@ class UpgradeEndToEnd {
   private MixedCluster cluster;
 
   /// Both upgrades change the format. That from release 0.2 also brings the first definitions.
+  static List<Release> releases() {
+    return TestSize.choose(List.of(Release.LAST), List.of(Release.V0_2, Release.LAST));
+  }
+
   @ParameterizedTest
-  @EnumSource(names = {"V0_2", "LAST"})
+  @MethodSource("releases")
   void releaseAndThisBuildWorkTogetherAndKeepAllData(Release release) throws Exception {
     old = release.launcher();
     int port = FreePorts.next();
