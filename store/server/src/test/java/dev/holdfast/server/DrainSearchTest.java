@@ -4,6 +4,7 @@ import static dev.holdfast.server.BareState.plain;
 import static dev.holdfast.server.PooledNames.alias;
 import static dev.holdfast.server.PooledNames.pooled;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.dns.text.RdataText;
@@ -14,6 +15,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.call.CallDeadline;
 import dev.holdfast.server.drift.DrainScan;
 import dev.holdfast.server.drift.DrainSurvey;
 import dev.holdfast.server.drift.WaitingNames;
@@ -91,6 +93,21 @@ class DrainSearchTest {
                       .getChangedCount())
               .isOne();
         });
+  }
+
+  @Test
+  void aSummaryEndsAtTheDeadlineOfItsCall() throws Exception {
+    BareState store = storeOf(10);
+    DrainSurvey survey = survey(store, drain(Network.of("10.0.0.1/32"), store.now()));
+    List<NameState> names = survey.remaining(Optional.empty(), Integer.MAX_VALUE);
+
+    assertThat(
+            CallDeadline.within(Integer.MAX_VALUE)
+                .call(() -> survey.summary(names, false))
+                .getRemainingCount())
+        .isEqualTo(5);
+    assertThatThrownBy(() -> CallDeadline.within(-1).run(() -> survey.summary(names, false)))
+        .hasMessage("DEADLINE_EXCEEDED: The survey of 5 names did not finish in time");
   }
 
   @ParameterizedTest

@@ -2,11 +2,13 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.contract.Failure;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.call.CallDeadline;
 import dev.holdfast.server.legacy.OldDrainCauses;
 import dev.holdfast.v1.DrainCause;
 import dev.holdfast.v1.DrainSummary;
@@ -14,6 +16,7 @@ import dev.holdfast.v1.UndrainedName;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
+import io.grpc.Deadline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -166,7 +169,14 @@ public final class DrainSurvey {
   public DrainSummary summary(List<NameState> all, boolean progressOnly) {
     Map<DrainCause, Long> counts = new EnumMap<>(DrainCause.class);
     long pending = 0;
+    Optional<Deadline> deadline = CallDeadline.ofThisCall();
     for (NameState name : all) {
+      // A client repeats a slow call, and its earlier attempts must not compete with the new one.
+      if (deadline.filter(Deadline::isExpired).isPresent()) {
+        throw new Failure.TooLate(
+                "The survey of %d names did not finish in time".formatted(all.size()))
+            .toException();
+      }
       // While one plan only waits for an enactor, the others count as waiting without a dry run.
       DrainCauses.Finding finding =
           finding(name, !counts.containsKey(DrainCause.DRAIN_CAUSE_WAITING_FOR_ENACTOR));
