@@ -2,9 +2,11 @@ package dev.holdfast.chaos.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The simulation must find each bug within a few seeds, as a breach of the right promise.
+/// The simulation must find each bug within a few seeds, as a breach of the right promise. The
+/// small size has every fifth bug of each list. [MutationsTest] checks that all fit their sources.
 @ExtendWith(QuietAgents.class)
 @Tag("long")
 class MutantsIT {
@@ -23,8 +26,34 @@ class MutantsIT {
   private static final long SEEDS = 1_000;
 
   static List<Mutation> mutations() {
-    return Stream.of(Mutations.all(), FoundFaults.all(), PlannerBugs.all())
-        .flatMap(List::stream)
+    return sized(Stream.of(Mutations.all(), FoundFaults.all(), PlannerBugs.all()));
+  }
+
+  static List<Mutation> ofProtections() {
+    return sized(Stream.of(ProtectionBugs.all(), FailOverBugs.all(), UndoBugs.all()));
+  }
+
+  static List<Mutation> scripted() {
+    return sized(
+        Stream.of(
+            ScriptedBugs.all(),
+            FailOverBugs.scripted(),
+            UndoBugs.scripted(),
+            SourceBugs.scripted()));
+  }
+
+  static List<Mutation> ofSources() {
+    return sized(Stream.of(SourceBugs.all()));
+  }
+
+  static List<Mutation> ofPrograms() {
+    return sized(Stream.of(ProgramBugs.all()));
+  }
+
+  private static List<Mutation> sized(Stream<List<Mutation>> lists) {
+    return lists
+        .flatMap(list -> list.stream().gather(Gatherers.windowFixed(TestSize.choose(5, 1))))
+        .map(List::getFirst)
         .toList();
   }
 
@@ -38,11 +67,7 @@ class MutantsIT {
   }
 
   @ParameterizedTest
-  @MethodSource({
-    "dev.holdfast.chaos.simulation.ProtectionBugs#all",
-    "dev.holdfast.chaos.simulation.FailOverBugs#all",
-    "dev.holdfast.chaos.simulation.UndoBugs#all"
-  })
+  @MethodSource("ofProtections")
   void findsEachMissingRuleOfTheProtections(Mutation mutation, @TempDir Path folder)
       throws IOException {
     try (Mutant mutant = Mutant.of(mutation, folder)) {
@@ -51,12 +76,7 @@ class MutantsIT {
   }
 
   @ParameterizedTest
-  @MethodSource({
-    "dev.holdfast.chaos.simulation.ScriptedBugs#all",
-    "dev.holdfast.chaos.simulation.FailOverBugs#scripted",
-    "dev.holdfast.chaos.simulation.UndoBugs#scripted",
-    "dev.holdfast.chaos.simulation.SourceBugs#scripted"
-  })
+  @MethodSource("scripted")
   void eachScriptFindsItsBug(Mutation mutation, @TempDir Path folder) throws IOException {
     try (Mutant mutant = Mutant.of(mutation, folder)) {
       assertFound(mutation, mutant.play(mutation.name()));
@@ -64,7 +84,7 @@ class MutantsIT {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.holdfast.chaos.simulation.SourceBugs#all")
+  @MethodSource("ofSources")
   void findsEachMissingRuleOfTheSources(Mutation mutation, @TempDir Path folder)
       throws IOException {
     try (Mutant mutant = Mutant.of(mutation, folder)) {
@@ -73,7 +93,7 @@ class MutantsIT {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.holdfast.chaos.simulation.ProgramBugs#all")
+  @MethodSource("ofPrograms")
   void findsEachMissingRuleForPrograms(Mutation mutation, @TempDir Path folder) throws IOException {
     try (Mutant mutant = Mutant.of(mutation, folder)) {
       assertFound(mutation, mutant.huntInPrograms(mutation.firstSeed(), SEEDS));

@@ -13,7 +13,9 @@ class MutationsTest {
 
   @ParameterizedTest
   @MethodSource({
-    "dev.holdfast.chaos.simulation.MutantsIT#mutations",
+    "dev.holdfast.chaos.simulation.Mutations#all",
+    "dev.holdfast.chaos.simulation.FoundFaults#all",
+    "dev.holdfast.chaos.simulation.PlannerBugs#all",
     "dev.holdfast.chaos.simulation.ProtectionBugs#all",
     "dev.holdfast.chaos.simulation.FailOverBugs#all",
     "dev.holdfast.chaos.simulation.UndoBugs#all",

@@ -3,7 +3,6 @@ package dev.holdfast.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A distribution without the jars of the commands that check and compare.
-@Tag("long")
+@Tag("full-only")
 class ProductAloneEndToEnd {
 
   @TempDir Path folder;
@@ -36,12 +35,7 @@ class ProductAloneEndToEnd {
 
   @Test
   void aClusterRunsAndChanges() throws Exception {
-    if (TestSize.isFull()) {
-      terminal.done("warm-up", "--load", "1s");
-    } else {
-      // This file ends the warm-up of `up` at once. DistributionIT tests that warm-up.
-      Files.createFile(folder.resolve("product/cache"));
-    }
+    terminal.done("warm-up", "--load", "1s");
     terminal.done("up", "--detach", "--base-port", Integer.toString(terminal.basePort()));
     assertThat(call("status").out()).contains("node-1", "node-2", "node-3", "leader");
     call("records", "put", "new.eu.example.", "60", "A", "192.0.2.3");

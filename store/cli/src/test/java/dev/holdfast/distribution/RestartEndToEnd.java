@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.file.FileTrees;
 import dev.holdfast.spec.trace.ChangedTrace;
-import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `up` in a folder that holds the data of an earlier `up`.
-@Tag("long")
+@Tag("full-only")
 class RestartEndToEnd {
 
   @TempDir Path folder;
@@ -45,12 +44,9 @@ class RestartEndToEnd {
     terminal.done("down");
     theSpecificationExplainsTheRecordedTraces();
     somebodyDeletesTheLogs();
-    // The small size saves a start, because the next step reads the same data from two nodes.
-    if (TestSize.isFull()) {
-      terminal.done("up", "--detach");
-      assertDataIsKeptAt(1, 2, 3);
-      terminal.done("down");
-    }
+    terminal.done("up", "--detach");
+    assertDataIsKeptAt(1, 2, 3);
+    terminal.done("down");
 
     theOthersStartWithoutANodeThatLostItsData();
     terminal.done("up", "--detach", "--fresh");

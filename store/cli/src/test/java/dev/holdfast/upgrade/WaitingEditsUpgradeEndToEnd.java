@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// upgrade, and the edit goes on waiting.
 ///
 /// All names begin with the backends 2 and 3. Their labels say what the edit does.
-@Tag("thorough")
+@Tag("full-only")
 class WaitingEditsUpgradeEndToEnd {
 
   private static final String ABORTED = "aborted.test.";
