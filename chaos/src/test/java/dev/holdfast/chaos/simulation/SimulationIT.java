@@ -44,6 +44,14 @@ class SimulationIT {
     simulate(seed, 1);
   }
 
+  /// In these runs, a name is rightly listed as changed by hand. A roll-back has kept a value from
+  /// a new name, or an abort has brought back a pool that looks like the files' plain addresses.
+  @ParameterizedTest
+  @ValueSource(longs = {1108, 1293})
+  void theJudgeKnowsTheDriftThatAnUndoLeaves(long seed) throws InterruptedException {
+    simulate(seed, 1);
+  }
+
   /// The first seed and the number of seeds of each batch.
   static List<Arguments> batches() {
     return TestSize.choose(

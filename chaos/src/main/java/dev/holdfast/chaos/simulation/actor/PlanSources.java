@@ -49,9 +49,6 @@ public final class PlanSources {
 
   static final int TTL_SECONDS = 60;
 
-  /// By this TTL the judge tells a pool from the same addresses without one.
-  private static final int POOL_TTL_SECONDS = 59;
-
   /// The scope of the drains that concern the planners' names.
   static final Scope RECONCILED = new Scope.Suffix(SimulatedNames.RECONCILED);
 
@@ -71,7 +68,7 @@ public final class PlanSources {
     }
 
     private int ttlSeconds() {
-      return isPool ? POOL_TTL_SECONDS : TTL_SECONDS;
+      return isPool ? AsWantedOrListed.POOL_TTL_SECONDS : TTL_SECONDS;
     }
 
     RecordSets contents(Set<Integer> omitted) {

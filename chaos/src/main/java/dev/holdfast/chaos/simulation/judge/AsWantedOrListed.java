@@ -19,7 +19,9 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.RollOut;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Judges the planners of one zone by the log and by what the files and the backends really say. It
@@ -40,6 +43,9 @@ import java.util.stream.Stream;
 ///   change by hand stays.
 public final class AsWantedOrListed implements CommandListener {
   public static final String PROMISE = "as wanted or listed";
+
+  /// By this TTL the judge tells a pool in the files from the same addresses without one.
+  public static final int POOL_TTL_SECONDS = 59;
 
   /// What a person has left of one record type.
   ///
@@ -142,6 +148,29 @@ public final class AsWantedOrListed implements CommandListener {
         written(name, was, is, before, request.command());
       }
     });
+    if (request.command() instanceof Command.RollBack
+        && step.reply().outcome().refusals().isEmpty()) {
+      names.forEach(
+          (owner, name) -> noteKeptOut(name, step.state(), step.state().zones().at(owner)));
+    }
+  }
+
+  /// In a roll-out, a roll-back also holds the undone value back from names that it cannot write,
+  /// because they do not exist yet or are frozen.
+  private void noteKeptOut(Name name, State state, NameState live) {
+    if (live.zone().flatMap(Zone::rollOut).filter(RollOut::isRunning).isEmpty()) {
+      return;
+    }
+    for (RecordType type : TYPES) {
+      Set<RecordSets> keptOut =
+          waiting(state, live)
+              .map(plan -> plan.contents().endpoints().get(live.owner()))
+              .filter(planned -> undone.contains(new Undone(type, planned.find(type))))
+              .collect(Collectors.toSet());
+      name.edits
+          .computeIfAbsent(type, _ -> new ArrayList<>())
+          .add(new HandEdit(wanted(live).find(type), keptOut));
+    }
   }
 
   private void ofPlanner(Request request, Step step) {
@@ -275,7 +304,7 @@ public final class AsWantedOrListed implements CommandListener {
       return next.equals(name.wish.get());
     }
     return switch (listed.get()) {
-      case CHANGED_BY_HAND -> differsByHand(wanted(live), next, name);
+      case CHANGED_BY_HAND -> differsByHand(live, next, name);
       case NOT_PROPOSED -> refused.contains(planner);
       // In the end all planners have the same valid files, and results for all backends.
       case REMOVAL_LIMITED, NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR, LOOKUP_FAILED -> false;
@@ -283,11 +312,18 @@ public final class AsWantedOrListed implements CommandListener {
   }
 
   /// A waiting plan states the files, although the store will keep the edits beside it.
-  private static boolean differsByHand(RecordSets live, RecordSets next, Name name) {
+  private static boolean differsByHand(NameState stored, RecordSets next, Name name) {
+    RecordSets live = wanted(stored);
     RecordSets wish = name.wish.orElseThrow();
+    // A put can give a pool the TTL of plain addresses.
+    boolean hasUnwantedPool =
+        !stored.definition().isEmpty()
+            && wish.find(RecordType.A).orElseThrow().ttlSeconds() != POOL_TTL_SECONDS;
     List<RecordType> edited =
         TYPES.stream()
-            .filter(type -> !live.find(type).equals(wish.find(type)))
+            .filter(type ->
+                !live.find(type).equals(wish.find(type))
+                    || hasUnwantedPool && type.equals(RecordType.A))
             .filter(type ->
                 name.edits.getOrDefault(type, List.of()).stream()
                     .anyMatch(edit ->
