@@ -130,10 +130,14 @@ public final class Cluster implements AutoCloseable {
 
   /// A new client; the caller closes it.
   public HoldfastClient client(String caller) {
+    return client(caller, ClientOptions.DEFAULT);
+  }
+
+  public HoldfastClient client(String caller, ClientOptions limits) {
     Credentials credentials =
         certificates.map(all -> Credentials.of(all.caller(caller))).orElse(Credentials.NONE);
     return HoldfastClient.connect(
-        grpcAddresses(), ClientOptions.DEFAULT.withCaller(caller).withCredentials(credentials));
+        grpcAddresses(), limits.withCaller(caller).withCredentials(credentials));
   }
 
   /// Starts `holdfast` as a process of its own, which calls this cluster until the cluster is

@@ -7,6 +7,7 @@ import dev.holdfast.chaos.cluster.AgentProcess;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.EmptyZone;
+import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.client.UnreachableException;
@@ -55,6 +56,12 @@ class GuardedZoneIT {
   private static final List<String> AGENT_JVM =
       List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
+  /// If a guard keeps an address at all names, the survey that counts them tries the drain at each.
+  private static final ClientOptions LONG_TIMEOUTS =
+      ClientOptions.DEFAULT
+          .withTryTimeout(Duration.ofMinutes(2))
+          .withDeadline(Duration.ofMinutes(2));
+
   private final int port = FreePorts.next();
   private ServerSocket balancer;
   private final List<AgentProcess> agents = new ArrayList<>();
@@ -68,7 +75,7 @@ class GuardedZoneIT {
         TestSize.choose(ClusterOptions.small("guarded"), ClusterOptions.asDistributed("guarded"));
     listen();
     try (Cluster cluster = Cluster.start(options.withNodes("n1"));
-        HoldfastClient operator = cluster.client(Cluster.OPERATOR)) {
+        HoldfastClient operator = cluster.client(Cluster.OPERATOR, LONG_TIMEOUTS)) {
       client = operator;
       client.zones().create(EmptyZone.named(ZONE));
       Path right = write(cluster.createFolder("right"), BALANCERS.getLast());
