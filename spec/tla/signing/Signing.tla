@@ -45,7 +45,12 @@ AnswersOf(server) ==
     IN  {<<"keys", <<z.keys, z.signers, z.keyAlgorithms>>, z.validity * KeyTtl>>,
          <<"records", <<z.signer, z.recordAlgorithms>>, IF cut THEN longest ELSE server.ttl>>}
 
-Answers == AnswersOf(Served) \cup AnswersOf(late)
+\* A resolver can validate the keys in the last moment of a cached DS, and then trusts them for
+\* their own TTL. That matters only where signing can end.
+Trust == IF parent.ds \cup parent.late = {} \/ Commands \cap {"unsign", "now"} = {} THEN {}
+         ELSE {<<"trust", {}, parent.ttl + zone.longestValidity * KeyTtl>>}
+
+Answers == AnswersOf(Served) \cup AnswersOf(late) \cup Trust
     \cup {<<"ds", ds, parent.ttl>> : ds \in {parent.ds, parent.late} \ {{}}}
 
 \* Of equal answers, the one that lasts longest stands for all.
@@ -96,7 +101,7 @@ Confirm ==
 UnsignNow ==
     /\ UnsignAtOnce
     /\ \/ KnowsOfDs
-       \/ /\ \A a \in cached \cup Answers : a[1] # "ds"
+       \/ /\ \A a \in cached \cup Answers : a[1] \notin {"ds", "trust"}
           /\ {Published(zone).cds, late.zone.cds} \subseteq {{0}, {}}
     /\ ByOperator
 
@@ -192,10 +197,13 @@ Held(answers, kind) == {a[2] : a \in {b \in answers : b[1] = kind}}
 (* A resolver that has a DS must be able to validate all keys and records  *)
 (* that it can get or have cached at the same time.  It may demand a       *)
 (* signature of every algorithm among the keys (RFC 6781, section 4.1.4).  *)
+(* A resolver that still trusts the keys must get only signed records.     *)
 NeverBogus ==
-    \A all \in {cached \cup Answers} : \A ds \in Held(all, "ds"), keys \in Held(all, "keys") :
-        /\ ds \cap keys[2] # {}
-        /\ \A records \in Held(all, "records") : records[1] \cap keys[1] # {} /\ keys[3] \subseteq records[2]
+    \A all \in {cached \cup Answers} :
+        /\ \A ds \in Held(all, "ds"), keys \in Held(all, "keys") :
+            /\ ds \cap keys[2] # {}
+            /\ \A records \in Held(all, "records") : records[1] \cap keys[1] # {} /\ keys[3] \subseteq records[2]
+        /\ Held(all, "trust") # {} => \A records \in Held(all, "records") : records[1] # {}
 
 -----------------------------------------------------------------------------
 (* The following properties are not promises.  Each one is false on        *)

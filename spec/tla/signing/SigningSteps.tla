@@ -26,7 +26,8 @@ Max(S) == CHOOSE n \in S : \A m \in S : m <= n
 
 \* The validity of signatures is 1 or 2, and multiplies KeyTtl and LongestTtl.
 Validities == IF "validity" \in Commands THEN {1, 2} ELSE {1}
-Oldest == Max({Max(Validities) * Max({KeyTtl, LongestTtl})} \cup RecordTtls \cup DsTtls)
+Oldest == Max({Max(Validities) * Max({KeyTtl, LongestTtl})} \cup RecordTtls \cup DsTtls
+              \cup (IF "unsign" \in Commands THEN {Max(DsTtls) + KeyTtl} ELSE {}))
 
 \* How long a cache may have the keys of the zone `z`, and its signed records.
 Counted(z)       == IF PastValidityCounts THEN z.longestValidity ELSE z.validity
@@ -226,6 +227,7 @@ AdvanceSigning(everywhere, answered, ttl) ==
         dsTtl == IF UnknownTtlIsLong /\ z.dsTtl = 0 /\ z.stated = 0 THEN UnknownTtl
                  ELSE Max({z.dsTtl, z.stated})
         recordTtl == IF z.zsk.ttl \in 1..RecordsCached(z) THEN z.zsk.ttl ELSE RecordsCached(z)
+        trusted == IF TrustEnds THEN KeysCached(z) ELSE 0
         DsIsFree(age) == /\ everywhere /\ view # NotAsked
                          /\ Waited(age, OldDsEnds, Max({dsTtl, KeysCached(z)}))
     IN  /\ zone.stage # "unsigned"
@@ -233,7 +235,7 @@ AdvanceSigning(everywhere, answered, ttl) ==
         /\ Becomes(
             CASE z.stage = "starting" /\ Waited(z.age, SignaturesFirst, z.earlierTtl) ->
                     [z EXCEPT !.stage = "signed", !.age = -1, !.earlierTtl = 0]
-              [] z.stage = "ending" /\ DsIsFree(z.age) -> Unsigned
+              [] z.stage = "ending" /\ DsIsFree(z.age - trusted) -> Unsigned
               [] z.stage = "signed" /\ z.second.phase # "none" ->
                     SteppedAlgorithm(z, DsIsFree(z.second.age))
               [] z.stage = "signed" /\ z.second.phase = "none" ->

@@ -109,7 +109,7 @@ ASSUME Without \subseteq
     { "all servers first", "this version", "signatures first", "past TTLs count",
       "key first", "old signatures end", "TTLs capped", "parent asked",
       "every parent server", "old DS ends", "longest DS TTL", "parent stays",
-      "DS gone first", "steady time counts", "unknown TTL is long", "DS fits",
+      "DS gone first", "steady time counts", "unknown TTL is long", "DS fits", "trust ends",
       "cancel goes back", "confirmation ends", "later TTLs count",
       "algorithm signs first", "algorithm signs last", "past validity counts" }
 
@@ -856,6 +856,9 @@ ParentStays == "parent stays" \notin Without
 
 \* A zone stays signed until the parent has no DS.
 DsGoneFirst == "DS gone first" \notin Without
+
+\* Signing goes on until no resolver has keys that it validated with that DS.
+TrustEnds == "trust ends" \notin Without
 
 \* If nobody has seen or stated the TTL of the DS, it counts as long.
 UnknownTtlIsLong == "unknown TTL is long" \notin Without

@@ -383,6 +383,7 @@ class DnssecProceduresIT {
     zone.untilStage(SIGNING_STAGE_SIGNED);
     zone.let("30d", "30d");
     assertThat(zone.runAndCompare(longer)).contains("Signatures last 30d0h");
+    zone.run("holdfast zone set-soa eu.example. --expire 604800");
   }
 
   private void rollAutomatically(ManualZone zone) throws Exception {

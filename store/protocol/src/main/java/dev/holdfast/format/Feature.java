@@ -138,7 +138,10 @@ public enum Feature {
   ONE_UNDO(8),
   /// Challenges and permitted leases take no budget, a record set that returns refunds its
   /// deletion, and the replacement of an only address is judged for each family.
-  ROUTINE_WRITES(8);
+  ROUTINE_WRITES(8),
+
+  /// The end of signing waits for the TTL of the keys, after that of the DS.
+  SIGNING_OUTLASTS_TRUST(8);
 
   private final int format;
 

@@ -16,10 +16,13 @@ import java.util.stream.Stream;
 /// `Signing.tla`.
 ///
 /// @param unknownDsTtl what the TTL of the DS counts as, if nobody has seen or stated it
-public record KeySteps(DomainName apex, Signing signing, Duration unknownDsTtl) {
+/// @param outlastsTrust whether signing ends only after resolvers have dropped the keys too. They
+///   can validate them in the last moment of a cached DS, and then trust them for their own TTL
+public record KeySteps(
+    DomainName apex, Signing signing, Duration unknownDsTtl, boolean outlastsTrust) {
 
   public KeySteps(DomainName apex, Signing signing) {
-    this(apex, signing, SigningPolicy.UNKNOWN_DS_TTL);
+    this(apex, signing, SigningPolicy.UNKNOWN_DS_TTL, true);
   }
 
   /// What the leader has found out after the last step.
@@ -228,7 +231,7 @@ public record KeySteps(DomainName apex, Signing signing, Duration unknownDsTtl) 
                                 it.phase() == Phase.REPLACED ? hasNextDs : everywhere,
                                 seen,
                                 now))));
-    return new KeySteps(apex, noted, unknownDsTtl);
+    return new KeySteps(apex, noted, unknownDsTtl, outlastsTrust);
   }
 
   private static KeyRole note(
@@ -251,12 +254,14 @@ public record KeySteps(DomainName apex, Signing signing, Duration unknownDsTtl) 
         : Optional.empty();
   }
 
-  /// SignaturesFirst, DsGoneFirst: when the stage may end; empty while its wait has not begun.
+  /// SignaturesFirst, DsGoneFirst, TrustEnds: when the stage may end; empty while its wait has not
+  /// begun.
   public Optional<Instant> stageEnd() {
+    long trusted = outlastsTrust ? signing.policy().keysCachedSeconds() : 0;
     Stage stage = signing.stage();
     return after(
         stage.seenAt(),
-        stage.kind() == Stage.Kind.ENDING ? parentTtl() : stage.earlierTtl().toSeconds());
+        stage.kind() == Stage.Kind.ENDING ? parentTtl() + trusted : stage.earlierTtl().toSeconds());
   }
 
   /// KeyFirst, OldSignaturesEnd: when the next step of the zone-signing key may be taken.

@@ -53,6 +53,10 @@ class SigningTest {
   private static final SigningKey NEXT_KSK = key(Dnskey.KSK, 4);
   private static final SigningKey NEXT_ZSK = key(Dnskey.ZSK, 5);
   private static final Duration FIRST_WAIT = Duration.ofMinutes(65);
+
+  /// The end of signing also waits for the TTL of the keys.
+  private static final Duration LAST_WAIT = FIRST_WAIT.plusHours(1);
+
   private static final Duration RECORDS_WAIT = Duration.ofDays(7).plusMinutes(5);
   private static final ParentView NO_DS = new ParentView(List.of(), List.of(), 0);
   private static final String BOGUS = "signed-zone " + CHILD;
@@ -348,6 +352,20 @@ class SigningTest {
     assertThat(isSigned()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"7, false", "8, true"})
+  void signingOutlastsTheKeysThatTheLastCachedDsHasValidated(int format, boolean outlasts) {
+    store.format(format);
+    signParent();
+    signAndWait();
+    change(unsignZone(APEX, false));
+    advance(NO_DS);
+    pass(LAST_WAIT.minusSeconds(1));
+    advance(NO_DS);
+
+    assertThat(isSigned()).isEqualTo(outlasts);
+  }
+
   @Test
   void formatFiveKeepsItsShortWaitAndUnsignsUnchecked() {
     store.format(5);
@@ -391,7 +409,7 @@ class SigningTest {
     signAndWait();
     change(unsignZone(APEX, false));
     advance(NO_DS);
-    pass(FIRST_WAIT);
+    pass(LAST_WAIT);
     advance(NO_DS);
     RecordSets delegation = store.contents(CUT).with(dsOf(KSK));
     Command.Selection cut = new Command.Selection.Endpoints(List.of(DomainName.ofEndpoint(CUT)));
@@ -580,9 +598,11 @@ class SigningTest {
     change(setSigning(APEX, signing().policy(), Optional.empty()));
     change(unsignZone(APEX, false));
     waitOnce();
+    waitOnce();
     assertThat(isSigned()).isTrue();
 
     change(gone);
+    waitOnce();
     waitOnce();
 
     assertThat(isSigned()).isFalse();
@@ -850,7 +870,7 @@ class SigningTest {
     advance(NO_DS);
     advance();
 
-    assertThat(steps().stageEnd()).contains(store.now().plus(FIRST_WAIT));
+    assertThat(steps().stageEnd()).contains(store.now().plus(LAST_WAIT));
   }
 
   private void beginAlgorithmRollover() {

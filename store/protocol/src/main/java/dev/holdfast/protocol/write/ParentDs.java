@@ -46,7 +46,8 @@ public final class ParentDs {
     return new KeySteps(
         apex,
         signing,
-        state.has(Feature.DS_CHECKS) && !isHere ? SigningPolicy.UNKNOWN_DS_TTL : Duration.ZERO);
+        state.has(Feature.DS_CHECKS) && !isHere ? SigningPolicy.UNKNOWN_DS_TTL : Duration.ZERO,
+        state.has(Feature.SIGNING_OUTLASTS_TRUST));
   }
 
   /// The longest TTL that the DS of the zone at `apex` has or had in a parent of this store.
