@@ -52,6 +52,12 @@ class SimulationIT {
     simulate(seed, 1);
   }
 
+  /// In this run, the files come to state what a put has replaced before the name's first plan.
+  @Test
+  void aPutBeforeTheFirstPlanStays() throws InterruptedException {
+    simulate(1410, 1);
+  }
+
   /// The first seed and the number of seeds of each batch.
   static List<Arguments> batches() {
     return TestSize.choose(

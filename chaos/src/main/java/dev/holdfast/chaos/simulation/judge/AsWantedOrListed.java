@@ -72,6 +72,9 @@ public final class AsWantedOrListed implements CommandListener {
     private final Map<RecordType, List<HandEdit>> edits = new HashMap<>();
 
     private boolean isLastWriteByHand;
+
+    /// Whether a plan of a planner has ever been live at it.
+    private boolean wasPlanned;
   }
 
   private static final List<RecordType> TYPES = List.of(RecordType.A, RecordType.TXT);
@@ -211,6 +214,11 @@ public final class AsWantedOrListed implements CommandListener {
         !(command instanceof Command.AbortRollOut || command instanceof Command.ReportGate);
     name.isLastWriteByHand =
         before.plans().find(is.generation()).filter(this::isOfPlanner).isEmpty();
+    name.wasPlanned |= !name.isLastWriteByHand;
+    if (!name.wasPlanned) {
+      // A name that is as the files say needs no plan, so what it had may have been their wish.
+      name.wishes.add(wanted(was));
+    }
     if (name.isLastWriteByHand) {
       for (RecordType type : TYPES) {
         Optional<RecordSet> left = wanted(is).find(type);
