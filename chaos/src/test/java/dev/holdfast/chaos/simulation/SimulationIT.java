@@ -45,9 +45,9 @@ class SimulationIT {
   }
 
   /// In these runs, a name is rightly listed as changed by hand. A roll-back has kept a value from
-  /// a new name, or an abort has brought back a pool that looks like the files' plain addresses.
+  /// the name, or an abort has brought back a pool that looks like the files' plain addresses.
   @ParameterizedTest
-  @ValueSource(longs = {1108, 1293})
+  @ValueSource(longs = {1108, 1293, 1564})
   void theJudgeKnowsTheDriftThatAnUndoLeaves(long seed) throws InterruptedException {
     simulate(seed, 1);
   }

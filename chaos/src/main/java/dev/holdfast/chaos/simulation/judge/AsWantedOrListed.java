@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Judges the planners of one zone by the log and by what the files and the backends really say. It
@@ -70,6 +69,9 @@ public final class AsWantedOrListed implements CommandListener {
 
     /// The last edit of each type, and earlier ones that a planner's plan may still bring back.
     private final Map<RecordType, List<HandEdit>> edits = new HashMap<>();
+
+    /// The values that roll-backs keep from it, until a planner changes their record set.
+    private final Set<Undone> keptOut = new HashSet<>();
 
     private boolean isLastWriteByHand;
 
@@ -165,14 +167,10 @@ public final class AsWantedOrListed implements CommandListener {
       return;
     }
     for (RecordType type : TYPES) {
-      Set<RecordSets> keptOut =
-          waiting(state, live)
-              .map(plan -> plan.contents().endpoints().get(live.owner()))
-              .filter(planned -> undone.contains(new Undone(type, planned.find(type))))
-              .collect(Collectors.toSet());
-      name.edits
-          .computeIfAbsent(type, _ -> new ArrayList<>())
-          .add(new HandEdit(wanted(live).find(type), keptOut));
+      waiting(state, live)
+          .map(plan -> new Undone(type, plan.contents().endpoints().get(live.owner()).find(type)))
+          .filter(undone::contains)
+          .forEach(name.keptOut::add);
     }
   }
 
@@ -214,8 +212,10 @@ public final class AsWantedOrListed implements CommandListener {
         !(command instanceof Command.AbortRollOut || command instanceof Command.ReportGate);
     name.isLastWriteByHand =
         before.plans().find(is.generation()).filter(this::isOfPlanner).isEmpty();
-    name.wasPlanned |= !name.isLastWriteByHand;
-    if (!name.wasPlanned) {
+    if (!name.isLastWriteByHand) {
+      name.wasPlanned = true;
+      name.keptOut.removeIf(it -> !wanted(was).find(it.type()).equals(wanted(is).find(it.type())));
+    } else if (!name.wasPlanned) {
       // A name that is as the files say needs no plan, so what it had may have been their wish.
       name.wishes.add(wanted(was));
     }
@@ -223,7 +223,9 @@ public final class AsWantedOrListed implements CommandListener {
       for (RecordType type : TYPES) {
         Optional<RecordSet> left = wanted(is).find(type);
         if (command instanceof Command.RollBack && !left.equals(wanted(was).find(type))) {
-          undone.add(new Undone(type, wanted(was).find(type)));
+          Undone value = new Undone(type, wanted(was).find(type));
+          undone.add(value);
+          name.keptOut.add(value);
         }
         // A roll-back also holds back values that have not reached the name yet.
         if (command instanceof Command.RollBack || !left.equals(wanted(was).find(type))) {
@@ -333,11 +335,12 @@ public final class AsWantedOrListed implements CommandListener {
                 !live.find(type).equals(wish.find(type))
                     || hasUnwantedPool && type.equals(RecordType.A))
             .filter(type ->
-                name.edits.getOrDefault(type, List.of()).stream()
-                    .anyMatch(edit ->
-                        edit.left().equals(live.find(type))
-                            && edit.wishes().stream()
-                                .anyMatch(it -> it.find(type).equals(wish.find(type)))))
+                name.keptOut.contains(new Undone(type, wish.find(type)))
+                    || name.edits.getOrDefault(type, List.of()).stream()
+                        .anyMatch(edit ->
+                            edit.left().equals(live.find(type))
+                                && edit.wishes().stream()
+                                    .anyMatch(it -> it.find(type).equals(wish.find(type)))))
             .toList();
     return !edited.isEmpty()
         && TYPES.stream()
