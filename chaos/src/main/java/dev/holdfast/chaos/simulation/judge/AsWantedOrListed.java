@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 public final class AsWantedOrListed implements CommandListener {
   public static final String PROMISE = "as wanted or listed";
 
-  /// By this TTL the judge tells a pool in the files from the same addresses without one.
+  /// In the files, only pools have this TTL, so the judge can distinguish them from plain records.
   public static final int POOL_TTL_SECONDS = 59;
 
   /// What a person has left of one record type.

@@ -52,7 +52,7 @@ final class SigningText {
             switch (signing.getStage()) {
               case SIGNING_STAGE_SHARED ->
                   "signed beside another signer, until 'zone sign --alone'";
-              case SIGNING_STAGE_ENDING -> "signed until no cache has its DS";
+              case SIGNING_STAGE_ENDING -> "signed until no resolver expects signatures";
               default -> "signed";
             },
             Times.print(settings.getValidity()),
