@@ -2,6 +2,7 @@ package dev.holdfast.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -33,5 +34,20 @@ class TsigSecretTest {
         .isThrownBy(() -> new TsigSecret("open sesame"))
         .withMessage("the secret is not in base64")
         .withNoCause();
+  }
+
+  @Test
+  void theNameOfAKeyIgnoresCapitalsAndTheFinalDot() {
+    assertThat(Token.idOfKey("DHCP.Example.")).isEqualTo("dhcp.example");
+    assertThatThrownBy(() -> Token.idOfKey("dhcp..example"))
+        .hasMessageContaining("a TSIG key has a DNS name");
+  }
+
+  @Test
+  void onlySha1AndMd5AreWeak() {
+    assertThat(TsigAlgorithm.values())
+        .filteredOn(TsigAlgorithm::isWeak)
+        .extracting(TsigAlgorithm::toString)
+        .containsExactly("hmac-sha1", "hmac-md5");
   }
 }

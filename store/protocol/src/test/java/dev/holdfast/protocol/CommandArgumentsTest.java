@@ -18,7 +18,10 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.signing.SigningPolicy;
+import dev.holdfast.wanted.FailurePolicy;
+import dev.holdfast.wanted.Pool;
 import dev.holdfast.zone.Soa;
 import java.time.Duration;
 import java.util.Collections;
@@ -106,6 +109,18 @@ class CommandArgumentsTest {
             n ->
                 new Command.GrantOverride(
                     List.of("velocity"), List.of(ZONE), Duration.ofSeconds(n), 1)),
+        new Range(
+            "healthy share", 0, 100, n -> new FailurePolicy(n, FailurePolicy.Action.FAIL_OPEN)),
+        new Range(
+            "weight in a pool",
+            1,
+            RecordSet.MAX_WEIGHT,
+            n -> new Pool.Member(StoreFixture.a(1).rdata().getFirst(), n, Pool.Status.UP)),
+        new Range(
+            "listed orphans",
+            0,
+            1000,
+            n -> new Orphans.Report(ZONE, Collections.nCopies(n, ZONE), 0, false)),
         new Range("budget of retirement", 1, 1000, n -> new Retirement.Terms(second, n, second)),
         new Range(
             "delay of retirement",

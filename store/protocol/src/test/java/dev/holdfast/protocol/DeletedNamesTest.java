@@ -239,4 +239,58 @@ class DeletedNamesTest {
 
     assertThat(zone().deleted()).isEqualTo(3);
   }
+
+  @Test
+  void aNameStaysAsLongAsThePlanThatHasDeletedIt() {
+    long created = store.plan("job.example.", only(TEXT));
+    store.apply(store.enact(created, Command.Mode.ATOMIC));
+    long deleting = store.plan("job.example.", RecordSets.NONE);
+    store.apply(store.enact(deleting, Command.Mode.ATOMIC));
+    store.apply(new Command.AbandonPlan(created));
+
+    assertThat(forget(Duration.ZERO)).isZero();
+
+    store.apply(new Command.AbandonPlan(deleting));
+    assertThat(forget(Duration.ZERO)).isOne();
+  }
+
+  @Test
+  void aClaimOnAnOlderPlanKeepsTheFenceUntilItExpires() {
+    long other = store.plan("www.example.", only(a(1)));
+    store.apply(store.enact(other, Command.Mode.ATOMIC));
+    store.apply(new Command.ReportEnactment("edge", other, List.of(DomainName.of("www.example."))));
+    store.apply(new Command.ClaimEnactment("edge", other, Duration.ofMinutes(1)));
+    createAndDelete(List.of(JOB));
+
+    assertThat(forget(Duration.ZERO)).isZero();
+
+    store.pass(Duration.ofMinutes(2));
+    assertThat(forget(Duration.ZERO)).isOne();
+  }
+
+  @Test
+  void aFewDeletedNamesStayHoweverOldTheyAre() {
+    createAndDelete(List.of(JOB));
+    store.pass(DeletedNames.KEPT_FOR.plusDays(1));
+
+    createAndDelete(batch(0, 1));
+
+    assertThat(rollBack(JOB)).isEmpty();
+  }
+
+  @Test
+  void withoutAHistoryManyNamesStayOnlyForOutsideTargets() {
+    long plan = store.plan("www.example.", only(a(1)));
+    store.apply(new Command.ReportEnactment("edge", plan, List.of(DomainName.of("www.example."))));
+    store.apply(new Command.SetHistoryLimit(ZONE, 0));
+    createAndDelete(batch(0, DeletedNames.MANY));
+    Command cleanUp = new Command.CleanUp(10, Duration.ofDays(1), Optional.empty());
+
+    store.apply(cleanUp);
+    assertThat(zone().deleted()).isEqualTo(DeletedNames.MANY);
+
+    store.pass(DeletedNames.FOR_TARGETS.plusSeconds(1));
+    store.apply(cleanUp);
+    assertThat(zone().deleted()).isZero();
+  }
 }

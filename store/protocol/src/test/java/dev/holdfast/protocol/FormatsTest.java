@@ -2,11 +2,13 @@ package dev.holdfast.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.format.Feature;
 import dev.holdfast.format.NewFields;
 import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.KeyChange;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -60,6 +62,25 @@ class FormatsTest {
     assertThat(begun.reaching(6).rules()).isEqualTo(Rules.of(6));
     assertThat(begun.reaching(5)).isSameAs(begun);
     assertThat(begun.reaching(4)).isSameAs(begun);
+  }
+
+  @Test
+  void aNewKindOfValueInAnOldFieldNeedsItsFormat() {
+    StoreFixture store = new StoreFixture();
+
+    assertThat(Formats.of(store.put("www.example.", StoreFixture.a(1)))).isEqualTo(1);
+    assertThat(Formats.of(new Command.RevokeToken("dhcp.example")))
+        .isEqualTo(Feature.IMPORTED_KEYS.format())
+        .isGreaterThan(Formats.of(new Command.RevokeToken("dhcp")));
+    assertThat(Formats.of(grant("never-empty", Duration.ofHours(1)))).isEqualTo(1);
+    assertThat(Formats.of(grant("never-empty", Limits.WITHOUT_END)))
+        .isEqualTo(Feature.DHCP_LEASES.format());
+    assertThat(Formats.of(grant("dead-answer", Duration.ofHours(1))))
+        .isEqualTo(Feature.WORKING_ANSWERS.format());
+  }
+
+  private static Command grant(String rule, Duration validFor) {
+    return new Command.GrantOverride(List.of(rule), List.of(APEX), validFor, 1);
   }
 
   private static Command unsignWithDsTtl(List<Long> overrides) {

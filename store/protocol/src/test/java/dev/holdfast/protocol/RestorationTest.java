@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A cluster is saved, goes on, and is lost; a new one starts from the saved state. No number that
 /// the lost cluster returned after the save is used again, and none of its late enactors changes an
 /// answer.
-@Tag("not-for-pit")
 final class RestorationTest {
 
   private static final long LEAP = Restoration.USUAL_LEAP;
@@ -58,6 +57,7 @@ final class RestorationTest {
     return state;
   }
 
+  @Tag("not-for-pit")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void restoredContentsHaveGenerationsNewerThanAllLostOnes(long seed) {
@@ -79,6 +79,7 @@ final class RestorationTest {
     assertThat(restored.zones().aliases()).isEqualTo(saved.zones().aliases());
   }
 
+  @Tag("not-for-pit")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void noPlanOfTheLostClusterBecomesLive(long seed) {
@@ -94,6 +95,7 @@ final class RestorationTest {
     }
   }
 
+  @Tag("not-for-pit")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void countersContinueAboveThoseOfTheLostCluster(long seed) {
@@ -109,6 +111,7 @@ final class RestorationTest {
     }
   }
 
+  @Tag("not-for-pit")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void dropsOverridesPlansAndClaimsAndLogsTheRestoration(long seed) {
@@ -124,6 +127,7 @@ final class RestorationTest {
         });
   }
 
+  @Tag("not-for-pit")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void acceptsNewRecordSetsAfterARestoration(long seed) {
@@ -195,5 +199,33 @@ final class RestorationTest {
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("must be 1 to 2147483647");
     }
+  }
+
+  @Test
+  void everyNumberJumpsByTheLeap() {
+    StoreFixture store = StoreFixture.withZone();
+    store.apply(store.put("api.example.", StoreFixture.a(1)));
+    store.grant(1, "never-empty", "api.example.");
+    State before = store.state();
+
+    for (long leap : List.of(1L, Restoration.LONGEST_LEAP)) {
+      State after = Restoration.of(before, leap, "ops", "");
+
+      assertThat(after.revision()).isEqualTo(before.revision() + leap);
+      assertThat(after.lastGeneration()).isEqualTo(before.lastGeneration() + leap);
+      assertThat(after.lastOverride()).isEqualTo(before.lastOverride() + leap);
+      assertThat(after.audit().entries().get(before.audit().last() + leap).revision())
+          .isEqualTo(after.revision());
+    }
+  }
+
+  @Test
+  void onlyThePermissionToFailClosedOutlastsARestoration() {
+    StoreFixture store = StoreFixture.withZone();
+    store.grant(1, "never-empty", "api.example.");
+    long permission = store.grant(1, "fail-closed", "api.example.");
+
+    assertThat(Restoration.of(store.state(), LEAP, "ops", "").overrides())
+        .containsOnlyKeys(permission);
   }
 }

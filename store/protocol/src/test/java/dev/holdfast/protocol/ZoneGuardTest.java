@@ -422,4 +422,28 @@ class ZoneGuardTest {
     }
     assertThat(compared).isGreaterThan(500);
   }
+
+  @Test
+  void namesOfAnInnerZoneDoNotCountInTheOuterOne() {
+    store.zone("inner.example.");
+    store.apply(store.put("www.inner.example.", a(1)));
+
+    long plan = store.plan("www.inner.example.", only(a(66)), name(0).toString(), only(a(66)));
+
+    assertThat(store.state().plans().effect(plan, ZONE)).hasValue(new PlanEffect(0, 1, 0));
+  }
+
+  @Test
+  void theCountFollowsEachWriteAndEndsWithTheGuard() {
+    long plan = wrongPlan(0, 3);
+
+    enactOneByOne(plan, 0, 1);
+    assertThat(store.state().plans().effect(plan, ZONE)).hasValue(new PlanEffect(1, 2, 0));
+
+    enact(plan(PlanOrigin.Source.HEALTH, 1, 2, only(a(1)), Pools.NONE));
+    assertThat(store.state().plans().effect(plan, ZONE)).hasValue(new PlanEffect(2, 1, 0));
+
+    store.guards("example.", GuardSettings.NONE);
+    assertThat(store.state().plans().effect(plan, ZONE)).isEmpty();
+  }
 }
