@@ -117,10 +117,10 @@ class CommandArgumentsTest {
             RecordSet.MAX_WEIGHT,
             n -> new Pool.Member(StoreFixture.a(1).rdata().getFirst(), n, Pool.Status.UP)),
         new Range(
-            "listed orphans",
+            "orphans",
             0,
             1000,
-            n -> new Orphans.Report(ZONE, Collections.nCopies(n, ZONE), 0, false)),
+            n -> new Orphans.Report(ZONE, Collections.nCopies(Math.max(n, 0), ZONE), n, false)),
         new Range("budget of retirement", 1, 1000, n -> new Retirement.Terms(second, n, second)),
         new Range(
             "delay of retirement",
