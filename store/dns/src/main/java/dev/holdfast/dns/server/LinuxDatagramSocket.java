@@ -86,6 +86,10 @@ final class LinuxDatagramSocket implements DatagramSocket {
           new DatagramBatch(socket.intValue(), address().getAddress().isAnyLocalAddress(), memory);
       while (!closed) {
         int received = batch.receive();
+        if (closed) {
+          // The kernel reports the shutdown of the socket as an empty datagram.
+          return;
+        }
         if (received < 0) {
           LOG.debug("datagrams could not be received");
           LockSupport.parkNanos(PAUSE_NANOS);

@@ -55,6 +55,19 @@ class DnsServerTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("dev.holdfast.dns.server.SocketKind#available")
+  void closingIsNotCountedAsARequest(SocketKind sockets) throws IOException {
+    for (int i = 0; i < 20; i++) {
+      try (DnsServer front = start(options(), sockets)) {
+        DnsClient.overUdp(front.addresses().getFirst(), query("www.example. A"));
+      }
+    }
+
+    assertThat(counts.count("UDP A")).isEqualTo(20);
+    assertThat(counts.count("UDP ignored")).isZero();
+  }
+
   @Test
   void answersFromTheCurrentZones() throws IOException {
     try (DnsServer front = start(options(), SocketKind.best())) {
