@@ -10,6 +10,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.process.Program;
 import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.LiveFolder;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.testing.dns.Unbound;
 import dev.holdfast.v1.GetSigningRequest;
@@ -346,14 +347,13 @@ class SigningKeysIT {
     done("backup", "save", file("backup"));
     Path exported = Path.of(done("zone", "export-keys", zone, file("out")).lines().getFirst());
     String key = Files.readString(exported).replaceFirst("(?s).*PrivateKey: (\\S*).*", "$1");
-    try (Stream<Path> data = Files.walk(cluster.nodes().getFirst().dataFolder())) {
-      for (Path file : Stream.concat(data, Stream.of(folder.resolve("backup"))).toList()) {
-        String text = Files.isRegularFile(file) ? latin(Files.readAllBytes(file)) : "";
-        for (String secret : List.of(key, tsig)) {
-          assertThat(text.contains(latin(Base64.getDecoder().decode(secret))))
-              .as("%s", file)
-              .isFalse();
-        }
+    Stream<Path> data = LiveFolder.files(cluster.nodes().getFirst().dataFolder()).stream();
+    for (Path file : Stream.concat(data, Stream.of(folder.resolve("backup"))).toList()) {
+      String text = LiveFolder.read(file).map(SigningKeysIT::latin).orElse("");
+      for (String secret : List.of(key, tsig)) {
+        assertThat(text.contains(latin(Base64.getDecoder().decode(secret))))
+            .as("%s", file)
+            .isFalse();
       }
     }
   }

@@ -1,12 +1,13 @@
 package dev.holdfast.replica;
 
+import dev.holdfast.testing.LiveFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.stream.Stream;
+import java.util.Optional;
 
-/// Copies and deletes nodes' folders, as an operator would.
+/// Copies nodes' folders, as an operator would.
 final class Folders {
 
   private Folders() {}
@@ -16,11 +17,12 @@ final class Folders {
   static void copy(Path from, Path to) throws IOException {
     Comparator<Path> markFirst =
         Comparator.comparing(file -> !file.endsWith("applied") && !file.endsWith("synced"));
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.filter(Files::isRegularFile).sorted(markFirst).toList()) {
+    for (Path file : LiveFolder.files(from).stream().sorted(markFirst).toList()) {
+      Optional<byte[]> content = LiveFolder.read(file);
+      if (content.isPresent()) {
         Path target = to.resolve(from.relativize(file));
         Files.createDirectories(target.getParent());
-        Files.copy(file, target);
+        Files.write(target, content.get());
       }
     }
   }

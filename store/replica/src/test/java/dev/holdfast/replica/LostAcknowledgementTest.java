@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.membership.Member;
+import dev.holdfast.testing.LiveFolder;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,13 +13,11 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,15 +91,15 @@ class LostAcknowledgementTest {
   }
 
   private static boolean hasLogged(Path node) throws IOException {
-    try (Stream<Path> files = Files.walk(node.resolve("raft"))) {
-      for (Path file :
-          files.filter(it -> it.getFileName().toString().startsWith("log_")).toList()) {
-        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(LABEL)) {
-          return true;
-        }
+    for (Path file : LiveFolder.files(node.resolve("raft"))) {
+      if (file.getFileName().toString().startsWith("log_")
+          && LiveFolder.read(file)
+              .filter(log -> new String(log, StandardCharsets.ISO_8859_1).contains(LABEL))
+              .isPresent()) {
+        return true;
       }
-      return false;
     }
+    return false;
   }
 
   /// Passes connections on to a port.

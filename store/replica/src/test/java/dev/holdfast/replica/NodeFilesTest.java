@@ -7,12 +7,12 @@ import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.storage.FailingDisk;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.testing.Elections;
+import dev.holdfast.testing.LiveFolder;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -86,9 +86,7 @@ class NodeFilesTest {
   }
 
   private static List<Path> files(Path data) throws IOException {
-    try (Stream<Path> files = Files.walk(data)) {
-      return new ArrayList<>(files.filter(Files::isRegularFile).map(data::relativize).toList());
-    }
+    return LiveFolder.files(data).stream().map(data::relativize).toList();
   }
 
   @ParameterizedTest

@@ -9,12 +9,12 @@ import dev.holdfast.replica.ratis.RaftSettings;
 import dev.holdfast.replica.storage.FolderOwner;
 import dev.holdfast.replica.storage.NodeFolder;
 import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.testing.LiveFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -46,9 +46,7 @@ class PowerCutTest {
     cluster = Cluster.unstarted(folder, Cluster.NODES);
     leader = new SimulatedLeader("n2", 1, start().division());
     assertThat(leader.append(0, 0, 1, -1)).isEqualTo(AppendResult.SUCCESS);
-    try (Stream<Path> files = Files.walk(folder)) {
-      log = files.filter(file -> file.endsWith("log_inprogress_0")).findFirst().orElseThrow();
-    }
+    log = LiveFolder.find(folder, "log_inprogress_0");
     mark = log.resolveSibling("synced");
     markBeforeTheWrite = Files.readAllBytes(mark);
     assertThat(leader.append(1, 2, LAST, -1)).isEqualTo(AppendResult.SUCCESS);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.storage.FailingDisk;
+import dev.holdfast.testing.LiveFolder;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -76,9 +77,7 @@ class RatisPatchesTest {
 
   /// The folder in which Ratis keeps the log of `node`.
   private Path logFolder(String node) throws IOException {
-    try (Stream<Path> files = Files.walk(cluster.folder(node))) {
-      return files.filter(file -> file.endsWith("current")).findFirst().orElseThrow();
-    }
+    return LiveFolder.find(cluster.folder(node), "raft-meta").getParent();
   }
 
   /// Ratis' own writer does not use the failing disk, so it would store the term.

@@ -14,6 +14,7 @@ import dev.holdfast.replica.storage.SnapshotFolder;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.replica.storage.WritePace;
+import dev.holdfast.testing.LiveFolder;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -202,9 +203,7 @@ class RestartTest {
   }
 
   private Path vote(String node) throws IOException {
-    try (Stream<Path> files = Files.walk(cluster.folder(node).resolve("raft"))) {
-      return files.filter(file -> file.endsWith("raft-meta")).findFirst().orElseThrow();
-    }
+    return LiveFolder.find(cluster.folder(node), "raft-meta");
   }
 
   /// The copy holds the votes of the other node.

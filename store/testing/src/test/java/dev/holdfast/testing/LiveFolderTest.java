@@ -1,0 +1,46 @@
+package dev.holdfast.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A folder can be read while its files are renamed.
+class LiveFolderTest {
+
+  @TempDir Path folder;
+
+  @Test
+  void readsTheFilesThatStayWhileAnotherIsRenamed() throws Exception {
+    Path stays =
+        Files.writeString(Files.createDirectory(folder.resolve("raft")).resolve("log"), "x");
+    Path moves = Files.writeString(folder.resolve("start"), "x");
+    try (ExecutorService node = Executors.newSingleThreadExecutor()) {
+      Future<?> renaming =
+          node.submit(() -> {
+            for (int i = 0; i < 2000; i++) {
+              Files.move(Files.move(moves, folder.resolve("start.part")), moves);
+            }
+            return null;
+          });
+      do {
+        assertThat(LiveFolder.find(folder, "log")).isEqualTo(stays);
+      } while (!renaming.isDone());
+      renaming.get();
+    }
+
+    assertThat(LiveFolder.read(stays).orElseThrow()).containsExactly('x');
+    assertThat(LiveFolder.read(folder.resolve("start.part"))).isEmpty();
+  }
+
+  @Test
+  void aMissingFolderIsAnError() {
+    assertThatIOException().isThrownBy(() -> LiveFolder.files(folder.resolve("missing")));
+  }
+}
