@@ -64,9 +64,10 @@ class UpgradeEndToEnd {
   private Path old;
   private MixedCluster cluster;
 
-  /// Both upgrades change the format. That from release 0.2 also brings the first definitions.
+  /// The upgrade from release 0.2 brings the first definitions, and that from 0.3 the sources.
   static List<Release> releases() {
-    return TestSize.choose(List.of(Release.LAST), List.of(Release.V0_2, Release.LAST));
+    return TestSize.choose(
+        List.of(Release.LAST), List.of(Release.V0_2, Release.V0_3, Release.LAST));
   }
 
   @ParameterizedTest
