@@ -2,6 +2,7 @@ package dev.holdfast.chaos.bench.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.OwnJvm;
 import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.util.List;
@@ -49,9 +50,9 @@ class ApplyBenchmarksIT {
   }
 
   @Test
-  void anEndpointWithFourAddressesOfEachFamilyTakesAtMostOneKibibyte() {
-    HeapPerEndpoint.Weights weights = HeapPerEndpoint.measure(TestSize.choose(20_000, 50_000));
+  void anEndpointWithFourAddressesOfEachFamilyTakesAtMostOneKibibyte() throws Exception {
+    int endpoints = TestSize.choose(20_000, 50_000);
 
-    assertThat(weights.live()).isBetween(300L, 1_024L);
+    OwnJvm.run(() -> assertThat(HeapPerEndpoint.measure(endpoints).live()).isBetween(300L, 1_024L));
   }
 }

@@ -55,8 +55,7 @@ public final class HeapPerEndpoint {
     return new Weights(live / endpoints, earlier / endpoints, plan / endpoints);
   }
 
-  /// Used heap after garbage collection. Garbage of earlier tests in this JVM may take several
-  /// collections.
+  /// Used heap after garbage collection. Some garbage takes several collections.
   private static long used() {
     long least = Long.MAX_VALUE;
     int inVain = 0;

@@ -9,6 +9,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Story;
+import dev.holdfast.testing.OwnJvm;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.lang.ref.Reference;
@@ -96,37 +97,41 @@ class StateHeapTest {
   /// quarter more.
   @Test
   @Tag("thorough")
-  void isCloseToTheRealHeapUse() {
-    int endpoints = 300_000;
-    new Plans().importInto(Plans.ZONE, 1_000);
-    long before = used();
-    Plans plans = new Plans();
-    long staged = plans.seal(0, endpoints);
-    State planned = plans.state();
-    assertThat((double) StateHeap.of(planned) / (used() - before)).isBetween(0.95, 1.15);
+  void isCloseToTheRealHeapUse() throws Exception {
+    OwnJvm.run(() -> {
+      int endpoints = 300_000;
+      new Plans().importInto(Plans.ZONE, 1_000);
+      long before = used();
+      Plans plans = new Plans();
+      long staged = plans.seal(0, endpoints);
+      State planned = plans.state();
+      assertThat((double) StateHeap.of(planned) / (used() - before)).isBetween(0.95, 1.15);
 
-    plans.importInto(Plans.ZONE, staged);
-    State live = plans.state();
-    assertThat((double) StateHeap.of(live) / (used() - before)).isBetween(0.95, 1.15);
-    Reference.reachabilityFence(live);
+      plans.importInto(Plans.ZONE, staged);
+      State live = plans.state();
+      assertThat((double) StateHeap.of(live) / (used() - before)).isBetween(0.95, 1.15);
+      Reference.reachabilityFence(live);
+    });
   }
 
   /// Without live names, the head has nothing to share its names with.
   @ParameterizedTest
   @ValueSource(ints = {400_000, 0})
   @Tag("thorough")
-  void coversTheNamesOfAHead(int liveNames) {
-    new Plans().addToHead(0, 1);
-    Plans plans = new Plans();
-    plans.importInto(Plans.ZONE, plans.seal(0, liveNames));
-    long countedBefore = StateHeap.of(plans.state());
-    long before = used();
+  void coversTheNamesOfAHead(int liveNames) throws Exception {
+    OwnJvm.run(() -> {
+      new Plans().addToHead(0, 1);
+      Plans plans = new Plans();
+      plans.importInto(Plans.ZONE, plans.seal(0, liveNames));
+      long countedBefore = StateHeap.of(plans.state());
+      long before = used();
 
-    plans.addToHead(0, 400_000);
+      plans.addToHead(0, 400_000);
 
-    long counted = StateHeap.of(plans.state()) - countedBefore;
-    assertThat((double) counted / (used() - before)).isBetween(0.8, 2.0);
-    Reference.reachabilityFence(plans);
+      long counted = StateHeap.of(plans.state()) - countedBefore;
+      assertThat((double) counted / (used() - before)).isBetween(0.8, 2.0);
+      Reference.reachabilityFence(plans);
+    });
   }
 
   /// The serial collector leaves dead objects in place, but for each fourth collection.
