@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,17 +22,22 @@ class LiveFolderTest {
     Path stays =
         Files.writeString(Files.createDirectory(folder.resolve("raft")).resolve("log"), "x");
     Path moves = Files.writeString(folder.resolve("start"), "x");
+    AtomicBoolean done = new AtomicBoolean();
     try (ExecutorService node = Executors.newSingleThreadExecutor()) {
       Future<?> renaming =
           node.submit(() -> {
-            for (int i = 0; i < 2000; i++) {
+            while (!done.get()) {
               Files.move(Files.move(moves, folder.resolve("start.part")), moves);
             }
             return null;
           });
-      do {
-        assertThat(LiveFolder.find(folder, "log")).isEqualTo(stays);
-      } while (!renaming.isDone());
+      try {
+        for (int i = 0; i < 5000; i++) {
+          assertThat(LiveFolder.find(folder, "log")).isEqualTo(stays);
+        }
+      } finally {
+        done.set(true);
+      }
       renaming.get();
     }
 
