@@ -119,7 +119,8 @@ final class AcknowledgedWrites implements AutoCloseable {
             .map(LiveEndpoint::getName)
             .collect(Collectors.toSet());
     assertThat(owed).hasSizeGreaterThan(PROGRESS);
-    assertThat(found).containsAll(owed);
+    // AssertJ's containsAll takes quadratic time, while the writers go on adding names.
+    assertThat(owed).filteredOn(name -> !found.contains(name)).as("lost writes").isEmpty();
   }
 
   /// Checks that the journal, as `node` returns it, has every acknowledged write exactly once.

@@ -2,13 +2,19 @@ package dev.holdfast.chaos.disk;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Searches the system calls of a node for file names that were not durable in time: the log was
 /// synced, and so acknowledged, while a new name was not.
 final class NameOrder {
+
+  private static final Pattern UNFINISHED =
+      Pattern.compile("(\\d+) +(rename\\(.*) <unfinished \\.\\.\\.>");
+  private static final Pattern RESUMED = Pattern.compile("(\\d+) +<\\.\\.\\. rename resumed>(.*)");
 
   private NameOrder() {}
 
@@ -19,7 +25,7 @@ final class NameOrder {
 
   static Seen check(List<String> calls, Path folder) {
     String at = Pattern.quote(folder.toString());
-    Pattern vote = Pattern.compile("rename\\(.*\"" + at + "/raft-meta\"\\) = 0");
+    Pattern vote = Pattern.compile("rename\\(.*\"" + at + "/raft-meta\"\\) += 0");
     Pattern begun = Pattern.compile("openat\\(.*\"" + at + "/(log_inprogress_\\d+)\".*O_CREAT");
     Pattern folderSynced = Pattern.compile("fsync\\(\\d+<" + at + ">\\)? ?(= 0|.*unfinished)?");
     Pattern logSynced = Pattern.compile("fdatasync\\(\\d+<" + at + "/(log_inprogress_\\d+)>");
@@ -28,7 +34,7 @@ final class NameOrder {
     boolean atRisk = false;
     String empty = "";
     List<String> unsynced = new ArrayList<>();
-    for (String call : calls) {
+    for (String call : withWholeRenames(calls)) {
       Matcher begins = begun.matcher(call);
       Matcher logSync = logSynced.matcher(call);
       if (vote.matcher(call).find()) {
@@ -48,5 +54,24 @@ final class NameOrder {
       }
     }
     return new Seen(votes, files, unsynced);
+  }
+
+  /// strace prints a call in two lines if another thread makes a call meanwhile. This joins the
+  /// lines of each rename, at the place where it returned.
+  private static List<String> withWholeRenames(List<String> lines) {
+    Map<String, String> begunByThread = new HashMap<>();
+    List<String> calls = new ArrayList<>();
+    for (String line : lines) {
+      Matcher unfinished = UNFINISHED.matcher(line);
+      Matcher resumed = RESUMED.matcher(line);
+      if (unfinished.matches()) {
+        begunByThread.put(unfinished.group(1), unfinished.group(2));
+      } else if (resumed.matches()) {
+        calls.add(begunByThread.getOrDefault(resumed.group(1), "") + resumed.group(2));
+      } else {
+        calls.add(line);
+      }
+    }
+    return calls;
   }
 }
