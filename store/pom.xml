@@ -17,6 +17,7 @@
 
   <modules>
     <module>process</module>
+    <module>lab</module>
     <module>testing</module>
     <module>protocol</module>
     <module>dns</module>

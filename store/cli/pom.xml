@@ -31,7 +31,12 @@
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-lab</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-testing</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>

@@ -12,12 +12,16 @@
   <artifactId>holdfast-testing</artifactId>
 
   <name>Holdfast store/testing</name>
-  <description>What tests of several modules need; no part of a node.</description>
+  <description>Helpers that the tests of several modules share; no part of the distribution.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-process</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-lab</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -11,7 +11,7 @@ import dev.holdfast.chaos.measure.Table;
 import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.zonefile.ZoneGenerator;
-import dev.holdfast.testing.dns.ZoneFileServer;
+import dev.holdfast.lab.ZoneFileServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;

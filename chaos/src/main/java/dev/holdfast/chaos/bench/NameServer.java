@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.bench;
 
 import dev.holdfast.chaos.cluster.ClusterException;
-import dev.holdfast.testing.dns.ZoneFileServer;
+import dev.holdfast.lab.ZoneFileServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

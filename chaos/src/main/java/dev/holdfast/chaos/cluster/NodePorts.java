@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.cluster;
 
 import dev.holdfast.contract.HostAndPort;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 
 /// The address and the ports of one node.
 record NodePorts(String host, int raft, int grpc, int dns, int http) {

@@ -2,7 +2,7 @@ package dev.holdfast.chaos.etcd;
 
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.TemporaryFolder;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.incident;
 
-import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.lab.NameServer;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.net;
 
 import dev.holdfast.chaos.cluster.NodeHosts;
-import dev.holdfast.testing.net.NetworkLab;
+import dev.holdfast.lab.NetworkLab;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

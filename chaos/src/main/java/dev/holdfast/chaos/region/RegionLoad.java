@@ -7,7 +7,7 @@ import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.OutcomeUnknownException;
 import dev.holdfast.client.UnreachableException;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.Plan;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.holdfast.chaos.measure.Comparison.Quantity;
 import dev.holdfast.chaos.measure.Rounds;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.zonefile.ZoneGenerator;
-import dev.holdfast.testing.dns.ZoneFileServer;
+import dev.holdfast.lab.ZoneFileServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;

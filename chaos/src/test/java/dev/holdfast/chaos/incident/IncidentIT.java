@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.chaos.incident.report.Finding;
 import dev.holdfast.chaos.incident.report.IncidentReport;
 import dev.holdfast.chaos.trace.Traces;
-import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.lab.NameServer;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

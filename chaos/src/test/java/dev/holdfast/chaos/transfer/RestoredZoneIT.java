@@ -9,7 +9,7 @@ import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.BackupDownload;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;

@@ -17,7 +17,7 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.GateKind;

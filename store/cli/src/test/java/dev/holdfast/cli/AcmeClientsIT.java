@@ -3,9 +3,9 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.Socket;

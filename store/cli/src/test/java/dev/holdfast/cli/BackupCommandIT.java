@@ -3,10 +3,10 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.server.RunningNode;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.server.TestNodeFile;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;

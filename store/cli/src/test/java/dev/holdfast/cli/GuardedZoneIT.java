@@ -13,7 +13,7 @@ import dev.holdfast.client.RefusedException;
 import dev.holdfast.client.UnreachableException;
 import dev.holdfast.client.Watch;
 import dev.holdfast.guard.MaxEndpointsChanged;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.testing.TestSize;
 import dev.holdfast.v1.DriftCount;
 import dev.holdfast.v1.DriftSummary;

@@ -3,8 +3,8 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.Program;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.dns.SecondaryServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;

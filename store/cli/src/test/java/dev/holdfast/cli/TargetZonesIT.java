@@ -2,7 +2,7 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.lab.NameServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.server.TestCluster;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;

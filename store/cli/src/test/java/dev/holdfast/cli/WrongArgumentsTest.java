@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

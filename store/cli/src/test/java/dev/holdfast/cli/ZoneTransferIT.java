@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.outside.TsigKey;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.lab.FreePorts;
+import dev.holdfast.lab.NameServer;
 import dev.holdfast.server.config.HostPort;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.TestTimeouts;
-import dev.holdfast.testing.dns.NameServer;
 import dev.holdfast.v1.FreezeRequest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package dev.holdfast.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.lab.NetworkLab;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
 import dev.holdfast.server.TestNodeFile;
-import dev.holdfast.testing.net.NetworkLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

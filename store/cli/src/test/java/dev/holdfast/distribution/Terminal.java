@@ -2,7 +2,7 @@ package dev.holdfast.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -2,7 +2,7 @@ package dev.holdfast.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.GetHistoryResponse;
 import dev.holdfast.v1.GetRecordSetsResponse;

@@ -4,8 +4,8 @@ import static dev.holdfast.upgrade.UpgradeEndToEnd.NEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.ChildProcess;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import java.io.IOException;

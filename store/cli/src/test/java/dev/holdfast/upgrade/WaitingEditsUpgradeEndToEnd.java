@@ -4,8 +4,8 @@ import static dev.holdfast.upgrade.UpgradeEndToEnd.NEW;
 import static dev.holdfast.upgrade.UpgradeEndToEnd.backend;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.ChildProcess;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.ConditionKind;
 import dev.holdfast.v1.DrainResponse;
 import dev.holdfast.v1.GetRecordSetsResponse;

@@ -2,6 +2,7 @@ package dev.holdfast.replica;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Digest;
@@ -10,7 +11,6 @@ import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
 import dev.holdfast.replica.membership.MembershipChange;
 import dev.holdfast.replica.node.RatisReplica;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.TestTimeouts;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.v1.DeleteZoneRequest;
 import java.io.IOException;

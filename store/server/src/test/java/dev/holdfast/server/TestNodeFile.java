@@ -1,7 +1,7 @@
 package dev.holdfast.server;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.server.config.NodeConfig;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.tls.TlsFiles;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.Program;
 import dev.holdfast.server.transfer.Secondaries;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.tls.TlsFiles;

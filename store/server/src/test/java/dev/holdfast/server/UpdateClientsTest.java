@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.AddTokenRequest;
 import dev.holdfast.v1.TsigAlgorithm;

@@ -1,2 +1,3 @@
-/// What tests of several modules need, and the programs in `chaos` that start clusters.
+/// Helpers that the tests of several modules share. No main code uses them, and they are not part
+/// of the distribution.
 package dev.holdfast.testing;

@@ -8,7 +8,7 @@ import dev.holdfast.chaos.incident.report.LateWrite;
 import dev.holdfast.chaos.incident.report.TargetCounts;
 import dev.holdfast.chaos.incident.timeline.Line;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.lab.NameServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

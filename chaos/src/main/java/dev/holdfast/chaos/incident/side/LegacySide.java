@@ -9,7 +9,7 @@ import dev.holdfast.chaos.legacy.LegacyPrimary;
 import dev.holdfast.chaos.legacy.LegacyRules;
 import dev.holdfast.chaos.legacy.LegacyStep;
 import dev.holdfast.chaos.legacy.LegacySystem;
-import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.lab.NameServer;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

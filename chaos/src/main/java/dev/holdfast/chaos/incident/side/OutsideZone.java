@@ -2,7 +2,7 @@ package dev.holdfast.chaos.incident.side;
 
 import dev.holdfast.agents.outside.TsigKey;
 import dev.holdfast.chaos.cluster.TemporaryFolder;
-import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.lab.NameServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -6,9 +6,9 @@ import static dev.holdfast.v1.GateVerdict.GATE_VERDICT_UNCLEAR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.GateAnswer;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.GateVerdict;

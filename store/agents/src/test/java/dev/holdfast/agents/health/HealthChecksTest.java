@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.wanted.Capacity;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.lab.NameServer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.testing.TestTimeouts;
-import dev.holdfast.testing.dns.NameServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

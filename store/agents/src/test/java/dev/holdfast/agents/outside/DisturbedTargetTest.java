@@ -3,11 +3,11 @@ package dev.holdfast.agents.outside;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.message.DnsjavaRecords;
+import dev.holdfast.lab.NameServer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.TestTimeouts;
-import dev.holdfast.testing.dns.NameServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.holdfast.agents.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.lab.NameServer;
 import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.TestTimeouts;
-import dev.holdfast.testing.dns.NameServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

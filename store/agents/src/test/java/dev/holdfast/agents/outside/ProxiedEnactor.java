@@ -1,9 +1,9 @@
 package dev.holdfast.agents.outside;
 
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.lab.NameServer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.TestCluster;
-import dev.holdfast.testing.dns.NameServer;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

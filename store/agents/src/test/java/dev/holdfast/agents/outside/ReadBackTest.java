@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.lab.NameServer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.TestCluster;
-import dev.holdfast.testing.dns.NameServer;
 import dev.holdfast.v1.HeldEndpoint;
 import dev.holdfast.v1.ListHeldEndpointsRequest;
 import java.nio.file.Files;

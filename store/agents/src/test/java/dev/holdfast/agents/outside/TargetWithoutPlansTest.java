@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.lab.NameServer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.server.TestNodeFile;
-import dev.holdfast.testing.dns.NameServer;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DeleteZoneRequest;

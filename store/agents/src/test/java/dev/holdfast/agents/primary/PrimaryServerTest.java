@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.outside.TsigKey;
+import dev.holdfast.lab.FreePorts;
+import dev.holdfast.lab.NameServer;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.TestTimeouts;
-import dev.holdfast.testing.dns.NameServer;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.holdfast.chaos.rollout.WrongPlanReport;
 import dev.holdfast.chaos.rollout.WrongPlanRun;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.lab.NameServer;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.signing.ParentView;
-import dev.holdfast.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 package dev.holdfast.replica.partition;
 
+import dev.holdfast.lab.NetworkLab;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.JavaCommand;
-import dev.holdfast.testing.net.NetworkLab;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;

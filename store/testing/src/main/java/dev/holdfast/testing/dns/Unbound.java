@@ -1,8 +1,8 @@
 package dev.holdfast.testing.dns;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
-import dev.holdfast.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

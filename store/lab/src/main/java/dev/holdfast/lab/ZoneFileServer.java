@@ -1,8 +1,7 @@
-package dev.holdfast.testing.dns;
+package dev.holdfast.lab;
 
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
-import dev.holdfast.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

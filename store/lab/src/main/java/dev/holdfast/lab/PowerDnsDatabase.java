@@ -1,4 +1,4 @@
-package dev.holdfast.testing.dns;
+package dev.holdfast.lab;
 
 import dev.holdfast.process.Program;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.holdfast.testing;
+package dev.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.holdfast.testing.net;
+package dev.holdfast.lab;
 
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;

@@ -1,4 +1,4 @@
-package dev.holdfast.testing;
+package dev.holdfast.lab;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
