@@ -54,7 +54,7 @@ class PreviousFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {5, 6, 7})
+  @ValueSource(ints = {5, 6, 7, 8})
   void keepsEverythingOfThatFormatThatARestoreNeeds(int format) throws IOException {
     State state = story(format).getLast();
 
@@ -159,7 +159,7 @@ class PreviousFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {6, 7})
+  @ValueSource(ints = {6, 7, 8})
   void readsTheLastSectionWhoseFormatIsKnown(int readable) throws IOException {
     State state = story(Formats.NEWEST).getLast();
 
