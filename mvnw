@@ -46,7 +46,29 @@ case "$MAVEN_OPTS ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${MAVEN_ARGS:-} $
   *' -Xm'* | *' -P'* | *' --activate-profiles'* | *' -Dtests.excluded='*) ;;
   *) MAVEN_OPTS="-Xms576m -Xmx576m $MAVEN_OPTS" ;;
 esac
-# The compiler uses one processor, and many tests mostly wait, so two modules are built at a time.
+# The compiler uses one CPU, so two modules are compiled at a time.
 MAVEN_ARGS=${MAVEN_ARGS---threads=2}
 export MAVEN_OPTS MAVEN_ARGS
+
+# With the extension in .mvn/scheduler, no module waits for the tests of another one. It is compiled for the pinned Maven, once for
+# each version of its sources.
+case " $* " in
+  *' -Dmaven.test.skip=true '*) ;;
+  *' test '* | *' package '* | *' verify '* | *' install '*)
+    if [ -n "$maven" ]; then
+      sources=$root/.mvn/scheduler
+      scheduler=$maven-scheduler-$(cat "$sources"/*.java "$sources"/META-INF/sisu/* | cksum | cut -d ' ' -f 1)
+      if [ ! -d "$scheduler" ]; then
+        work=$(mktemp -d "$maven-building.XXXXXX") || exit 1
+        "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 --release 25 -Xlint:all,-path,-classfile -Werror -proc:none -cp "$maven/lib/*" \
+          -d "$work/${scheduler##*/}" "$sources"/*.java || { rm -rf "$work"; exit 1; }
+        cp -R "$sources/META-INF" "$work/${scheduler##*/}"
+        # One rename, so that another build finds all of it or nothing. That build may have been faster.
+        mv "$work/${scheduler##*/}" "${scheduler%/*}" 2>/dev/null
+        rm -rf "$work"
+      fi
+      set -- "-Dmaven.ext.class.path=$scheduler" --builder holdfast "$@"
+    fi
+    ;;
+esac
 exec "${maven:+$maven/bin/}mvn" "$@"

@@ -44,6 +44,8 @@
     <!-- JVMs that run a module's tests side by side, each with nodes and ports of its own. More than two where tests mostly
          wait, as for an election. -->
     <tests.jvms>2</tests.jvms>
+    <!-- How many modules run their tests at a time. See .mvn/scheduler. -->
+    <tests.modules>2</tests.modules>
     <!-- Options for the compiler of the JVMs that run unit tests. A test that starts nodes and ends them is over before the
          optimising compiler has repaid its own time. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
@@ -53,11 +55,14 @@
     <tests.pages/>
     <!-- The same for integration tests. Those that run long or put nodes in their own JVM under load need the optimising
          compiler; it waits for ten times as many calls as usual and inlines less, which spares much of its work. -->
-    <integration.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500</integration.compiler>
+    <optimising.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500</optimising.compiler>
+    <integration.compiler>${optimising.compiler}</integration.compiler>
+    <background.compiler>${optimising.compiler}</background.compiler>
     <!-- The class cache for the nodes that integration tests start. They inherit these options. -->
     <integration.cache>-XX:AOTCache=${project.build.directory}/nodes.aot -Xlog:aot*=off -Xlog:cds*=off</integration.cache>
-    <!-- The order of integration tests is the same on every machine. It should begin with the classes that take longest. -->
-    <integration.order>reversealphabetical</integration.order>
+    <!-- Integration tests that only compute, and have no timeouts of their own. The profile "background" runs them at a low
+         priority. -->
+    <background.tests>none</background.tests>
     <!-- A test that waits for what never comes fails instead of holding up the build, and what all threads were at stands
          in its output. In a thread of its own, since not all waiting can be interrupted. -->
     <tests.timeout>20 m</tests.timeout>
@@ -595,6 +600,8 @@
                 ${tests.fuzzing}</configurationParameters>
             </properties>
             <excludedGroups>${tests.excluded}</excludedGroups>
+            <runOrder>balanced</runOrder>
+            <runOrderStatisticsFileChecksum>unit</runOrderStatisticsFileChecksum>
           </configuration>
         </plugin>
         <plugin>
@@ -613,7 +620,8 @@
               <include>**/*EndToEnd.java</include>
             </includes>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <runOrder>${integration.order}</runOrder>
+            <runOrder>balanced</runOrder>
+            <runOrderStatisticsFileChecksum>integration</runOrderStatisticsFileChecksum>
             <skipITs>${skipITs}</skipITs>
           </configuration>
           <executions>
@@ -690,6 +698,64 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The slower tests start clusters, and those of two modules together overload two CPUs. -->
+      <id>slower-tests</id>
+      <activation>
+        <property>
+          <name>tests.excluded</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.modules>1</tests.modules>
+      </properties>
+    </profile>
+    <profile>
+      <!-- For CI: each module's background.tests run beside all other tests, in the CPU time that those leave idle. -->
+      <id>background</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <configuration>
+                  <excludes>
+                    <exclude>**/*$*</exclude>
+                    <exclude>${background.tests}</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>background</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <includes combine.self="override">
+                    <include>${background.tests}</include>
+                  </includes>
+                  <jvm>${maven.multiModuleProjectDirectory}/.mvn/low-priority/bin/java</jvm>
+                  <argLine>${holdfast.jvm} ${background.compiler} -XX:+UseCompactObjectHeaders -Xmx2g ${tests.memory} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -ea</argLine>
+                  <properties>
+                    <!-- These tests may get no CPU for a long time. -->
+                    <configurationParameters>junit.jupiter.execution.timeout.default = 3 h
+                      junit.jupiter.execution.timeout.threaddump.enabled = true
+                      junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD</configurationParameters>
+                  </properties>
+                  <runOrderStatisticsFileChecksum>background</runOrderStatisticsFileChecksum>
+                  <summaryFile>${project.build.directory}/failsafe-reports/background-summary.xml</summaryFile>
+                  <tempDir>surefire-background</tempDir>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- At the full size, one test checks all long models, which take up to a few minutes each. -->
     <profile>
       <id>full-size</id>
@@ -835,7 +901,7 @@
                 <configuration>
                   <java>
                     <includes>
-                      <include>.mvn/*.java</include>
+                      <include>.mvn/**/*.java</include>
                       <include>**/src/*/java/**/*.java</include>
                     </includes>
                   </java>
@@ -867,7 +933,7 @@
             <configuration>
               <java>
                 <includes>
-                  <include>.mvn/*.java</include>
+                  <include>.mvn/**/*.java</include>
                   <include>src/*/java/**/*.java</include>
                 </includes>
                 <googleJavaFormat>

@@ -16,6 +16,7 @@
 
   <properties>
     <integration.compiler>-XX:TieredStopAtLevel=1 ${integration.cache}</integration.compiler>
+    <background.tests>**/simulation/*IT.java</background.tests>
   </properties>
 
   <dependencies>

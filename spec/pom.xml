@@ -15,7 +15,7 @@
   <description>TLA+ modules, model configurations, the checker’s runner, checks of recorded traces.</description>
 
   <properties>
-    <integration.order>alphabetical</integration.order>
+    <background.tests>FastSetIT,LargeSetIT,LargerModelsIT,GraphEqualityIT,LargeGraphEqualityIT,ModuleComparisonIT,MutationIT</background.tests>
   </properties>
 
   <dependencies>

@@ -16,7 +16,6 @@
 
   <properties>
     <integration.compiler>-XX:TieredStopAtLevel=1 ${integration.cache}</integration.compiler>
-    <integration.order>alphabetical</integration.order>
     <!-- For how long a load trains the class cache of a package. -->
     <package.load>60s</package.load>
     <!-- ./holdfast builds the product first, and the additions when a command needs them. See src/main/distribution. -->
@@ -207,20 +206,6 @@
                 <argument>dev.holdfast.cli.Main</argument>
                 <argument>help-texts</argument>
                 <argument>${project.build.directory}/help</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Here, because only the optional tests in a browser run after this module. -->
-            <id>slowest-tests</id>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <phase>verify</phase>
-            <configuration>
-              <executable>${maven.multiModuleProjectDirectory}/.mvn/slowest-tests.sh</executable>
-              <arguments>
-                <argument>${maven.build.timestamp}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -27,5 +27,10 @@
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-dns</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

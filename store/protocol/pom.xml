@@ -27,6 +27,23 @@
 
   <profiles>
     <profile>
+      <!-- For the times of the tests. A build without tests starts this module sooner. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.holdfast</groupId>
+          <artifactId>holdfast-testing</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- Changes the protocol's code in every small way and demands that its own tests notice:
            ./mvnw -Ppit -pl store/protocol -am verify. Its report is target/pit-reports/index.html. -->
       <id>pit</id>

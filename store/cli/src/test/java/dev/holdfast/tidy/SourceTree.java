@@ -68,6 +68,9 @@ record SourceTree(List<SourceFile> files) {
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+      if (isSurefireStatistics(file)) {
+        return FileVisitResult.CONTINUE;
+      }
       var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
       // Git worktrees keep a file of that name; it is none of ours.
       var ours = attributes.isRegularFile() && !file.getFileName().toString().equals(".git");
@@ -75,6 +78,18 @@ record SourceTree(List<SourceFile> files) {
         files.add(new SourceFile(root.relativize(file), text));
       }
       return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+      return isSurefireStatistics(file)
+          ? FileVisitResult.CONTINUE
+          : super.visitFileFailed(file, failure);
+    }
+
+    /// Surefire replaces these files while the tests of other modules run.
+    private static boolean isSurefireStatistics(Path file) {
+      return file.getFileName().toString().startsWith(".surefire-");
     }
   }
 }
