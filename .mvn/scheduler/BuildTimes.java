@@ -124,11 +124,7 @@ public final class BuildTimes extends AbstractMavenLifecycleParticipant {
       lines.add(
           format(
               "%-15s %13.0f %7.0f %15.0f %7s",
-              module.isEmpty() ? "." : module,
-              build.wall(),
-              build.cpu(),
-              test.wall(),
-              testCpu));
+              module.isEmpty() ? "." : module, build.wall(), build.cpu(), test.wall(), testCpu));
     }
     return lines;
   }
@@ -146,7 +142,8 @@ public final class BuildTimes extends AbstractMavenLifecycleParticipant {
   /// The lines of a new `.mvn/test-times.txt`.
   private static List<String> order(List<ClassTime> classes) {
     List<String> lines = new ArrayList<>();
-    lines.add("# Builds start the longest test classes first. Columns: module, class, wall s, CPU s.");
+    lines.add(
+        "# Builds start the longest test classes first. Columns: module, class, wall s, CPU s.");
     lines.add("# To renew this file, copy target/test-times.txt here after a run of .ci/run.");
     classes.stream()
         .filter(it -> it.wall() >= MIN_ORDERED_SECONDS)

@@ -71,7 +71,8 @@ public final class TestScheduler implements Builder, ProjectExecutionListener {
           "install",
           "deploy");
 
-  private record Job(MavenSession session, MavenProject project, List<MojoExecution> mojos, Duration expected) {}
+  private record Job(
+      MavenSession session, MavenProject project, List<MojoExecution> mojos, Duration expected) {}
 
   private final Builder maven;
   private final BuildPluginManager plugins;

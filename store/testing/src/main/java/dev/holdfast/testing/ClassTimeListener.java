@@ -85,7 +85,8 @@ public final class ClassTimeListener implements TestExecutionListener {
   private static Duration cpuTime(ProcessHandle process) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
-      // The fields utime, stime, cutime and cstime of proc(5). The name before them can have spaces.
+      // The fields utime, stime, cutime and cstime of proc(5). The name before them can have
+      // spaces.
       return TICK.multipliedBy(
           Stream.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "))
               .skip(11)
