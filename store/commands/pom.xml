@@ -14,6 +14,11 @@
   <name>Holdfast store/commands</name>
   <description>The holdfast command: all that runs, changes and shows a cluster.</description>
 
+  <properties>
+    <!-- The integration tests are short, so the optimising compiler would not repay its own time. -->
+    <integration.compiler>-XX:TieredStopAtLevel=1</integration.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.holdfast</groupId>
@@ -88,5 +93,36 @@
       <artifactId>holdfast-testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-server</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The fixture that runs a command line, which the tests of store/cli use too. -->
+            <id>fixture</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Maven requires this jar even in a build that compiles no tests. -->
+              <skip>false</skip>
+              <includes>
+                <include>**/Cli.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

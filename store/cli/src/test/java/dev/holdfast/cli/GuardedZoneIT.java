@@ -86,7 +86,7 @@ class GuardedZoneIT {
       awaitThat(() -> BALANCERS.stream().allMatch(address -> having(address) == names));
       Cli guards =
           Cli.at(
-              cluster,
+              cluster.grpcAddresses(),
               "guards",
               "set",
               ZONE,

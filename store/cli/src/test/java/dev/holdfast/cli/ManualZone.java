@@ -209,7 +209,8 @@ final class ManualZone implements AutoCloseable {
 
   private Cli holdfast(Stream<String> arguments) {
     return Cli.at(
-        site.cluster(), Stream.concat(arguments, Stream.of("--timeout=2m")).toArray(String[]::new));
+        site.cluster().grpcAddresses(),
+        Stream.concat(arguments, Stream.of("--timeout=2m")).toArray(String[]::new));
   }
 
   Signing signing() {

@@ -30,8 +30,12 @@ class OutageIT {
     cluster = Cluster.start(ClusterOptions.small("outage"), NodeHosts.BOTH_LOOPBACKS);
   }
 
+  private static Cli run(String... arguments) {
+    return Cli.at(cluster.grpcAddresses(), arguments);
+  }
+
   private static Cli done(String... arguments) {
-    return Cli.at(cluster, arguments).succeeded();
+    return run(arguments).succeeded();
   }
 
   @Test
@@ -90,11 +94,11 @@ class OutageIT {
           .untilAsserted(() ->
               assertThat(done("status").out())
                   .startsWith("NO LEADER: 1 voter of 3 answers, and 2 have to agree on a leader."));
-      assertThat(Cli.at(cluster, "status", "--check").exitCode()).isEqualTo(3);
+      assertThat(run("status", "--check").exitCode()).isEqualTo(3);
 
       Cli put =
           Cli.timedOut(
-              () -> Cli.at(cluster, "zone", "delete", "lost.test.", "--timeout", "5s"),
+              () -> run("zone", "delete", "lost.test.", "--timeout", "5s"),
               "knows no leader",
               "There is no leader");
       assertThat(put.err())
@@ -105,8 +109,7 @@ class OutageIT {
       String backup = folder.resolve("lost.backup").toString();
       Cli save =
           Cli.timedOut(
-              () -> Cli.at(cluster, "backup", "save", backup, "--timeout", "5s"),
-              "There is no leader");
+              () -> run("backup", "save", backup, "--timeout", "5s"), "There is no leader");
       assertThat(save.err()).contains("This command works without a leader if you add --local.");
       assertThat(done("backup", "save", backup, "--local").err()).contains("its report failed");
     } finally {

@@ -230,7 +230,7 @@ class SigningIT {
   }
 
   private String run(String... arguments) {
-    Cli run = Cli.at(cluster, Cli.with(arguments, "--timeout", "60s"));
+    Cli run = Cli.at(cluster.grpcAddresses(), Cli.with(arguments, "--timeout", "60s"));
     assertThat(run.exitCode()).as("%s: %s", List.of(arguments), run).isZero();
     return run.out();
   }

@@ -402,7 +402,7 @@ class SigningKeysIT {
   private static Cli run(String... arguments) {
     // The first request to a node that has just started is slow on a busy machine.
     return Cli.at(
-        cluster,
+        cluster.grpcAddresses(),
         Stream.concat(Stream.of(arguments), Stream.of("--timeout=1m")).toArray(String[]::new));
   }
 

@@ -1,3 +1,3 @@
-/// The command as people use it: its command lines, run in this JVM against real nodes, and what
-/// they print.
+/// Tests of commands that need more than `store/commands`: those that kill or pause the processes
+/// of nodes, and those that include the commands which this module adds.
 package dev.holdfast.cli;

@@ -3,7 +3,6 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -40,11 +39,7 @@ record Cli(int exitCode, String out, String err) {
         : argument.defaultValue();
   }
 
-  /// Runs a command against all nodes of `cluster`, as `ada`.
-  static Cli at(Cluster cluster, String... arguments) {
-    return at(cluster.grpcAddresses(), arguments);
-  }
-
+  /// Runs a command against the nodes at `addresses`, as `ada`.
   static Cli at(List<String> addresses, String... arguments) {
     return run(addressed(addresses, arguments));
   }
