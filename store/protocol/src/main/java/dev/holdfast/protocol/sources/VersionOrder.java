@@ -89,7 +89,6 @@ public final class VersionOrder {
     PlannerScope scope = PlannerScope.ofCaller(state, caller);
     return scope.covers(stored.zone())
         || (scope.reachesFilesOf(stored.zone())
-            && Principal.isName(caller)
             && state
                 .access()
                 .firstWithout(new Principal(caller), Role.PLANNER, stored.names(), state.zones())

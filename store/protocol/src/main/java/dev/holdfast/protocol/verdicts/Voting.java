@@ -354,9 +354,6 @@ public final class Voting {
   /// `state` without the verdicts on checks that no name uses. Those that a planner reports stay,
   /// so a late command is harmless.
   public static State forgetting(State state, List<String> checks) {
-    if (checks.isEmpty()) {
-      return state;
-    }
     Voting voting = new Voting(state);
     checks.stream()
         .filter(check -> !state.backends().has(check, state.clock()))
