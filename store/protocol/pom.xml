@@ -63,6 +63,9 @@
               </targetClasses>
               <threads>${tests.jvms}</threads>
               <mutationThreshold>90</mutationThreshold>
+              <!-- By default, PIT rounds the score to a whole percent. With four decimal places,
+                   even one mutation too few fails the build. -->
+              <thresholdPrecision>4</thresholdPrecision>
               <timestampedReports>false</timestampedReports>
               <outputFormats>
                 <param>HTML</param>
