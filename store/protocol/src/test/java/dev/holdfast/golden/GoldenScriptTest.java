@@ -120,7 +120,8 @@ final class GoldenScriptTest {
       case "join" -> sources.join(List.of(parts[1].split(" ")));
       case "files" -> sources.files(parts[1]);
       case "finish" -> sources.finish(List.of(parts[1].split(" ")));
-      case "accept" -> sources.accept(parts[1]);
+      case "accept" -> sources.accept(List.of(parts[1].split(" ")));
+      case "read-heads" -> sources.read(List.of(parts[1].split(" ")));
       case "heads" -> sources.heads();
       case "review" -> sources.review(List.of(parts[1].split(" ")));
       case "restore" -> {
@@ -166,6 +167,18 @@ final class GoldenScriptTest {
     }
     if (what.equals("planners")) {
       return ScriptPlanners.show(state.planners(), store.now());
+    }
+    if (what.startsWith("source ")) {
+      return sources.show(what.substring(7));
+    }
+    if (what.startsWith("roll-out ")) {
+      return ScriptViews.rollOut(state, DomainName.of(what.substring(9)));
+    }
+    if (what.startsWith("change ")) {
+      return ScriptViews.change(state, DomainName.of(what.substring(7)));
+    }
+    if (what.startsWith("budgets ")) {
+      return ScriptViews.budgets(state, DomainName.of(what.substring(8)));
     }
     if (what.startsWith("zone ")) {
       Optional<Zone> zone = state.zones().find(DomainName.of(what.substring(5)));

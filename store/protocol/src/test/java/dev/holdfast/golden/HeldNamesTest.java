@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.holdfast.protocol.refresh.AnswerIndex;
+import dev.holdfast.protocol.refresh.Conditions;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.write.AnswerWriter;
 import dev.holdfast.record.DomainName;
@@ -128,6 +129,90 @@ final class HeldNamesTest {
 
     run("unfreeze www.example.");
     assertThat(due()).isOne();
+  }
+
+  @Test
+  void eachNameIsFreedAtTheEndOfItsOwnWindow() {
+    agents.deploy(
+        "a.example. A 60 10.0.0.3 pool 10.0.0.0=up 10.0.0.1=up 10.0.0.3=up; b.example. A 60 10.0.1.3 pool 10.0.1.0=up 10.0.1.1=up 10.0.1.3=up");
+    run("set-guards example. velocity=50/1h");
+    run("drain 10.0.0.0/31");
+    settle();
+    store.pass(Duration.ofMinutes(10));
+    run("drain 10.0.1.0/31");
+    settle();
+
+    store.pass(Duration.ofMinutes(50));
+    assertThat(due()).isOne();
+    store.pass(Duration.ofMinutes(10));
+    assertThat(due()).isEqualTo(2);
+  }
+
+  @Test
+  void writesFreeDependentNamesAtMostEveryTwoSeconds() {
+    agents.deploy("www.example. A 60 10.0.0.9 pool 10.0.0.1 policy fail-closed 50%");
+    run("grant fail-closed at www.example. for ever uses 1");
+    run("put shop.example. CNAME 60 www.example.");
+    agents.report("10.0.0.1=down");
+    assertThat(due()).isZero();
+    run("put other.example. A 60 10.0.0.7");
+    assertThat(due()).isZero();
+
+    run("put shop.example. CNAME 60 elsewhere.invalid.");
+    assertThat(due()).isZero();
+    store.pass(Duration.ofSeconds(2));
+    assertThat(due()).isOne();
+  }
+
+  @Test
+  void aNewOverrideFreesAGuardedName() {
+    deployAndDrain(1, "set-guards example. min-addresses=3");
+    run("grant min-addresses at n0.example. for 1h uses 1 enactors");
+    assertThat(due()).isOne();
+  }
+
+  @Test
+  void aNameIsNoLongerStaticByHandOnceItIsGivenBack() {
+    agents.deploy("www.example. A 60 10.0.0.9 pool 10.0.0.1");
+    run("put www.example. A 60 10.0.0.5 static");
+    settle();
+    assertThat(index.abnormal()).containsOnlyKeys(DomainName.of("www.example."));
+
+    run("give-back www.example.");
+    settle();
+    assertThat(index.abnormal()).isEmpty();
+    assertThat(Conditions.of(store.state(), DomainName.of("www.example."), store.now())).isEmpty();
+  }
+
+  @Test
+  void aHeldNameKeepsItsConditionOnTheOuterSideOfANewZone() {
+    agents.deploy(
+        "sub.example. NS 60 ns.sub.example.; ns.sub.example. A 60 10.0.0.9 pool 10.0.0.1 10.0.0.2");
+    run("set-guards example. min-addresses=2");
+    agents.report("10.0.0.1=down");
+    settle();
+
+    run("create-zone sub.example.");
+    settle();
+    assertThat(index.abnormal())
+        .containsOnlyKeys(DomainName.ofEndpoint("ns.sub.example.@example."));
+
+    run("delete-zone sub.example.");
+    settle();
+    assertThat(index.abnormal()).containsOnlyKeys(DomainName.of("ns.sub.example."));
+  }
+
+  @Test
+  void aDeletedZoneTakesItsConditionsAlong() {
+    agents.deploy("www.example. A 60 10.0.0.9 pool 10.0.0.1 10.0.0.2");
+    agents.report("10.0.0.1=down");
+    settle();
+
+    run("grant zone-not-empty at example. for 1h uses 1");
+    run("delete-zone example. override 1");
+
+    assertThat(due()).isZero();
+    assertThat(index.abnormal()).isEmpty();
   }
 
   static IntStream seeds() {

@@ -74,7 +74,7 @@ final class ScriptCommand {
   private Command parse() {
     String verb = words.removeFirst();
     return switch (verb) {
-      case "open" -> new Command.OpenPlan(words.stream().findFirst().map(ScriptCommand::origin));
+      case "open" -> new Command.OpenPlan(words.stream().findFirst().map(this::origin));
       case "stage" -> stage();
       case "seal" -> seal();
       case "enact" -> enact();
@@ -89,7 +89,7 @@ final class ScriptCommand {
       case "forget" -> new Command.ForgetTarget(words.get(0));
       case "backends" -> backends();
       case "planner" -> ScriptPlanners.report(words);
-      case "forget-planner" -> new Command.ForgetPlanner(words.get(0));
+      case "forget-planner" -> new Command.ForgetPlanner(ScriptPlanners.key(words.get(0)));
       case "forget-source" ->
           new Command.ForgetSource(
               words.get(0), words.stream().skip(1).map(DomainName::of).findFirst());
@@ -141,13 +141,14 @@ final class ScriptCommand {
     };
   }
 
-  /// `open files` and `open health` are a planner's plans.
-  private static PlanOrigin origin(String source) {
+  /// `open files` and `open health` are a planner's plans. With `keeping`, such a plan leaves
+  /// changes by hand in force.
+  private PlanOrigin origin(String source) {
     return new PlanOrigin(
         PlanOrigin.Source.valueOf(source.toUpperCase(Locale.ROOT)),
         "planner",
         new FilesVersion(1, 1),
-        false);
+        words.contains("keeping"));
   }
 
   /// `drain 192.0.2.0/24`, optionally with `for 1h`, `forced` and `below eu.example.`

@@ -1,5 +1,6 @@
 package dev.holdfast.golden;
 
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.Planners;
@@ -14,15 +15,22 @@ import java.util.stream.IntStream;
 final class ScriptPlanners {
   private ScriptPlanners() {}
 
-  /// `planner-1 part zone eu.example. broken us.example. by-hand a.example. resolved b.example.`
+  /// The key of `one`, or that of `one/team`, which the caller `team` runs.
+  static String key(String planner) {
+    String[] names = planner.split("/");
+    return new Reporter(names[0], names.length > 1 ? names[1] : "").key();
+  }
+
+  /// `planner-1 part zone eu.example. broken us.example. by-hand a.example. resolved b.example.`,
+  /// with `knows-sources` for a planner of release 0.4.0 or later
   static Command report(List<String> words) {
     List<Command.ReportedZone> zones = new ArrayList<>();
     after("zone", words).forEach(zone -> zones.add(new Command.ReportedZone(zone, "")));
     after("broken", words).forEach(zone -> zones.add(new Command.ReportedZone(zone, "bad file")));
     Drift byHand = new Drift(Drift.Cause.CHANGED_BY_HAND, "");
     return new Command.ReportPlanner(
-        words.getFirst(),
-        new PlannerStatus.Summary("", 0, 0),
+        key(words.getFirst()),
+        new PlannerStatus.Summary("", 0, 0, words.contains("knows-sources")),
         words.contains("part"),
         zones,
         List.of(),
@@ -49,11 +57,12 @@ final class ScriptPlanners {
               .zones()
               .forEach((zone, files) ->
                   lines.add(
-                      "  zone %s %s since %s"
+                      "  zone %s %s since %s%s"
                           .formatted(
                               zone,
                               files.problem().isEmpty() ? "in force" : files.problem(),
-                              files.since())));
+                              files.since(),
+                              files.orphans().isPresent() ? ", with orphans" : "")));
           status
               .names()
               .forEach((owner, name) ->

@@ -23,8 +23,11 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.FilesSample;
+import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress.Extent;
+import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Offer;
+import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Version;
@@ -52,6 +55,10 @@ import java.util.stream.Stream;
 /// | `partly`, `lost` | it leaves something unplanned, or has lost the zone's files |
 /// | `slowly` | its last command is sent by a later line `finish one` |
 /// | `held` | the plan is not enacted |
+/// | `in eu.example.` | the files are those of another zone, or of a part of one |
+/// | `ahead` | it has read the heads in another cluster, at a revision that this one has not reached |
+///
+/// The planner `one/team` is run by the caller `team`.
 final class ScriptSources {
 
   private static final DomainName ZONE = DomainName.of("example.");
@@ -66,7 +73,15 @@ final class ScriptSources {
   }
 
   private static String key(String planner) {
-    return planner.equals(SUBMITTER) ? "" : planner;
+    return planner.equals(SUBMITTER) ? "" : ScriptPlanners.key(planner);
+  }
+
+  private static String caller(String planner) {
+    return planner.substring(planner.indexOf('/') + 1);
+  }
+
+  private static DomainName zone(List<String> words) {
+    return words.contains("in") ? DomainName.of(words.get(words.indexOf("in") + 1)) : ZONE;
   }
 
   /// `one dns`, or `one with a.example.,b.example.`, optionally with `at REPOSITORY`
@@ -99,7 +114,8 @@ final class ScriptSources {
         new ArrayList<>(
             List.of(
                 StepText.word(
-                    VersionOrder.judge(store.state(), planner, offer, offer.zones().getFirst()))));
+                    VersionOrder.judge(
+                        store.state(), caller(planner), offer, offer.zones().getFirst()))));
     unsent.put(
         planner,
         differing.isEmpty() || words.contains("report")
@@ -114,7 +130,7 @@ final class ScriptSources {
   private Offer offer(List<String> words, long digest, List<DomainName> names) {
     String source = sources.get(words.getFirst());
     List<DomainName> left =
-        store.state().sources().find(source, ZONE).stream()
+        store.state().sources().find(source, zone(words)).stream()
             .flatMap(it -> it.names().keySet().stream())
             .filter(it -> !names.contains(it))
             .toList();
@@ -129,7 +145,7 @@ final class ScriptSources {
             .orElse(Checkout.Ancestry.UNKNOWN);
     Offer.OfZone zone =
         new Offer.OfZone(
-            ZONE,
+            zone(words),
             digest,
             words.contains("edited"),
             ancestry,
@@ -138,7 +154,8 @@ final class ScriptSources {
     return new Offer(
         source,
         key(words.getFirst()),
-        PlannerHeads.ofSource(store.state(), words.getFirst(), source, 0).revision(),
+        PlannerHeads.ofSource(store.state(), caller(words.getFirst()), source, 0).revision()
+            + (words.contains("ahead") ? 1_000 : 0),
         checkout(words.get(1)),
         List.of(),
         List.of(words.contains("report") ? zone : zone.with(new Offer.Move(extent, names, left))));
@@ -192,10 +209,16 @@ final class ScriptSources {
             true,
             Optional.of(new SourceFiles(offer.source(), offer.checkout(), zone.isEdited())));
     long plan =
-        store.accept(planner, new Command.OpenPlan(Optional.of(origin))).state().lastGeneration();
+        store
+            .accept(caller(planner), new Command.OpenPlan(Optional.of(origin)))
+            .state()
+            .lastGeneration();
     var staged =
         (Outcome.RecordSetsStaged)
-            store.accept(planner, new Command.StageRecordSets(plan, 0, entries)).reply().outcome();
+            store
+                .accept(caller(planner), new Command.StageRecordSets(plan, 0, entries))
+                .reply()
+                .outcome();
     return new Command.SealPlan(
         plan, staged.digest(), staged.endpoints(), staged.recordSets(), Optional.of(offer));
   }
@@ -205,7 +228,7 @@ final class ScriptSources {
     Step step = apply(words.getFirst(), command);
     if (command instanceof Command.SealPlan seal
         && step.reply().outcome() instanceof Outcome.Refused) {
-      store.accept(words.getFirst(), new Command.AbandonPlan(seal.generation()));
+      store.accept(caller(words.getFirst()), new Command.AbandonPlan(seal.generation()));
     } else if (command instanceof Command.SealPlan seal && !words.contains("held")) {
       step =
           apply(
@@ -217,19 +240,20 @@ final class ScriptSources {
   }
 
   /// Accepts the version that a planner has reported.
-  List<String> accept(String planner) {
+  List<String> accept(List<String> words) {
+    String planner = words.getFirst();
     Version version =
-        PlannerHeads.read(store.state(), planner, 0)
-            .changed()
-            .getFirst()
-            .ownCopy()
+        PlannerHeads.read(store.state(), key(planner), 0).changed().stream()
+            .filter(it -> it.zone().equals(zone(words)))
+            .findFirst()
+            .flatMap(HeadStatus::ownCopy)
             .orElseThrow()
             .version();
     return StepText.lines(
         apply(
             "ada",
             new Command.AcceptVersions(
-                sources.get(planner), List.of(new Command.ZoneVersion(ZONE, version)))));
+                sources.get(planner), List.of(new Command.ZoneVersion(zone(words), version)))));
   }
 
   /// Applies what the leader would propose, and shows the heads with the fates of their marked
@@ -249,7 +273,7 @@ final class ScriptSources {
       lines.add(
           "%s: %s; edition %d, %d names, %s%s"
               .formatted(
-                  stored.source(),
+                  stored.source() + (stored.zone().equals(ZONE) ? "" : " in " + stored.zone()),
                   stored.head().version().text(),
                   stored.head().edition(),
                   stored.names().size(),
@@ -277,7 +301,33 @@ final class ScriptSources {
             !words.contains("held")));
   }
 
-  private Step apply(String caller, Command command) {
-    return store.apply(new Request(Optional.empty(), caller, "", command));
+  /// What a planner reads of its heads. With `one after 7`, it has read them at that revision.
+  List<String> read(List<String> words) {
+    long after = words.contains("after") ? Long.parseLong(words.getLast()) : 0;
+    PlannerHeads heads = PlannerHeads.read(store.state(), key(words.getFirst()), after);
+    return List.of(
+        "%d heads, changed: %s; earlier planners report on %s"
+            .formatted(
+                heads.total(),
+                heads.changed().stream().map(HeadStatus::zone).toList(),
+                heads.ofEarlierPlanners()));
+  }
+
+  /// The lineages of a source, and the planners whose versions its heads have stored.
+  List<String> show(String source) {
+    List<String> lines = new ArrayList<>();
+    for (Source.Lineage it : store.state().sources().byName().get(source).lineages()) {
+      lines.add("%s follows %s".formatted(it.key(), it.ancestors()));
+    }
+    for (SourceZone it : store.state().sources().of(source).toList()) {
+      lines.add(
+          "%s has copies of %s"
+              .formatted(it.zone(), it.head().copies().stream().map(Head.Copy::planner).toList()));
+    }
+    return lines;
+  }
+
+  private Step apply(String planner, Command command) {
+    return store.apply(new Request(Optional.empty(), caller(planner), "", command));
   }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.FilesPreview;
@@ -14,6 +15,9 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.zone.Zone;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -146,6 +150,45 @@ final class ScriptViews {
                         it.pools().inOrder().size(),
                         it.isHeld() ? "is held" : "waits")));
     return List.of(String.join(", ", facts));
+  }
+
+  /// The stage of a zone's rollout, and what an abort would restore.
+  static List<String> rollOut(State state, DomainName apex) {
+    RollOut rollOut = state.zones().find(apex).flatMap(Zone::rollOut).orElseThrow();
+    RollOut.Stage stage = rollOut.stage();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s in stage %d, %d changed, step %d%s"
+            .formatted(
+                StepText.word(rollOut.phase()),
+                stage.index() + 1,
+                stage.changed(),
+                stage.step(),
+                stage.isMixed() ? ", mixed" : ""));
+    rollOut
+        .copies()
+        .forEach((owner, copy) -> lines.add(owner + " had " + StepText.contents(copy.contents())));
+    return lines;
+  }
+
+  /// The newest entry in the history of a name.
+  static List<String> change(State state, DomainName owner) {
+    Change change = state.zones().at(owner).endpoint().orElseThrow().live().change();
+    return List.of(
+        "revision %d by %s: %s".formatted(change.revision(), change.author(), change.reason()));
+  }
+
+  /// What a zone has spent of its budgets for changes and for deletions.
+  static List<String> budgets(State state, DomainName apex) {
+    Zone zone = state.zones().find(apex).orElseThrow();
+    Duration window = zone.settings().guards().changeWindow().orElseThrow();
+    int deletions =
+        zone.settings().retirements().stream()
+            .mapToInt(it -> it.spent().within(it.terms().window(), state.clock()))
+            .sum();
+    return List.of(
+        "%d changes, %d deletions"
+            .formatted(zone.spent().within(window, state.clock()), deletions));
   }
 
   static List<String> rejections(State state) {

@@ -241,6 +241,43 @@ class DeletedNamesTest {
   }
 
   @Test
+  void cleanUpForgetsNothingBeforeFormatSix() {
+    store.format(5);
+    createAndDelete(batch(0, 3));
+
+    assertThat(forget(Duration.ZERO)).isZero();
+  }
+
+  @Test
+  void aZoneIsSearchedAtMostOnceADay() {
+    createAndDelete(batch(0, DeletedNames.MANY));
+    Command cleanUp = new Command.CleanUp(10, Duration.ofDays(1), Optional.empty());
+    store.pass(DeletedNames.KEPT_FOR.minusHours(1));
+    store.apply(cleanUp);
+
+    store.pass(Duration.ofHours(2));
+    store.apply(cleanUp);
+
+    assertThat(zone().deleted()).isEqualTo(DeletedNames.MANY);
+  }
+
+  @Test
+  void aNewerPlanDoesNotNeedTheFence() {
+    createAndDelete(List.of(JOB));
+    store.plan("job.example.", only(TEXT));
+
+    assertThat(forget(Duration.ZERO)).isOne();
+  }
+
+  @Test
+  void aPlanThatNamesTheOuterSideKeepsTheFence() {
+    store.plan("job.example.@example.", only(TEXT));
+    createAndDelete(List.of(JOB));
+
+    assertThat(forget(Duration.ZERO)).isZero();
+  }
+
+  @Test
   void aNameStaysAsLongAsThePlanThatHasDeletedIt() {
     long created = store.plan("job.example.", only(TEXT));
     store.apply(store.enact(created, Command.Mode.ATOMIC));

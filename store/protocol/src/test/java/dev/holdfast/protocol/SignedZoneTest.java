@@ -63,6 +63,21 @@ class SignedZoneTest {
   }
 
   @Test
+  void onlyTheDeletionOfTheSignaturesAtTheApexGivesThemUp() {
+    assertThat(store.refusals(store.put("example.", a(2)))).containsExactly("signed-zone example.");
+    assertThat(store.refusals(store.put("new.example.", a(2))))
+        .containsExactly("signed-zone new.example.");
+  }
+
+  @Test
+  void eachNameOfAPlanIsKeptFromVoidingTheSignatures() {
+    long plan = store.plan("a.example.", RecordSets.of(a(1)), "b.example.", RecordSets.of(a(1)));
+
+    assertThat(store.refusals(store.enact(plan, Command.Mode.INDEPENDENT)))
+        .containsExactly("signed-zone a.example.", "signed-zone b.example.");
+  }
+
+  @Test
   void overrideOfThisGuardWaitsUntilAllMembersKnowIt() {
     Command grant =
         new Command.GrantOverride(

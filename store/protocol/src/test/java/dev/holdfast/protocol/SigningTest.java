@@ -10,6 +10,8 @@ import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.write.ParentDs;
+import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
 import dev.holdfast.record.Rdata;
@@ -26,6 +28,7 @@ import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.signing.Stage;
 import dev.holdfast.signing.SteadyTime;
+import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Serial;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -443,6 +446,136 @@ class SigningTest {
 
     store.apply(store.put(CHILD, dsOf(KSK, key(Dnskey.KSK, 7))));
     assertThat(store.refusals(signing(key(Dnskey.KSK, 7), ZSK, true))).isEmpty();
+  }
+
+  @Test
+  void aKeyFitsADsOnlyIfThatKeySignsTheKeysOfTheChild() {
+    signParent();
+    Rdata tooShort = Rdata.of(new byte[] {1});
+    store.apply(
+        store.put(
+            CHILD, new RecordSet(RecordType.DNSKEY, 60, List.of(tooShort, KSK.dnskey().rdata()))));
+
+    for (RecordSet wrong :
+        List.of(
+            signature(RecordType.NS, KSK),
+            signature(RecordType.DNSKEY, ZSK),
+            RecordSet.of(RecordType.RRSIG, 60, tooShort))) {
+      long override = store.grant(1, "signed-zone", CHILD);
+      assertThat(store.refusals(store.put(CHILD, wrong, override))).isEmpty();
+      assertThat(store.refusals(store.put(CHILD, dsOf(KSK)))).containsExactly("signed-zone " + CUT);
+    }
+  }
+
+  @Test
+  void aBogusChildMayChangeButGetsNeitherAnotherDsNorOtherKeys() {
+    signParent();
+    store.apply(store.put(CHILD, dsOf(NEXT_KSK), store.grant(1, "signed-zone", CHILD)));
+
+    assertThat(
+            store.refusals(
+                store.put(CHILD, RecordSet.of(RecordType.DNSKEY, 60, KSK.dnskey().rdata()))))
+        .isEmpty();
+    assertThat(store.refusals(store.put(CHILD, dsOf(NEXT_KSK, ZSK))))
+        .containsExactly("signed-zone " + CUT);
+    assertThat(store.refusals(store.put(CHILD, signature(RecordType.DNSKEY, KSK))))
+        .containsExactly(BOGUS);
+  }
+
+  @Test
+  void aParentGetsNoSignaturesFromElsewhereAboveADsThatFitsNoKey() {
+    store.apply(store.put(CHILD, dsOf(KSK)));
+
+    assertThat(store.refusals(store.put("example.", signature(RecordType.NS, ZSK))))
+        .containsExactly(BOGUS);
+    assertThat(store.refusals(store.put("example.", a(1)))).isEmpty();
+  }
+
+  @Test
+  void formatFiveSignsAZoneUnderAnyDs() {
+    store.format(5);
+    store.apply(store.put(CHILD, dsOf(NEXT_KSK)));
+
+    assertThat(store.refusals(signing(KSK, ZSK, false))).isEmpty();
+  }
+
+  @Test
+  void aParentThatIsSignedElsewhereKeepsTheDsThatItsSignaturesCover() {
+    signAndWait();
+    RecordSets delegation = store.contents(CUT).with(dsOf(KSK, NEXT_KSK));
+    RecordSets apex = store.contents("example.").with(signature(RecordType.NS, ZSK));
+    long plan = store.plan("example.", apex, CUT, delegation);
+
+    assertThat(
+            store.refusals(
+                new Command.ImportZone(
+                    DomainName.of("example."), StoreFixture.SOA, new Serial(99), plan, List.of())))
+        .isEmpty();
+    assertThat(ds()).hasSize(2);
+
+    long override = store.grant(1, "signed-zone", "example.");
+    long other = store.plan(CUT, delegation.with(dsOf(KSK, NEXT_KSK, ZSK)));
+    store.apply(
+        new Command.EnactPlan(
+            other, new Command.Scope.All(), Command.Mode.ATOMIC, List.of(override)));
+    assertThat(ds()).hasSize(3);
+  }
+
+  @Test
+  void anUnsignedImportOfTheParentKeepsTheDs() {
+    signAndWait();
+    long plan =
+        store.plan(
+            "example.",
+            store.contents("example."),
+            CUT,
+            store.contents(CUT).without(RecordType.DS));
+
+    assertThat(
+            store.refusals(
+                new Command.ImportZone(
+                    DomainName.of("example."), StoreFixture.SOA, new Serial(99), plan, List.of())))
+        .isEmpty();
+
+    assertThat(ds()).containsExactly(KSK.dnskey().ds(APEX));
+  }
+
+  @Test
+  void aZoneIsNoParentBelowItsOwnDelegation() {
+    DomainName deep = DomainName.of("deep.far.example.");
+    store.zone(deep.toString());
+    assertThat(ParentDs.parent(store.state().zones(), deep)).isPresent();
+
+    store.apply(
+        store.put(
+            "far.example.",
+            RecordSet.of(RecordType.NS, 60, StoreFixture.name("ns.invalid.")),
+            store.grant(1, "never-empty", "deep.far.example.")));
+
+    assertThat(ParentDs.parent(store.state().zones(), deep)).isEmpty();
+  }
+
+  @Test
+  void onlyTheFreezeOfAFollowerMakesAZoneFollowed() {
+    store.apply(new Command.Freeze(new Command.Held.WholeZone(APEX)));
+
+    assertThat(ParentDs.isFollowed(store.state(), APEX)).isFalse();
+  }
+
+  @Test
+  void aPlanIsComparedWithoutWhatTheNodesWrite() {
+    signAndWait();
+    RecordSets servers = store.contents(CUT).without(RecordType.DS);
+    NameState cut = store.state().zones().at(DomainName.ofEndpoint(CUT));
+    RecordSets otherDs = servers.with(dsOf(ZSK));
+
+    assertThat(PlanEffects.asWritten(cut, servers)).isEqualTo(store.contents(CUT));
+    assertThat(PlanEffects.asWritten(cut, otherDs)).isEqualTo(otherDs);
+    assertThat(PlanEffects.asWritten(cut, RecordSets.NONE)).isEmpty();
+    assertThat(
+            PlanEffects.asWritten(
+                store.state().zones().at(APEX), servers.with(signature(RecordType.NS, ZSK))))
+        .isEqualTo(servers);
   }
 
   @Test

@@ -74,6 +74,16 @@ class SourceLimitsTest {
   }
 
   @Test
+  void aSourceTakesTheNameOfItsDirectoryOnlyIfThatLeavesRoomForANumber() {
+    String longest = "z".repeat(56);
+    for (String directory : List.of(longest, longest + "z", "my zones")) {
+      store.apply(new Command.JoinSource("", "", new FilesSample(directory, "", List.of(), 0)));
+    }
+
+    assertThat(store.state().sources().byName()).containsOnlyKeys(longest, "files", "files-2");
+  }
+
+  @Test
   void anOfferMayReachEachLimitButNotExceedIt() {
     assertThat(offer(Offer.MOST_ZONES, 0, Offer.MOST_ANCESTORS).zones()).hasSize(Offer.MOST_ZONES);
     assertThat(offer(1, Offer.MOST_NAMES / 2, 0).zones()).hasSize(1);
