@@ -16,6 +16,8 @@
 
   <properties>
     <integration.compiler>-XX:TieredStopAtLevel=1 ${integration.cache}</integration.compiler>
+    <!-- The optimising compiler does not repay its time at the small sizes, and each planted bug loads all classes again. -->
+    <background.compiler>-XX:TieredStopAtLevel=1</background.compiler>
     <background.tests>**/simulation/*IT.java</background.tests>
   </properties>
 

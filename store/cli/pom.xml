@@ -327,6 +327,30 @@
       </build>
     </profile>
     <profile>
+      <!-- For CI, together with "debian". As a part of this module's tests, the trials never run beside other clusters. -->
+      <id>trials</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>trials</id>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>post-integration-test</phase>
+                <configuration>
+                  <executable>${maven.multiModuleProjectDirectory}/.ci/trials</executable>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The same as archives for other systems. -->
       <id>archive</id>
       <build>
