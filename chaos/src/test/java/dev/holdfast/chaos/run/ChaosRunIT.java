@@ -24,7 +24,7 @@ class ChaosRunIT {
 
   private static final List<String> FAULTS =
       TestSize.choose(
-          List.of("replace-node", "cut-one-way", "hold-enactor", "hold-plan"),
+          List.of("replace-node", "kill-leader", "cut-one-way", "hold-enactor", "hold-plan"),
           List.of(
               "power-cut-all",
               "replace-node",
@@ -44,7 +44,7 @@ class ChaosRunIT {
     RunOptions options =
         new RunOptions(
             SEED,
-            Duration.ofSeconds(TestSize.choose(38, 74)),
+            Duration.ofSeconds(TestSize.choose(46, 74)),
             FAULTS,
             folder.resolve("run.html"),
             false,

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.spec.trace.consensus.ConsensusCheck;
 import dev.holdfast.spec.trace.consensus.ConsensusReport;
-import dev.holdfast.testing.TestSize;
+import dev.holdfast.testing.Rotation;
 import dev.holdfast.testing.mutation.Edit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,12 +17,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Bugs of the consensus in running nodes: the check of the nodes' records finds each, without what
 /// clients saw.
+@ExtendWith(Rotation.class)
 @Tag("long")
 class ConsensusBugsIT {
 
@@ -86,10 +88,12 @@ class ConsensusBugsIT {
 
   @TempDir private Path folder;
 
-  /// The small size has the bug that needs only one node.
+  /// Each of the five turns has one bug. The bug that needs only one node is the cheapest.
   static Stream<Bug> bugs() {
-    return TestSize.choose(
-        Stream.of(UNSYNCED_VOTE), Stream.of(UNSYNCED_VOTE, UNCONFIRMED_READ, COUNTED_LEARNER));
+    return Rotation.select(
+            List.of(UNSYNCED_VOTE, UNCONFIRMED_READ, UNSYNCED_VOTE, COUNTED_LEARNER, UNSYNCED_VOTE))
+        .stream()
+        .distinct();
   }
 
   @ParameterizedTest

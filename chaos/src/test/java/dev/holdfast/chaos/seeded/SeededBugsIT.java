@@ -4,38 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.judge.Finding;
-import dev.holdfast.testing.TestSize;
+import dev.holdfast.testing.Rotation;
 import dev.holdfast.testing.mutation.ChangedClasses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Each bug is compiled into the product, real nodes run with it, and the check for it must report
 /// it. The same scenarios find nothing without the bug.
+///
+/// Every bug needs nodes of its own, which cannot use the AOT cache. So the small size runs only
+/// the bugs that [Rotation] selects by the commit.
+@ExtendWith(Rotation.class)
 @Tag("long")
 class SeededBugsIT {
 
   private static final List<String> TABLE = new ArrayList<>();
-
-  /// The bugs of the small size: one each for the search for an order, the check of watches and the
-  /// check of the log. Every bug needs nodes of its own, which cannot use the class cache.
-  private static final Set<String> SAMPLE =
-      Set.of(
-          "request ids are ignored",
-          "a watch drops what came while it was away",
-          "an fsync is skipped");
 
   @TempDir Path folder;
 
@@ -44,9 +40,7 @@ class SeededBugsIT {
   }
 
   static List<SeededBug> bugsToRun() {
-    List<SeededBug> sample = bugs().stream().filter(bug -> SAMPLE.contains(bug.name())).toList();
-    assertThat(sample).hasSameSizeAs(SAMPLE);
-    return TestSize.choose(sample, bugs());
+    return Rotation.select(bugs());
   }
 
   @ParameterizedTest

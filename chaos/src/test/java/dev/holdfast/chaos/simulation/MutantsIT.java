@@ -2,11 +2,10 @@ package dev.holdfast.chaos.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.testing.TestSize;
+import dev.holdfast.testing.Rotation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,8 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The simulation must find each bug within a few seeds, as a breach of the right promise. The
-/// small size has every fifth bug of each list. [MutationsTest] checks that all fit their sources.
-@ExtendWith(QuietAgents.class)
+/// small size has a fifth of the bugs, which [Rotation] selects by the commit. [MutationsTest]
+/// checks that all fit their sources.
+@ExtendWith({QuietAgents.class, Rotation.class})
 @Tag("long")
 class MutantsIT {
 
@@ -30,7 +30,12 @@ class MutantsIT {
   }
 
   static List<Mutation> ofProtections() {
-    return sized(Stream.of(ProtectionBugs.all(), FailOverBugs.all(), UndoBugs.all()));
+    return sized(
+        Stream.of(
+            ProtectionBugs.all(),
+            FailOverBugs.all(),
+            UndoBugs.all(),
+            SnapshotBugs.ofProtections()));
   }
 
   static List<Mutation> scripted() {
@@ -51,10 +56,7 @@ class MutantsIT {
   }
 
   private static List<Mutation> sized(Stream<List<Mutation>> lists) {
-    return lists
-        .flatMap(list -> list.stream().gather(Gatherers.windowFixed(TestSize.choose(5, 1))))
-        .map(List::getFirst)
-        .toList();
+    return Rotation.select(lists.flatMap(List::stream).toList());
   }
 
   @ParameterizedTest

@@ -25,11 +25,11 @@ class ProtectionsIT {
   @Test
   @Tag("long")
   void noPropertyIsBrokenAndEverySituationOccurs() {
-    ScenarioReport<Situation> report = simulate(6, TestSize.choose(115, 2_995));
+    ScenarioReport<Situation> report = simulate(6, TestSize.choose(295, 2_995));
 
     Map<Situation, Long> counts = new EnumMap<>(report.counts());
     // Beyond those seeds, only the runs that concentrate on undo are played.
-    for (long run = TestSize.choose(13, 301); run <= TestSize.choose(72, 1_500); run++) {
+    for (long run = TestSize.choose(31, 301); run <= TestSize.choose(150, 1_500); run++) {
       ScenarioReport<Situation> ofUndo =
           Protections.run(SimulationOptions.of(run * Protections.UNDO_EVERY, 1), _ -> {});
       assertThat(ofUndo.breach()).as(ofUndo::text).isEmpty();

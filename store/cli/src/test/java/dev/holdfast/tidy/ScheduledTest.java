@@ -18,7 +18,8 @@ record ScheduledTest() implements Rule {
   private static final String FULL_ONLY = "@Tag(\"full-only\")";
   private static final Pattern UNKNOWN_TAG =
       Pattern.compile("@Tag\\(\"(?!(thorough|long|full-only|not-for-pit)\")");
-  private static final Pattern SIZE = Pattern.compile("^import .*\\.TestSize;");
+  private static final Pattern SIZE =
+      Pattern.compile("^import .*\\.testing\\.(TestSize|Rotation);");
   private static final Pattern TEST =
       Pattern.compile(".*src/test/java/.*(Test|IT|EndToEnd)\\.java");
 
