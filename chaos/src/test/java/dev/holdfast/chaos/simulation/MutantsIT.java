@@ -48,11 +48,11 @@ class MutantsIT {
   }
 
   static List<Mutation> ofSources() {
-    return sized(Stream.of(SourceBugs.all()));
+    return sized(Stream.of(SourceBugs.all(), SnapshotBugs.ofSources()));
   }
 
   static List<Mutation> ofPrograms() {
-    return sized(Stream.of(ProgramBugs.all()));
+    return sized(Stream.of(ProgramBugs.all(), SnapshotBugs.ofPrograms()));
   }
 
   private static List<Mutation> sized(Stream<List<Mutation>> lists) {

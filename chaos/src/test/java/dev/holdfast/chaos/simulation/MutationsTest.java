@@ -24,7 +24,10 @@ class MutationsTest {
     "dev.holdfast.chaos.simulation.SourceBugs#all",
     "dev.holdfast.chaos.simulation.ProgramBugs#all",
     "dev.holdfast.chaos.simulation.SourceBugs#scripted",
-    "dev.holdfast.chaos.simulation.ScriptedBugs#all"
+    "dev.holdfast.chaos.simulation.ScriptedBugs#all",
+    "dev.holdfast.chaos.simulation.SnapshotBugs#ofProtections",
+    "dev.holdfast.chaos.simulation.SnapshotBugs#ofSources",
+    "dev.holdfast.chaos.simulation.SnapshotBugs#ofPrograms"
   })
   void everyMutationFitsTheSource(Mutation mutation) throws IOException {
     assertThat(ChangedClasses.sources(mutation.edits())).isNotEmpty();

@@ -4,6 +4,7 @@ import dev.holdfast.chaos.simulation.Scenario;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.engine.Timeline;
+import dev.holdfast.chaos.simulation.judge.SnapshotsAgree;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
@@ -30,6 +31,7 @@ final class Run implements Scenario.Play<Situation> {
   private final Timeline timeline = new Timeline();
   private final EventLog story;
   private final Map<Situation, Long> counts = new EnumMap<>(Situation.class);
+  private final SnapshotsAgree snapshots = new SnapshotsAgree();
   private State state = State.EMPTY;
 
   Run(long seed, boolean isLogged) {
@@ -130,7 +132,11 @@ final class Run implements Scenario.Play<Situation> {
   }
 
   private List<Refusal> apply(Command command) {
-    Step step = Protocol.apply(state, Request.of("caller", command), timeline.now());
+    Request request = Request.of("caller", command);
+    Step step = Protocol.apply(state, request, timeline.now());
+    if (snapshots.judge(state, request, timeline.now(), step)) {
+      counts.merge(Situation.SNAPSHOT_COPY, 1L, Long::sum);
+    }
     state = step.state();
     return step.reply().outcome().refusals();
   }

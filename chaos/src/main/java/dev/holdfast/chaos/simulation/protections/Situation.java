@@ -6,6 +6,7 @@ import dev.holdfast.chaos.simulation.Scenario;
 /// these, so that the report shows how often it was needed.
 public enum Situation implements Scenario.Counted {
   COMMAND("commands"),
+  SNAPSHOT_COPY("commands that a copy from a snapshot has applied too"),
   REST("states at rest"),
   FAILED_OVER("answers without a dead or drained member of their pools"),
   NOTHING_HEALTHY("bad answers of records without a healthy value that is not drained"),

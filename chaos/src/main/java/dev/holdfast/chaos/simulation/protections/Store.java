@@ -7,6 +7,7 @@ import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.judge.ForwardOnly;
 import dev.holdfast.chaos.simulation.judge.NeverEmpty;
 import dev.holdfast.chaos.simulation.judge.Promise;
+import dev.holdfast.chaos.simulation.judge.SnapshotsAgree;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.GuardOverride;
@@ -58,6 +59,7 @@ final class Store {
   private final ClosingJudge closings;
   private final DeadEditJudge deadEdits;
   private final HistoryJudge histories = new HistoryJudge();
+  private final SnapshotsAgree snapshots = new SnapshotsAgree();
   private final List<Promise> promises =
       List.of(
           new ForwardOnly(),
@@ -209,6 +211,9 @@ final class Store {
     closings.judge(act, state.zones());
     deadEdits.judge(act);
     histories.judge(act, before, state);
+    if (snapshots.judge(before, request, world.now(), step)) {
+      world.count(Situation.SNAPSHOT_COPY);
+    }
     holds.follow(act);
     chronicle.follow(act);
     if (act.isEnactment() && !act.edited().isEmpty()) {

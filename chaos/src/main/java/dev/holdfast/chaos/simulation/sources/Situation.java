@@ -6,6 +6,7 @@ import dev.holdfast.chaos.simulation.Scenario;
 /// report shows how often each was needed.
 public enum Situation implements Scenario.Counted {
   COMMAND("commands"),
+  SNAPSHOT_COPY("commands that a copy from a snapshot has applied too"),
   REST("states at rest"),
   COMMIT("commits"),
   REVERT("reverts"),

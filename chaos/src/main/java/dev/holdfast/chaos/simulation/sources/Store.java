@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.chaos.simulation.judge.SnapshotsAgree;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Protocol;
@@ -32,6 +33,7 @@ final class Store {
   private final World world;
   private final Readings readings;
   private final Map<Repository, String> sources = new HashMap<>();
+  private final SnapshotsAgree snapshots = new SnapshotsAgree();
   private State state;
   private Ledger ledger;
   private OrderJudge order;
@@ -111,7 +113,8 @@ final class Store {
   /// @param files from which the caller works
   Reply apply(String caller, Optional<Snapshot> files, Command command) {
     State before = state;
-    Step step = Protocol.apply(before, Request.of(caller, command), world.now());
+    Request request = Request.of(caller, command);
+    Step step = Protocol.apply(before, request, world.now());
     state = step.state();
     Outcome outcome = step.reply().outcome();
     List<DomainName> changed =
@@ -143,6 +146,9 @@ final class Store {
       ledger.heads().keySet().stream()
           .filter(this::isShownAsLive)
           .forEach(part -> names.shownAsLive(state, part));
+    }
+    if (snapshots.judge(before, request, world.now(), step)) {
+      world.count(Situation.SNAPSHOT_COPY);
     }
     return step.reply();
   }
