@@ -22,7 +22,7 @@
 
   <dependencies>
     <dependency>
-      <!-- This only makes Maven finish store/cli first. Together, the tests of both modules overload two processors. -->
+      <!-- Without the scheduler of ./mvnw, this makes Maven finish store/cli first. Together, their tests overload two CPUs. -->
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-cli</artifactId>
       <version>${project.version}</version>
