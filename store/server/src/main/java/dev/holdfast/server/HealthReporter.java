@@ -46,7 +46,7 @@ final class HealthReporter implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  private void update() {
+  synchronized void update() {
     try {
       readiness.look();
       List<String> now = readiness.obstacles();

@@ -127,6 +127,7 @@ public final class Node implements AutoCloseable {
   private final Closer closing = new Closer();
   private final CountDownLatch closed = new CountDownLatch(1);
   private Runnable dropCaches = () -> {};
+  private Runnable updateReadiness = () -> {};
 
   private Node(NodeConfig config, OwnAddresses addresses) {
     this.addresses = addresses;
@@ -317,6 +318,7 @@ public final class Node implements AutoCloseable {
     closing.add(watches::close);
     closing.add(audit::endStreams);
     closing.add(health).begin();
+    updateReadiness = health::update;
     closing.add(new LeadershipTransfer(replica, HAND_OVER_TIMEOUT));
     addresses.remember();
     logAddresses();
@@ -518,6 +520,12 @@ public final class Node implements AutoCloseable {
 
   private static String text(HostPort advertised, List<HostPort> listen) {
     return advertised + (listen.isEmpty() ? "" : " (listening at %s)".formatted(listen));
+  }
+
+  /// Checks the node's readiness at once, for a caller that does not want to wait for the regular
+  /// check.
+  void updateReadiness() {
+    updateReadiness.run();
   }
 
   /// Returns memory to the operating system after each load. The node must be alone in its process.

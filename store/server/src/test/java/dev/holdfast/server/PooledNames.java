@@ -153,6 +153,7 @@ record PooledNames(OneNode one) {
 
   void awaitAnswer(String name, String... values) {
     await()
+        .pollInterval(Duration.ofMillis(20))
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(() -> assertThat(answer(name)).containsExactly(values));
   }

@@ -145,8 +145,14 @@ public final class RunningNode implements AutoCloseable {
   /// A new cluster raises its format once the leader has reached all members. Until then it refuses
   /// what only the newest format can store.
   boolean isReady() {
+    node.updateReadiness();
     return replica.formats().inUse() == replica.formats().newest()
         && get("/readyz").statusCode() == 200;
+  }
+
+  boolean answersDns() {
+    node.updateReadiness();
+    return !dig().ask("example.", "SOA").rcode().equals("SERVFAIL");
   }
 
   /// Moves the store's time ahead, if this node leads.
