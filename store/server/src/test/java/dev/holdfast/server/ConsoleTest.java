@@ -27,9 +27,9 @@ class ConsoleTest {
 
   private static final String FREEZE = "{\"header\": {\"reason\": \"x\"}, \"store\": true}";
 
-  private final TestCertificates certificates = TestCertificates.create();
+  private static final TestCertificates CERTIFICATES = TestCertificates.create();
 
-  @RegisterExtension private final OneNode one = new OneNode(certificates::protect);
+  @RegisterExtension private final OneNode one = new OneNode(CERTIFICATES::protect);
 
   private final BearerToken token = BearerToken.fresh("laptop");
   private ConsoleClient browser;
@@ -45,7 +45,7 @@ class ConsoleTest {
                 .setSecretSha256(ByteString.copyFrom(token.secretDigest()))
                 .setExpiresIn(Duration.newBuilder().setSeconds(3600))
                 .build());
-    browser = ConsoleClient.of(one.node(), certificates.nobody());
+    browser = ConsoleClient.of(one.node(), CERTIFICATES.nobody());
   }
 
   private AccessServiceGrpc.AccessServiceBlockingStub access() {

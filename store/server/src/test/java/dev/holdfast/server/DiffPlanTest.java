@@ -27,29 +27,33 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// changes nothing.
 class DiffPlanTest {
 
-  private static final String NOTHING_TO_CHANGE = "same.example. OUTCOME_ALREADY_LIVE";
+  @RegisterExtension private static final OneNode one = new OneNode();
 
-  @RegisterExtension private final OneNode one = new OneNode();
+  private final Planner planner = one.plannerOfNewZone();
+  private final String changed = planner.name("changed");
+  private final String emptied = planner.name("emptied");
+  private final String live = planner.name("live");
+  private final String same = planner.name("same");
+  private final String added = planner.name("new");
 
   private long plan;
 
   @BeforeEach
   void sealPlan() {
-    Planner planner = one.planner();
     planner.importZone(
-        address("changed.example.", "192.0.2.1"),
-        address("emptied.example.", "192.0.2.1"),
-        address("live.example.", "192.0.2.1"),
-        address("same.example.", "192.0.2.1"));
+        address(changed, "192.0.2.1"),
+        address(emptied, "192.0.2.1"),
+        address(live, "192.0.2.1"),
+        address(same, "192.0.2.1"));
     plan =
         planner.seal(
-            address("changed.example.", "192.0.2.2"),
-            endpoint("emptied.example."),
-            address("live.example.", "192.0.2.3"),
-            address("new.example.", "192.0.2.4"),
-            address("same.example.", "192.0.2.1"),
+            address(changed, "192.0.2.2"),
+            endpoint(emptied),
+            address(live, "192.0.2.3"),
+            address(added, "192.0.2.4"),
+            address(same, "192.0.2.1"),
             address("api.nowhere.", "192.0.2.5"));
-    planner.enact(plan, EnactMode.ENACT_MODE_ATOMIC, "live.example.");
+    planner.enact(plan, EnactMode.ENACT_MODE_ATOMIC, live);
   }
 
   private DiffPlanResponse diff(DiffPlanRequest.Builder request) {
@@ -78,11 +82,11 @@ class DiffPlanTest {
 
     assertThat(lines(response))
         .containsExactly(
-            "changed.example. enacted changes",
-            "emptied.example. refused changes never-empty",
-            "live.example. already_live",
-            "new.example. enacted changes",
-            "same.example. enacted",
+            changed + " enacted changes",
+            emptied + " refused changes never-empty",
+            live + " already_live",
+            added + " enacted changes",
+            same + " enacted",
             "api.nowhere. refused changes no-such-zone");
     assertThat(response.getWouldEnactCount()).isEqualTo(3);
     assertThat(response.getAlreadyLiveCount()).isEqualTo(1);
@@ -99,32 +103,25 @@ class DiffPlanTest {
     String[] names = changes.stream().map(line -> line.split(" ")[0]).toArray(String[]::new);
 
     List<String> done =
-        one
-            .planner()
-            .enact(plan, EnactMode.ENACT_MODE_INDEPENDENT, names)
-            .getVerdictsList()
-            .stream()
+        planner.enact(plan, EnactMode.ENACT_MODE_INDEPENDENT, names).getVerdictsList().stream()
             .map(verdict -> verdict.getName() + " " + verdict.getOutcome())
             .toList();
 
     assertThat(done)
         .containsExactlyElementsOf(
             changes.stream()
-                .map(line -> line.replace("same.example. OUTCOME_ENACTED", NOTHING_TO_CHANGE))
+                .map(
+                    line -> line.replace(same + " OUTCOME_ENACTED", same + " OUTCOME_ALREADY_LIVE"))
                 .toList());
   }
 
   @Test
   void showsLiveAndPlannedContents() {
-    EndpointDiff changed =
-        diff(DiffPlanRequest.newBuilder().addEndpoints("changed.example.")).getEndpoints(0);
+    EndpointDiff entry = diff(DiffPlanRequest.newBuilder().addEndpoints(changed)).getEndpoints(0);
 
-    assertThat(changed.getLive().getRecordSets(0).getValuesList()).containsExactly("192.0.2.1");
-    assertThat(changed.getPlanned().getRecordSets(0).getValuesList()).containsExactly("192.0.2.2");
-    assertThat(
-            diff(DiffPlanRequest.newBuilder().addEndpoints("new.example."))
-                .getEndpoints(0)
-                .hasLive())
+    assertThat(entry.getLive().getRecordSets(0).getValuesList()).containsExactly("192.0.2.1");
+    assertThat(entry.getPlanned().getRecordSets(0).getValuesList()).containsExactly("192.0.2.2");
+    assertThat(diff(DiffPlanRequest.newBuilder().addEndpoints(added)).getEndpoints(0).hasLive())
         .isFalse();
   }
 
@@ -151,9 +148,9 @@ class DiffPlanTest {
 
   @Test
   void appliesAnOverrideWithoutUsingItUp() {
-    long override = TestRequests.grant(one.node(), "never-empty", "emptied.example.");
+    long override = TestRequests.grant(one.node(), "never-empty", emptied);
     DiffPlanRequest.Builder request =
-        DiffPlanRequest.newBuilder().addEndpoints("emptied.example.").addOverrideIds(override);
+        DiffPlanRequest.newBuilder().addEndpoints(emptied).addOverrideIds(override);
 
     assertThat(diff(request).getEndpoints(0).getOutcome())
         .isEqualTo(Verdict.Outcome.OUTCOME_ENACTED);
@@ -163,37 +160,35 @@ class DiffPlanTest {
 
   @Test
   void showsAFreezeWithItsAuthorAndReason() {
-    TestRequests.freeze(one.node(), "changed.example.");
+    TestRequests.freeze(one.node(), changed);
 
-    EndpointDiff frozen =
-        diff(DiffPlanRequest.newBuilder().addEndpoints("changed.example.")).getEndpoints(0);
+    EndpointDiff frozen = diff(DiffPlanRequest.newBuilder().addEndpoints(changed)).getEndpoints(0);
 
     assertThat(frozen.getRefusalsList())
         .singleElement()
         .satisfies(refusal -> {
           assertThat(refusal.getRule()).isEqualTo("frozen");
-          assertThat(refusal.getFigure()).contains("changed.example. frozen by", "looking into it");
+          assertThat(refusal.getFigure()).contains(changed + " frozen by", "looking into it");
         });
   }
 
   @Test
   void showsTheRefusalOfAChangeOfTooManyEndpoints() {
     TestRequests.setGuards(
-        one.node(), GuardSettings.newBuilder().setMaxEndpointsChangedPercent(20));
+        one.node(), planner.zone(), GuardSettings.newBuilder().setMaxEndpointsChangedPercent(20));
     plan =
-        one.planner()
-            .seal(
-                address("changed.example.", "192.0.2.2"),
-                endpoint("emptied.example."),
-                address("live.example.", "192.0.2.9"),
-                address("same.example.", "192.0.2.1"));
+        planner.seal(
+            address(changed, "192.0.2.2"),
+            endpoint(emptied),
+            address(live, "192.0.2.9"),
+            address(same, "192.0.2.1"));
 
     assertThat(lines(diff(DiffPlanRequest.newBuilder())))
         .containsExactly(
-            "changed.example. refused changes max-endpoints-changed",
-            "emptied.example. refused changes never-empty max-endpoints-changed",
-            "live.example. refused changes max-endpoints-changed",
-            "same.example. enacted");
+            changed + " refused changes max-endpoints-changed",
+            emptied + " refused changes never-empty max-endpoints-changed",
+            live + " refused changes max-endpoints-changed",
+            same + " enacted");
     DiffPlanResponse response =
         diff(DiffPlanRequest.newBuilder().setMode(EnactMode.ENACT_MODE_ATOMIC));
 
@@ -201,17 +196,17 @@ class DiffPlanTest {
         .singleElement()
         .satisfies(refusal -> {
           assertThat(refusal.getRule()).isEqualTo("max-endpoints-changed");
-          assertThat(refusal.getSubject()).isEqualTo("example.");
+          assertThat(refusal.getSubject()).isEqualTo(planner.zone());
           assertThat(refusal.getFigure()).isEqualTo("3 of 5");
         });
     assertThat(lines(response))
         .containsExactly(
-            "changed.example. enacted changes",
-            "emptied.example. refused changes never-empty",
-            "live.example. enacted changes",
-            "same.example. enacted");
+            changed + " enacted changes",
+            emptied + " refused changes never-empty",
+            live + " enacted changes",
+            same + " enacted");
     assertThat(response.getWouldEnactCount()).isEqualTo(3);
-    assertThat(Failures.of(Failure.Refused.class, () -> one.planner().enactAll(plan)).refusals())
+    assertThat(Failures.of(Failure.Refused.class, () -> planner.enactAll(plan)).refusals())
         .extracting(Refusal::getRule)
         .contains("max-endpoints-changed");
   }
@@ -226,10 +221,9 @@ class DiffPlanTest {
             .addValues("192.0.2.9")
             .build();
     plan =
-        one.planner()
-            .seal(
-                address("same.example.", "192.0.2.1").toBuilder().addPools(pool).build(),
-                address("changed.example.", "192.0.2.1"));
+        planner.seal(
+            address(same, "192.0.2.1").toBuilder().addPools(pool).build(),
+            address(changed, "192.0.2.1"));
 
     assertThat(diff(DiffPlanRequest.newBuilder().setChangesOnly(true)).getEndpointsList())
         .singleElement()
@@ -238,58 +232,51 @@ class DiffPlanTest {
 
   @Test
   void atomicModeJudgesAnAliasTogetherWithItsTarget() {
-    Planner planner = one.planner();
     plan =
         planner.seal(
-            endpoint("changed.example.", Planner.set("", "CNAME", "new.example.")),
-            address("new.example.", "192.0.2.4"));
+            endpoint(changed, Planner.set("", "CNAME", added)), address(added, "192.0.2.4"));
 
     assertThat(lines(diff(DiffPlanRequest.newBuilder())))
-        .containsExactly(
-            "changed.example. refused changes never-empty", "new.example. enacted changes");
+        .containsExactly(changed + " refused changes never-empty", added + " enacted changes");
     assertThat(lines(diff(DiffPlanRequest.newBuilder().setMode(EnactMode.ENACT_MODE_ATOMIC))))
-        .containsExactly("changed.example. enacted changes", "new.example. enacted changes");
+        .containsExactly(changed + " enacted changes", added + " enacted changes");
     assertThat(planner.enactAll(plan).getEnactedCount()).isEqualTo(2);
   }
 
   @Test
   void showsTheLostAnswersOfAnAliasAtItsTarget() {
-    Planner planner = one.planner();
     planner.enactAll(
-        planner.seal(endpoint("alias.example.", Planner.set("", "CNAME", "changed.example."))));
-    plan = planner.seal(endpoint("changed.example.", Planner.set("", "TXT", "\"gone\"")));
-    long override = TestRequests.grant(one.node(), "never-empty", "changed.example.");
+        planner.seal(endpoint(planner.name("alias"), Planner.set("", "CNAME", changed))));
+    plan = planner.seal(endpoint(changed, Planner.set("", "TXT", "\"gone\"")));
+    long override = TestRequests.grant(one.node(), "never-empty", changed);
     DiffPlanRequest.Builder request = DiffPlanRequest.newBuilder().addOverrideIds(override);
 
-    assertThat(lines(diff(request)))
-        .containsExactly("changed.example. refused changes never-empty");
+    assertThat(lines(diff(request))).containsExactly(changed + " refused changes never-empty");
     assertThat(diff(request).getEndpoints(0).getRefusals(0).getLimit())
-        .contains("alias.example.", "changes with it");
+        .contains(planner.name("alias"), "changes with it");
     assertThat(
             planner
-                .enact(plan, EnactMode.ENACT_MODE_INDEPENDENT, "changed.example.")
+                .enact(plan, EnactMode.ENACT_MODE_INDEPENDENT, changed)
                 .getVerdicts(0)
                 .getOutcome())
         .isEqualTo(Verdict.Outcome.OUTCOME_REFUSED);
     assertThat(diff(request.setMode(EnactMode.ENACT_MODE_ATOMIC)).getChangeRefusalsList())
         .singleElement()
         .extracting(Refusal::getSubject)
-        .isEqualTo("alias.example.");
+        .isEqualTo(planner.name("alias"));
   }
 
   @Test
   void enactsOnlyTheReviewedDiff() {
-    DiffPlanResponse reviewed = diff(DiffPlanRequest.newBuilder().addEndpoints("changed.example."));
+    DiffPlanResponse reviewed = diff(DiffPlanRequest.newBuilder().addEndpoints(changed));
     EnactPlanRequest enact =
         EnactPlanRequest.newBuilder()
             .setGeneration(plan)
-            .addEndpoints("changed.example.")
+            .addEndpoints(changed)
             .setReviewedDigest(reviewed.getReviewDigest())
             .build();
-    one.node()
-        .recordSets()
-        .putRecordSets(TestRequests.putMessage("changed.example.", "192.0.2.77"));
-    long newer = one.planner().seal(address("changed.example.", "192.0.2.9"));
+    one.node().recordSets().putRecordSets(TestRequests.putMessage(changed, "192.0.2.77"));
+    long newer = planner.seal(address(changed, "192.0.2.9"));
 
     Refusal refusal = Failures.refusal(() -> one.node().plans().enactPlan(enact));
     assertThat(refusal.getRule()).isEqualTo("not-as-reviewed");
@@ -300,30 +287,28 @@ class DiffPlanTest {
         enact.toBuilder()
             .setGeneration(newer)
             .setReviewedDigest(
-                diff(DiffPlanRequest.newBuilder().addEndpoints("changed.example."))
-                    .getReviewDigest())
+                diff(DiffPlanRequest.newBuilder().addEndpoints(changed)).getReviewDigest())
             .build();
     assertThat(one.node().plans().enactPlan(again).getEnactedCount()).isEqualTo(1);
   }
 
   @Test
   void judgesAnOldPlanLikeItsEndpoints() {
-    replace("changed.example.", "emptied.example.");
+    replace(changed, emptied);
     assertThat(lines(wholeLikeNamed()))
         .contains(
-            "changed.example. refused changes stale-generation",
-            "live.example. already_live",
-            "new.example. enacted changes",
+            changed + " refused changes stale-generation",
+            live + " already_live",
+            added + " enacted changes",
             "api.nowhere. refused changes no-such-zone");
 
-    plan = one.planner().seal(address("new.example.", "192.0.2.7"));
-    replace("new.example.");
+    plan = planner.seal(address(added, "192.0.2.7"));
+    replace(added);
     assertThat(lines(wholeLikeNamed()))
-        .containsExactly("new.example. refused changes stale-generation");
+        .containsExactly(added + " refused changes stale-generation");
   }
 
   private void replace(String... names) {
-    Planner planner = one.planner();
     long newer =
         planner.seal(
             Stream.of(names)
@@ -353,11 +338,13 @@ class DiffPlanTest {
                     () ->
                         one.node()
                             .plans()
-                            .diffPlan(DiffPlanRequest.newBuilder().setGeneration(99).build()))
+                            .diffPlan(
+                                DiffPlanRequest.newBuilder().setGeneration(1_000_000).build()))
                 .rule())
         .isEqualTo("plan-not-found");
     assertThat(
-            Failures.refusal(() -> diff(DiffPlanRequest.newBuilder().addEndpoints("x.example.")))
+            Failures.refusal(
+                    () -> diff(DiffPlanRequest.newBuilder().addEndpoints(planner.name("x"))))
                 .getRule())
         .isEqualTo("not-in-plan");
   }

@@ -29,14 +29,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// be listed with their source.
 class GuardsTest {
 
-  @RegisterExtension private final OneNode one = new OneNode();
+  @RegisterExtension private static final OneNode one = new OneNode();
+
+  private final Planner planner = one.plannerOfNewZone();
+  private final String api = planner.name("api");
+  private final String www = planner.name("www");
 
   @BeforeEach
   void importZone() {
-    one.planner()
-        .importZone(
-            address("api.example.", "192.0.2.1", "192.0.2.2", "192.0.2.3", "192.0.2.4"),
-            address("www.example.", "192.0.2.1"));
+    planner.importZone(
+        address(api, "192.0.2.1", "192.0.2.2", "192.0.2.3", "192.0.2.4"),
+        address(www, "192.0.2.1"));
   }
 
   private void set(String endpoint, GuardSettings.Builder settings) {
@@ -44,7 +47,7 @@ class GuardsTest {
         .guards()
         .setGuards(
             SetGuardsRequest.newBuilder()
-                .setZone("example.")
+                .setZone(planner.zone())
                 .setEndpoint(endpoint)
                 .setSettings(settings)
                 .build());
@@ -65,7 +68,6 @@ class GuardsTest {
   }
 
   private Refusal refused(String name, String... addresses) {
-    Planner planner = one.planner();
     long plan = planner.seal(address(name, addresses));
     return Failures.refusal(() -> planner.enactAll(plan));
   }
@@ -81,28 +83,24 @@ class GuardsTest {
   @Test
   void eachGuardRefusesWithItsNameLimitAndFigure() {
     set("", GuardSettings.newBuilder().setMinAddresses(2));
-    assertRefusal(
-        refused("api.example.", "192.0.2.1"), "min-addresses", "at least 2 addresses", "1, 4 now");
+    assertRefusal(refused(api, "192.0.2.1"), "min-addresses", "at least 2 addresses", "1, 4 now");
     set("", GuardSettings.newBuilder().setMaxRemovalPercent(50));
     assertRefusal(
-        refused("api.example.", "192.0.2.1"),
+        refused(api, "192.0.2.1"),
         "max-removal",
         "at most 50 % of the addresses removed in one change",
         "3 of 4");
     set("", GuardSettings.newBuilder().setTtlRange(TtlRange.newBuilder().setMaxSeconds(30)));
     assertRefusal(
-        refused("api.example.", "192.0.2.1"),
-        "ttl-range",
-        "TTLs of 0 to 30 seconds",
-        "A with 60 seconds");
+        refused(api, "192.0.2.1"), "ttl-range", "TTLs of 0 to 30 seconds", "A with 60 seconds");
     set("", GuardSettings.newBuilder().setFamilies(true));
-    assertRefusal(refused("api.example.", "192.0.2.1"), "families", "both A and AAAA", "A alone");
+    assertRefusal(refused(api, "192.0.2.1"), "families", "both A and AAAA", "A alone");
     set(
         "",
         GuardSettings.newBuilder()
             .setAllowedNetworks(AllowedNetworks.newBuilder().addNetworks("192.0.2.0/30")));
     assertRefusal(
-        refused("api.example.", "192.0.2.1", "192.0.2.4"),
+        refused(api, "192.0.2.1", "192.0.2.4"),
         "allowed-networks",
         "addresses in 192.0.2.0/30",
         "192.0.2.4");
@@ -117,11 +115,10 @@ class GuardsTest {
                 VelocityLimit.newBuilder()
                     .setPercent(50)
                     .setWindow(Duration.newBuilder().setSeconds(3600))));
-    Planner planner = one.planner();
-    planner.enactAll(planner.seal(address("api.example.", "192.0.2.1", "192.0.2.2")));
+    planner.enactAll(planner.seal(address(api, "192.0.2.1", "192.0.2.2")));
 
     assertRefusal(
-        refused("api.example.", "192.0.2.1"),
+        refused(api, "192.0.2.1"),
         "velocity",
         "at most 50 % of the addresses removed within 1 h",
         "3 of 4, 2 of them before this change");
@@ -130,48 +127,48 @@ class GuardsTest {
   @Test
   void refusalsNameTheSettingThatCounts() {
     set("", GuardSettings.newBuilder().setMinAddresses(2));
-    assertThat(refused("api.example.", "192.0.2.1").getMessage())
-        .startsWith("api.example. would have 1 address; the zone requires 2 (min-addresses)");
+    assertThat(refused(api, "192.0.2.1").getMessage())
+        .startsWith(api + " would have 1 address; the zone requires 2 (min-addresses)");
 
-    set("api.example.", GuardSettings.newBuilder().setMinAddresses(3));
-    assertThat(refused("api.example.", "192.0.2.1").getMessage())
-        .startsWith("api.example. would have 1 address; its own setting requires 3");
+    set(api, GuardSettings.newBuilder().setMinAddresses(3));
+    assertThat(refused(api, "192.0.2.1").getMessage())
+        .startsWith(api + " would have 1 address; its own setting requires 3");
   }
 
   @Test
   void endpointSettingsOverrideZoneSettings() {
     set("", GuardSettings.newBuilder().setMinAddresses(2).setFamilies(true));
-    set("www.example.", GuardSettings.newBuilder().setMinAddresses(1).setFamilies(false));
+    set(www, GuardSettings.newBuilder().setMinAddresses(1).setFamilies(false));
 
-    assertThat(inForce("www.example.", "min-addresses")).isEqualTo("ENDPOINT at least 1 address");
-    assertThat(inForce("www.example.", "families")).isEqualTo("ENDPOINT");
-    assertThat(inForce("api.example.", "min-addresses")).isEqualTo("ZONE at least 2 addresses");
-    assertThat(inForce("api.example.", "velocity")).isEqualTo("NOWHERE");
-    assertThat(inForce("api.example.", "never-empty")).startsWith("ALWAYS ");
-    assertThat(inForce("www.example.").getGuardsList())
+    assertThat(inForce(www, "min-addresses")).isEqualTo("ENDPOINT at least 1 address");
+    assertThat(inForce(www, "families")).isEqualTo("ENDPOINT");
+    assertThat(inForce(api, "min-addresses")).isEqualTo("ZONE at least 2 addresses");
+    assertThat(inForce(api, "velocity")).isEqualTo("NOWHERE");
+    assertThat(inForce(api, "never-empty")).startsWith("ALWAYS ");
+    assertThat(inForce(www).getGuardsList())
         .extracting(GuardInForce::getRule)
         .hasSize(9)
         .doesNotHaveDuplicates();
     assertThat(
             one.node()
                 .guards()
-                .listGuards(ListGuardsRequest.newBuilder().setZone("example.").build())
+                .listGuards(ListGuardsRequest.newBuilder().setZone(planner.zone()).build())
                 .getGuardsList())
         .extracting(GuardsSet::getEndpoint)
-        .containsExactly("", "www.example.");
+        .containsExactly("", www);
   }
 
   @Test
   void newSettingsReplaceAllOldOnes() {
     set("", GuardSettings.newBuilder().setMinAddresses(2));
     set("", GuardSettings.newBuilder().setMaxRemovalPercent(50));
-    assertThat(inForce("api.example.", "min-addresses")).isEqualTo("NOWHERE");
+    assertThat(inForce(api, "min-addresses")).isEqualTo("NOWHERE");
 
     set("", GuardSettings.newBuilder());
     assertThat(
             one.node()
                 .guards()
-                .listGuards(ListGuardsRequest.newBuilder().setZone("example.").build())
+                .listGuards(ListGuardsRequest.newBuilder().setZone(planner.zone()).build())
                 .getGuardsList())
         .isEmpty();
   }
@@ -179,7 +176,7 @@ class GuardsTest {
   @Test
   void grantsOverridesOnlyForGuards() {
     set("", GuardSettings.newBuilder().setMinAddresses(2));
-    long override = TestRequests.grant(one.node(), "min-addresses", "www.example.");
+    long override = TestRequests.grant(one.node(), "min-addresses", www);
     assertThat(override).isPositive();
 
     Failure.InvalidInput unknown =
@@ -192,7 +189,7 @@ class GuardsTest {
                         GrantOverrideRequest.newBuilder()
                             .setHeader(RequestHeader.newBuilder().setReason("a test"))
                             .addRules("frozen")
-                            .addEndpoints("www.example.")
+                            .addEndpoints(www)
                             .setExpiresIn(Duration.newBuilder().setSeconds(60))
                             .build()));
     assertThat(unknown.problem()).contains("'frozen' is not a rule", "max-removal", "velocity");
@@ -223,10 +220,7 @@ class GuardsTest {
     assertThat(
             Failures.of(
                     Failure.InvalidInput.class,
-                    () ->
-                        set(
-                            "www.example.",
-                            GuardSettings.newBuilder().setMaxEndpointsChangedPercent(5)))
+                    () -> set(www, GuardSettings.newBuilder().setMaxEndpointsChangedPercent(5)))
                 .problem())
         .contains("set it at the zone");
   }

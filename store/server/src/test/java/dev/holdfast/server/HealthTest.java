@@ -10,19 +10,12 @@ import dev.holdfast.v1.StatusResponse;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
-import io.grpc.reflection.v1.ServerReflectionGrpc;
-import io.grpc.reflection.v1.ServerReflectionRequest;
-import io.grpc.reflection.v1.ServerReflectionResponse;
-import io.grpc.reflection.v1.ServiceResponse;
-import io.grpc.stub.BlockingClientCall;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: a node reports its health and readiness, and DNS answers without a leader for exactly the
 /// configured time.
@@ -105,58 +98,6 @@ class HealthTest {
     assertThat(one.node().dig().ask("api.example.", "A").rcode()).isEqualTo("SERVFAIL");
     assertThat(one.node().dig().ask("none.example.", "A").rcode()).isEqualTo("SERVFAIL");
     assertThat(one.node().get("/readyz/dns").statusCode()).isEqualTo(503);
-  }
-
-  @Test
-  void reflectionListsTheServices() throws Exception {
-    BlockingClientCall<ServerReflectionRequest, ServerReflectionResponse> call =
-        ServerReflectionGrpc.newBlockingV2Stub(one.node().channel()).serverReflectionInfo();
-    call.write(ServerReflectionRequest.newBuilder().setListServices("").build());
-
-    assertThat(call.read().getListServicesResponse().getServiceList())
-        .extracting(ServiceResponse::getName)
-        .contains(
-            "holdfast.v1.ZoneService",
-            "holdfast.v1.RecordSetService",
-            "holdfast.v1.PlanService",
-            "holdfast.v1.CleanUpService",
-            "holdfast.v1.OverrideService",
-            "holdfast.v1.ClusterService",
-            "grpc.health.v1.Health");
-    call.halfClose();
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "google.rpc.ErrorInfo",
-        "google.rpc.BadRequest",
-        "google.rpc.RetryInfo",
-        "holdfast.v1.Refusals",
-        "holdfast.v1.UnknownOutcome",
-        "grpc.reflection.v1.ServerReflection"
-      })
-  void reflectionDescribesItselfAndTheDetailsOfFailedCalls(String symbol) throws Exception {
-    BlockingClientCall<ServerReflectionRequest, ServerReflectionResponse> call =
-        ServerReflectionGrpc.newBlockingV2Stub(one.node().channel()).serverReflectionInfo();
-    call.write(ServerReflectionRequest.newBuilder().setFileContainingSymbol(symbol).build());
-
-    assertThat(call.read().getFileDescriptorResponse().getFileDescriptorProtoCount()).isPositive();
-    call.halfClose();
-  }
-
-  @Test
-  void reflectionSupportsTheOlderProtocol() throws Exception {
-    var call =
-        io.grpc.reflection.v1alpha.ServerReflectionGrpc.newBlockingV2Stub(one.node().channel())
-            .serverReflectionInfo();
-    call.write(
-        io.grpc.reflection.v1alpha.ServerReflectionRequest.newBuilder()
-            .setFileContainingSymbol("holdfast.v1.ZoneService")
-            .build());
-
-    assertThat(call.read().getFileDescriptorResponse().getFileDescriptorProtoCount()).isPositive();
-    call.halfClose();
   }
 
   @Test

@@ -20,22 +20,24 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Goal: the earlier contents of an endpoint can be listed with their authors, and restored.
 class HistoryTest {
 
-  @RegisterExtension private final OneNode one = new OneNode();
+  @RegisterExtension private static final OneNode one = new OneNode();
+
+  private final Planner planner = one.plannerOfNewZone();
+  private final String api = planner.name("api");
 
   private final List<Long> generations = new ArrayList<>();
 
   @BeforeEach
   void changeTheEndpointThreeTimes() {
-    Planner planner = one.planner();
-    generations.addFirst(planner.importZone(address("api.example.", "192.0.2.1")));
+    generations.addFirst(planner.importZone(address(api, "192.0.2.1")));
     for (int i = 2; i <= 3; i++) {
-      generations.addFirst(planner.seal(address("api.example.", "192.0.2." + i)));
+      generations.addFirst(planner.seal(address(api, "192.0.2." + i)));
       planner.enactAll(generations.getFirst());
     }
   }
 
   private GetHistoryResponse history(GetHistoryRequest.Builder request) {
-    return one.node().recordSets().getHistory(request.setName("api.example.").build());
+    return one.node().recordSets().getHistory(request.setName(api).build());
   }
 
   private void keep(int contents) {
@@ -44,7 +46,7 @@ class HistoryTest {
                 .zones()
                 .setHistoryLimit(
                     SetHistoryLimitRequest.newBuilder()
-                        .setZone("example.")
+                        .setZone(planner.zone())
                         .setContents(contents)
                         .build())
                 .getZone()
@@ -87,7 +89,7 @@ class HistoryTest {
         .plans()
         .rollBack(
             RollBackRequest.newBuilder()
-                .addEndpoints("api.example.")
+                .addEndpoints(api)
                 .setToGeneration(generations.getLast())
                 .build());
 
@@ -102,8 +104,7 @@ class HistoryTest {
     keep(1);
     assertThat(history(GetHistoryRequest.newBuilder()).getContentsCount()).isEqualTo(3);
 
-    Planner planner = one.planner();
-    planner.enactAll(planner.seal(address("api.example.", "192.0.2.4")));
+    planner.enactAll(planner.seal(address(api, "192.0.2.4")));
 
     GetHistoryResponse history = history(GetHistoryRequest.newBuilder());
     assertThat(history.getContentsCount()).isEqualTo(2);
@@ -111,7 +112,7 @@ class HistoryTest {
     assertThat(
             one.node()
                 .zones()
-                .getZone(GetZoneRequest.newBuilder().setName("example.").build())
+                .getZone(GetZoneRequest.newBuilder().setName(planner.zone()).build())
                 .getZone()
                 .getHistoryLimit())
         .isEqualTo(1);
@@ -126,7 +127,9 @@ class HistoryTest {
                         one.node()
                             .zones()
                             .setHistoryLimit(
-                                SetHistoryLimitRequest.newBuilder().setZone("example.").build()))
+                                SetHistoryLimitRequest.newBuilder()
+                                    .setZone(planner.zone())
+                                    .build()))
                 .field())
         .isEqualTo("contents");
     assertThat(Failures.of(Failure.InvalidInput.class, () -> keep(101)).problem())
@@ -153,8 +156,10 @@ class HistoryTest {
                         one.node()
                             .recordSets()
                             .getHistory(
-                                GetHistoryRequest.newBuilder().setName("new.example.").build()))
+                                GetHistoryRequest.newBuilder()
+                                    .setName(planner.name("new"))
+                                    .build()))
                 .message())
-        .contains("Nothing was ever live at new.example.");
+        .contains("Nothing was ever live at " + planner.name("new"));
   }
 }

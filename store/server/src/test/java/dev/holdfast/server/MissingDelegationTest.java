@@ -15,24 +15,26 @@ class MissingDelegationTest {
 
   private static final String WARNING =
       """
-      example. does not delegate child.example., so secondaries of example. deny the names in it. \
+      %1$s does not delegate child.%1$s, so secondaries of %1$s deny the names in it. \
       Delegate it:
-        holdfast records put child.example.@example. 60 NS ns.child.example.
-        holdfast records put ns.child.example.@example. 60 A 192.0.2.7\
+        holdfast records put child.%1$s@%1$s 60 NS ns.child.%1$s
+        holdfast records put ns.child.%1$s@%1$s 60 A 192.0.2.7\
       """;
 
-  @RegisterExtension private final OneNode one = new OneNode();
+  @RegisterExtension private static final OneNode one = new OneNode();
+
+  private final Planner parent = one.plannerOfNewZone();
+  private final String child = parent.name("child");
 
   private ProtocolStringList outer(PlannedEndpoint... more) {
-    Planner planner = one.planner();
-    return load(planner, endpoint("example.", set("", "NS", "ns1.example.")), more);
+    return load(parent, endpoint(parent.zone(), set("", "NS", "ns1.example.")), more);
   }
 
   private ProtocolStringList inner() {
     return load(
-        new Planner(one.node(), "child.example."),
-        endpoint("child.example.", set("", "NS", "ns.child.example.")),
-        address("ns.child.example.", "192.0.2.7"));
+        new Planner(one.node(), child),
+        endpoint(child, set("", "NS", "ns." + child)),
+        address("ns." + child, "192.0.2.7"));
   }
 
   private static ProtocolStringList load(
@@ -46,18 +48,18 @@ class MissingDelegationTest {
   @Test
   void importOfTheInnerZoneNamesTheCommands() {
     assertThat(outer()).isEmpty();
-    assertThat(inner()).containsExactly(WARNING);
+    assertThat(inner()).containsExactly(WARNING.formatted(parent.zone()));
   }
 
   @Test
   void importOfTheOuterZoneNamesTheCommands() {
     assertThat(inner()).isEmpty();
-    assertThat(outer()).containsExactly(WARNING);
+    assertThat(outer()).containsExactly(WARNING.formatted(parent.zone()));
   }
 
   @Test
   void delegatedZoneNeedsNothing() {
-    assertThat(outer(endpoint("child.example.", set("", "NS", "ns.child.example.")))).isEmpty();
+    assertThat(outer(endpoint(child, set("", "NS", "ns." + child)))).isEmpty();
     assertThat(inner()).isEmpty();
   }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.server;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.testing.TestTimeouts;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// A node with a [MemoryReplica]: a new one for each test, or, in a static field, one for all tests
-/// of a class.
+/// of a class. Tests that share a node work in zones of their own, from [#plannerOfNewZone].
 final class OneNode
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
@@ -21,6 +22,7 @@ final class OneNode
   private MemoryReplica replica;
   private RunningNode node;
   private boolean shared;
+  private int zones;
 
   OneNode() {
     this(file -> file);
@@ -49,8 +51,10 @@ final class OneNode
     replica = new MemoryReplica(config.node());
     node = RunningNode.start(config, ignored -> replica);
     await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> !node.dig().ask("example.", "SOA").rcode().equals("SERVFAIL"));
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(5))
+        .atMost(TestTimeouts.WAIT)
+        .until(node::answersDns);
   }
 
   @Override
@@ -79,5 +83,10 @@ final class OneNode
 
   Planner planner() {
     return new Planner(node);
+  }
+
+  /// The planner of a zone that no other test uses. The test still has to import the zone.
+  Planner plannerOfNewZone() {
+    return new Planner(node, "zone-%d.example.".formatted(++zones));
   }
 }

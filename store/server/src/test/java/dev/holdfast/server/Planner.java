@@ -55,6 +55,15 @@ final class Planner {
     this.zone = zone;
   }
 
+  String zone() {
+    return zone;
+  }
+
+  /// The name `label` in this planner's zone.
+  String name(String label) {
+    return label + "." + zone;
+  }
+
   static PlannedEndpoint endpoint(String name, RecordSet... sets) {
     return PlannedEndpoint.newBuilder().setName(name).addAllRecordSets(List.of(sets)).build();
   }

@@ -13,14 +13,18 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class PreviewRollBackTest {
 
-  @RegisterExtension private final OneNode one = new OneNode();
+  @RegisterExtension private static final OneNode one = new OneNode();
+
+  private final Planner planner = one.plannerOfNewZone();
+  private final String api = planner.name("api");
+  private final String www = planner.name("www");
 
   private long first;
 
   @BeforeEach
   void replaceOneAddress() {
-    first = one.planner().importZone(address("api.example.", "192.0.2.1"));
-    one.planner().enactAll(one.planner().seal(address("api.example.", "192.0.2.2")));
+    first = planner.importZone(address(api, "192.0.2.1"));
+    planner.enactAll(planner.seal(address(api, "192.0.2.2")));
   }
 
   private List<String> refusals(RollBackRequest.Builder request) {
@@ -33,37 +37,32 @@ class PreviewRollBackTest {
   void changesNothing() {
     Applied before = one.replica().applied();
 
-    assertThat(refusals(RollBackRequest.newBuilder().addEndpoints("api.example."))).isEmpty();
+    assertThat(refusals(RollBackRequest.newBuilder().addEndpoints(api))).isEmpty();
     assertThat(one.replica().applied().state()).isSameAs(before.state());
   }
 
   @Test
   void listsTheEndpointsThatTheRollBackOfAPlanThenRestoresAndLeaves() {
-    one.planner().enactAll(one.planner().seal(address("www.example.", "192.0.2.1")));
-    long plan =
-        one.planner()
-            .seal(address("api.example.", "192.0.2.3"), address("www.example.", "192.0.2.3"));
-    one.planner().enactAll(plan);
-    one.planner().enactAll(one.planner().seal(address("www.example.", "192.0.2.4")));
+    planner.enactAll(planner.seal(address(www, "192.0.2.1")));
+    long plan = planner.seal(address(api, "192.0.2.3"), address(www, "192.0.2.3"));
+    planner.enactAll(plan);
+    planner.enactAll(planner.seal(address(www, "192.0.2.4")));
     RollBackRequest request = RollBackRequest.newBuilder().setAllOfPlan(plan).build();
 
     var scope = one.node().plans().previewRollBack(request).getScope();
 
-    assertThat(scope.getRestoredNamesList()).containsExactly("api.example.");
-    assertThat(scope.getChangedAgainNamesList()).containsExactly("www.example.");
+    assertThat(scope.getRestoredNamesList()).containsExactly(api);
+    assertThat(scope.getChangedAgainNamesList()).containsExactly(www);
     assertThat(one.node().plans().rollBack(request).getScope()).isEqualTo(scope);
   }
 
   @Test
   void namesRulesThatWouldRefuse() {
-    TestRequests.freeze(one.node(), "api.example.");
+    TestRequests.freeze(one.node(), api);
 
-    assertThat(
-            refusals(
-                RollBackRequest.newBuilder().addEndpoints("api.example.").setToGeneration(first)))
+    assertThat(refusals(RollBackRequest.newBuilder().addEndpoints(api).setToGeneration(first)))
         .containsExactly("frozen");
-    assertThat(
-            refusals(RollBackRequest.newBuilder().addEndpoints("api.example.").setToGeneration(99)))
+    assertThat(refusals(RollBackRequest.newBuilder().addEndpoints(api).setToGeneration(1_000_000)))
         .containsExactly("not-in-history");
   }
 }

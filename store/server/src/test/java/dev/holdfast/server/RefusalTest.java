@@ -28,35 +28,36 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// that a program can read.
 class RefusalTest {
 
-  @RegisterExtension private final OneNode one = new OneNode();
+  @RegisterExtension private static final OneNode one = new OneNode();
+
+  private final Planner planner = one.plannerOfNewZone();
+  private final String api = planner.name("api");
+  private final String www = planner.name("www");
 
   @BeforeEach
   void importZone() {
-    one.planner()
-        .importZone(address("api.example.", "192.0.2.1"), address("www.example.", "192.0.2.1"));
+    planner.importZone(address(api, "192.0.2.1"), address(www, "192.0.2.1"));
   }
 
   @Test
   void refusesAnOlderPlanWithBothGenerations() {
-    Planner planner = one.planner();
-    long late = planner.seal(address("api.example.", "192.0.2.2"));
-    long newer = planner.seal(address("api.example.", "192.0.2.3"));
+    long late = planner.seal(address(api, "192.0.2.2"));
+    long newer = planner.seal(address(api, "192.0.2.3"));
     planner.enactAll(newer);
 
     Refusal refusal = Failures.refusal(() -> planner.enactAll(late));
 
     assertThat(refusal.getRule()).isEqualTo("stale-generation");
-    assertThat(refusal.getSubject()).isEqualTo("api.example.");
+    assertThat(refusal.getSubject()).isEqualTo(api);
     assertThat(refusal.getLimit()).isEqualTo("a generation above " + newer);
     assertThat(refusal.getFigure()).isEqualTo("generation " + late);
     assertThat(refusal.getOfferedGeneration()).isEqualTo(late);
     assertThat(refusal.getLiveGeneration()).isEqualTo(newer);
-    assertThat(refusal.getMessage()).contains("api.example.").endsWith("enact that");
+    assertThat(refusal.getMessage()).contains(api).endsWith("enact that");
   }
 
   @Test
   void aRefusalHasStatusErrorInfoAndLogIndex() {
-    Planner planner = one.planner();
     long open = planner.open();
 
     StatusRuntimeException thrown =
@@ -86,43 +87,39 @@ class RefusalTest {
 
   @Test
   void anAtomicEnactmentReturnsTheRefusalsOfAllEndpoints() {
-    Planner planner = one.planner();
     long emptying =
         planner.seal(
-            Planner.endpoint("api.example."),
-            Planner.endpoint("www.example."),
-            address("new.example.", "192.0.2.7"));
+            Planner.endpoint(api),
+            Planner.endpoint(www),
+            address(planner.name("new"), "192.0.2.7"));
 
     Failure.Refused refused = Failures.of(Failure.Refused.class, () -> planner.enactAll(emptying));
 
-    assertThat(refused.refusals())
-        .extracting(Refusal::getSubject)
-        .containsOnly("api.example.", "www.example.");
+    assertThat(refused.refusals()).extracting(Refusal::getSubject).containsOnly(api, www);
     assertThat(refused.refusals()).extracting(Refusal::getRule).containsOnly("never-empty");
   }
 
   @Test
   void anIndependentEnactmentReturnsAVerdictForEachEndpoint() {
-    Planner planner = one.planner();
     long plan =
         planner.seal(
-            Planner.endpoint("api.example."),
-            address("www.example.", "192.0.2.8"),
-            address("new.example.", "192.0.2.9"));
-    planner.enact(plan, EnactMode.ENACT_MODE_INDEPENDENT, "new.example.");
+            Planner.endpoint(api),
+            address(www, "192.0.2.8"),
+            address(planner.name("new"), "192.0.2.9"));
+    planner.enact(plan, EnactMode.ENACT_MODE_INDEPENDENT, planner.name("new"));
 
     EnactPlanResponse response =
         planner.enact(
             plan,
             EnactMode.ENACT_MODE_INDEPENDENT,
-            "www.example.",
-            "nowhere.example.",
-            "new.example.",
-            "api.example.");
+            www,
+            planner.name("nowhere"),
+            planner.name("new"),
+            api);
 
     assertThat(response.getVerdictsList())
         .extracting(Verdict::getName)
-        .containsExactly("www.example.", "nowhere.example.", "new.example.", "api.example.");
+        .containsExactly(www, planner.name("nowhere"), planner.name("new"), api);
     assertThat(response.getVerdictsList())
         .extracting(Verdict::getOutcome)
         .containsExactly(
@@ -143,39 +140,37 @@ class RefusalTest {
 
   @Test
   void aRefusedChunkLeavesEarlierChunksStaged() {
-    Planner planner = one.planner();
     long generation = planner.open();
 
     Refusal refusal =
         Failures.refusal(() ->
             planner.stage(
-                chunk(generation, 0, "a.example."),
-                chunk(generation, 1, "b.example."),
-                chunk(generation, 3, "c.example.")));
+                chunk(generation, 0, planner.name("a")),
+                chunk(generation, 1, planner.name("b")),
+                chunk(generation, 3, planner.name("c"))));
 
     assertThat(refusal.getRule()).isEqualTo("chunk-gap");
     assertThat(refusal.getMessage()).endsWith("Plan %d holds 2 chunks".formatted(generation));
-    assertThat(planner.stage(chunk(generation, 2, "c.example.")).getStagedEndpointCount())
+    assertThat(planner.stage(chunk(generation, 2, planner.name("c"))).getStagedEndpointCount())
         .isEqualTo(3);
   }
 
   @Test
   void returnsTheFirstRefusalOfManyChunks() {
-    Planner planner = one.planner();
     long generation = planner.open();
 
     Refusal refusal =
         Failures.refusal(() ->
             planner.stage(
-                chunk(generation, 0, "a.example."),
-                chunk(generation, 1, "a.example."),
-                chunk(generation, 2, "b.example."),
-                chunk(generation, 3, "c.example."),
-                chunk(generation, 4, "d.example."),
-                chunk(generation, 5, "e.example.")));
+                chunk(generation, 0, planner.name("a")),
+                chunk(generation, 1, planner.name("a")),
+                chunk(generation, 2, planner.name("b")),
+                chunk(generation, 3, planner.name("c")),
+                chunk(generation, 4, planner.name("d")),
+                chunk(generation, 5, planner.name("e"))));
 
     assertThat(refusal.getRule()).isEqualTo("endpoint-twice");
-    assertThat(planner.stage(chunk(generation, 1, "b.example.")).getStagedEndpointCount())
+    assertThat(planner.stage(chunk(generation, 1, planner.name("b"))).getStagedEndpointCount())
         .isEqualTo(2);
   }
 
@@ -191,14 +186,14 @@ class RefusalTest {
   void aFailedPreconditionNamesTheLiveGeneration() {
     PutRecordSetsRequest request =
         PutRecordSetsRequest.newBuilder()
-            .addRecordSets(set("api.example.", "A", "192.0.2.4"))
-            .addPreconditions(Precondition.newBuilder().setName("api.example.").setGeneration(99))
+            .addRecordSets(set(api, "A", "192.0.2.4"))
+            .addPreconditions(Precondition.newBuilder().setName(api).setGeneration(1_000_000))
             .build();
 
     Refusal refusal = Failures.refusal(() -> one.node().recordSets().putRecordSets(request));
 
     assertThat(refusal.getRule()).isEqualTo("precondition");
-    assertThat(refusal.getLimit()).isEqualTo("live generation 99");
+    assertThat(refusal.getLimit()).isEqualTo("live generation 1000000");
     assertThat(refusal.getFigure()).startsWith("live generation ");
   }
 
@@ -207,7 +202,7 @@ class RefusalTest {
     PutRecordSetsRequest request =
         PutRecordSetsRequest.newBuilder()
             .setHeader(RequestHeader.newBuilder().setRequestId("once"))
-            .addRecordSets(set("api.example.", "A", "192.0.2.4"))
+            .addRecordSets(set(api, "A", "192.0.2.4"))
             .build();
 
     PutRecordSetsResponse first = one.node().recordSets().putRecordSets(request);
@@ -226,7 +221,7 @@ class RefusalTest {
     PutRecordSetsRequest other =
         PutRecordSetsRequest.newBuilder()
             .setHeader(header)
-            .addRecordSets(set("api.example.", "A", "192.0.2.4"))
+            .addRecordSets(set(api, "A", "192.0.2.4"))
             .build();
     OpenPlanRequest otherReason =
         OpenPlanRequest.newBuilder().setHeader(header.toBuilder().setReason("another")).build();

@@ -10,18 +10,18 @@ import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.StageRecordSetsRequest;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: a valid request that the store cannot accept is refused with subject, limit, figure and
-/// next step, and changes nothing.
+/// next step, and changes nothing. So all tests can share one zone.
 class RefusedWithoutEffectTest {
 
-  @RegisterExtension private final OneNode one = new OneNode();
+  @RegisterExtension private static final OneNode one = new OneNode();
 
-  @BeforeEach
-  void importZone() {
+  @BeforeAll
+  static void importZone() {
     one.planner()
         .importZone(
             address("api.example.", "192.0.2.1"),

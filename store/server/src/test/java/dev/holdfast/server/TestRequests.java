@@ -79,8 +79,12 @@ final class TestRequests {
 
   /// Replaces the guards of the zone `example.`
   static void setGuards(RunningNode node, GuardSettings.Builder settings) {
+    setGuards(node, "example.", settings);
+  }
+
+  static void setGuards(RunningNode node, String zone, GuardSettings.Builder settings) {
     node.guards()
-        .setGuards(SetGuardsRequest.newBuilder().setZone("example.").setSettings(settings).build());
+        .setGuards(SetGuardsRequest.newBuilder().setZone(zone).setSettings(settings).build());
   }
 
   static void deleteZone(RunningNode node, String zone) {

@@ -25,13 +25,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("thorough")
 class TransactTest {
 
-  @RegisterExtension private final OneNode one = new OneNode();
+  @RegisterExtension private static final OneNode one = new OneNode();
+
+  private final Planner planner = one.plannerOfNewZone();
+  private final String api = planner.name("api");
 
   private long first;
 
   @BeforeEach
   void importAZone() {
-    first = one.planner().importZone(address("api.example.", "192.0.2.1"));
+    first = planner.importZone(address(api, "192.0.2.1"));
   }
 
   private TransactResponse transact(TransactRequest.Builder request) {
@@ -55,28 +58,28 @@ class TransactTest {
 
   @Test
   void appliesTheFirstBranchAsOneRevisionIfAllComparisonsHold() {
-    long before = live("api.example.").getRevision();
+    long before = live(api).getRevision();
     TransactResponse made =
         transact(
             TransactRequest.newBuilder()
                 .setHeader(RequestHeader.newBuilder().setRequestId("once"))
-                .addComparisons(about("api.example.").setGeneration(first))
-                .addComparisons(about("api.example.").setRevision(before))
-                .addComparisons(about("api.example.").setType("A").setExists(true))
-                .addComparisons(about("new.example.").setExists(false))
-                .addComparisons(about("api.example.").setDigest(digestOf("api.example.")))
+                .addComparisons(about(api).setGeneration(first))
+                .addComparisons(about(api).setRevision(before))
+                .addComparisons(about(api).setType("A").setExists(true))
+                .addComparisons(about(planner.name("new")).setExists(false))
+                .addComparisons(about(api).setDigest(digestOf(api)))
                 .setThen(
                     TransactBranch.newBuilder()
-                        .addPut(set("new.example.", "A", "192.0.2.2"))
-                        .addPut(set("api.example.", "AAAA", "2001:db8::1"))
-                        .addDelete(RecordSetKey.newBuilder().setName("api.example."))));
+                        .addPut(set(planner.name("new"), "A", "192.0.2.2"))
+                        .addPut(set(api, "AAAA", "2001:db8::1"))
+                        .addDelete(RecordSetKey.newBuilder().setName(api))));
 
     assertThat(made.getComparisonsHeld()).isTrue();
     assertThat(made.getEnactedCount()).isEqualTo(2);
-    assertThat(live("api.example.").getGeneration()).isEqualTo(made.getGeneration());
-    assertThat(live("new.example.").getGeneration()).isEqualTo(made.getGeneration());
-    assertThat(live("new.example.").getRevision()).isEqualTo(made.getHeader().getRevision());
-    assertThat(live("api.example.").getRecordSetsList())
+    assertThat(live(api).getGeneration()).isEqualTo(made.getGeneration());
+    assertThat(live(planner.name("new")).getGeneration()).isEqualTo(made.getGeneration());
+    assertThat(live(planner.name("new")).getRevision()).isEqualTo(made.getHeader().getRevision());
+    assertThat(live(api).getRecordSetsList())
         .singleElement()
         .satisfies(left -> assertThat(left.getType()).isEqualTo("AAAA"));
   }
@@ -92,14 +95,14 @@ class TransactTest {
     TransactResponse made =
         transact(
             TransactRequest.newBuilder()
-                .addComparisons(about("api.example.").setExists(true))
-                .addComparisons(about("api.example.").setGeneration(first + 1))
-                .setThen(putting("api.example.", "192.0.2.9"))
-                .setOtherwise(putting("lost.example.", "192.0.2.3")));
+                .addComparisons(about(api).setExists(true))
+                .addComparisons(about(api).setGeneration(first + 1))
+                .setThen(putting(api, "192.0.2.9"))
+                .setOtherwise(putting(planner.name("lost"), "192.0.2.3")));
 
     assertThat(made.getComparisonsHeld()).isFalse();
-    assertThat(live("lost.example.").getGeneration()).isEqualTo(made.getGeneration());
-    assertThat(live("api.example.").getGeneration()).isEqualTo(first);
+    assertThat(live(planner.name("lost")).getGeneration()).isEqualTo(made.getGeneration());
+    assertThat(live(api).getGeneration()).isEqualTo(first);
   }
 
   @Test
@@ -111,8 +114,8 @@ class TransactTest {
                     TransactRequest.newBuilder()
                         .setThen(
                             TransactBranch.newBuilder()
-                                .addPut(set("new.example.", "A", "192.0.2.2"))
-                                .addDelete(RecordSetKey.newBuilder().setName("api.example.")))))
+                                .addPut(set(planner.name("new"), "A", "192.0.2.2"))
+                                .addDelete(RecordSetKey.newBuilder().setName(api)))))
         .by("never-empty");
   }
 
@@ -122,22 +125,22 @@ class TransactTest {
     assertThat(
             wrong(
                 TransactRequest.newBuilder()
-                    .addComparisons(about("api.example."))
-                    .setThen(putting("api.example.", "192.0.2.2"))))
+                    .addComparisons(about(api))
+                    .setThen(putting(api, "192.0.2.2"))))
         .isEqualTo("comparisons[0]");
     assertThat(
             wrong(
                 TransactRequest.newBuilder()
-                    .addComparisons(about("api.example.").setType("A").setRevision(3))
-                    .setThen(putting("api.example.", "192.0.2.2"))))
+                    .addComparisons(about(api).setType("A").setRevision(3))
+                    .setThen(putting(api, "192.0.2.2"))))
         .isEqualTo("comparisons[0].type");
     assertThat(
             wrong(
                 TransactRequest.newBuilder()
                     .setOtherwise(
                         TransactBranch.newBuilder()
-                            .addPut(set("a.example.", "A", "192.0.2.2"))
-                            .addPut(set("a.example.", "A", "192.0.2.3")))))
+                            .addPut(set(planner.name("a"), "A", "192.0.2.2"))
+                            .addPut(set(planner.name("a"), "A", "192.0.2.3")))))
         .isEqualTo("otherwise.put[1]");
   }
 

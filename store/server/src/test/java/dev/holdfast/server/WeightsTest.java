@@ -23,17 +23,18 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("thorough")
 class WeightsTest {
 
-  private static final String API = "api.example.";
+  @RegisterExtension private static final OneNode one = new OneNode();
 
-  @RegisterExtension private final OneNode one = new OneNode();
+  private final Planner planner = one.plannerOfNewZone();
+  private final String api = planner.name("api");
 
   @BeforeEach
   void importZone() {
-    one.planner().importZone(address(API, "192.0.2.9"));
+    planner.importZone(address(api, "192.0.2.9"));
   }
 
-  private static RecordSet weighted(int first, int second, int third) {
-    return set(API, "A", "192.0.2.3", "192.0.2.1", "192.0.2.2").toBuilder()
+  private RecordSet weighted(int first, int second, int third) {
+    return set(api, "A", "192.0.2.3", "192.0.2.1", "192.0.2.2").toBuilder()
         .addAllWeights(List.of(third, first, second))
         .build();
   }
@@ -47,7 +48,7 @@ class WeightsTest {
   private RecordSet live() {
     return one.node()
         .recordSets()
-        .getRecordSets(GetRecordSetsRequest.newBuilder().addNames(API).build())
+        .getRecordSets(GetRecordSetsRequest.newBuilder().addNames(api).build())
         .getEndpoints(0)
         .getRecordSets(0);
   }
@@ -55,7 +56,7 @@ class WeightsTest {
   private Set<String> answered() {
     Set<String> answered = new TreeSet<>();
     for (int i = 0; i < 100; i++) {
-      Set<String> values = one.node().dig().values(API, "A");
+      Set<String> values = one.node().dig().values(api, "A");
       assertThat(values).hasSize(1);
       answered.addAll(values);
     }
@@ -84,13 +85,13 @@ class WeightsTest {
     put(weighted(1, 1, 1).toBuilder().clearWeights().build());
 
     assertThat(live().getWeightsList()).isEmpty();
-    assertThat(one.node().dig().values(API, "A")).hasSize(3);
+    assertThat(one.node().dig().values(api, "A")).hasSize(3);
   }
 
   @Test
   void aChangedWeightChangesTheEndpoint() {
     put(weighted(1, 0, 1));
-    long plan = one.planner().seal(endpoint(API, weighted(0, 1, 0)));
+    long plan = planner.seal(endpoint(api, weighted(0, 1, 0)));
 
     assertThat(
             one.node()
@@ -99,7 +100,7 @@ class WeightsTest {
                 .getEndpoints(0)
                 .getChangesContent())
         .isTrue();
-    one.planner().enactAll(plan);
+    planner.enactAll(plan);
 
     assertThat(answered()).containsExactly("192.0.2.2");
     assertThat(
