@@ -25,6 +25,9 @@ class KeysTest {
 
   private static final HexFormat HEX = HexFormat.of();
 
+  /// The search for the primes of an RSA key takes seconds, so the tests share one key.
+  private static final PrivateKey RSA = PrivateKey.random(Algorithm.RSASHA256);
+
   /// RFC 6979, appendix A.2.5: nodes of all releases must make these octets.
   @Test
   void ecdsaIsDeterministic() {
@@ -42,7 +45,7 @@ class KeysTest {
   @ParameterizedTest
   @EnumSource
   void aKeyFileIsReadInEverySpelling(Algorithm algorithm) {
-    PrivateKey key = PrivateKey.random(algorithm);
+    PrivateKey key = algorithm == Algorithm.RSASHA256 ? RSA : PrivateKey.random(algorithm);
     String text = KeyFile.privateText(key, Instant.EPOCH);
 
     for (String saved : List.of(text, text.replace("\n", " \r\n"), text.replace(": ", ":\t"))) {
@@ -70,7 +73,7 @@ class KeysTest {
     assertThatThrownBy(() -> KeyFile.parse(p384)).hasMessageContaining("another algorithm");
     assertThatThrownBy(() -> KeyFile.parse("Algorithm: 5 (RSASHA1)"))
         .hasMessageContaining("algorithm 5");
-    String rsa = KeyFile.privateText(PrivateKey.random(Algorithm.RSASHA256), Instant.EPOCH);
+    String rsa = KeyFile.privateText(RSA, Instant.EPOCH);
     assertThatThrownBy(() -> KeyFile.parse(rsa.replaceFirst("Prime1: .*", "Prime1: AQI=")))
         .hasMessageContaining("damaged");
     assertThatThrownBy(() -> KeyFile.parse(rsa.replaceFirst("Modulus: .*", "")))
