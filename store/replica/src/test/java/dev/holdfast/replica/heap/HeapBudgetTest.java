@@ -7,6 +7,7 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +30,29 @@ class HeapBudgetTest {
 
   private static final long MIB = 1 << 20;
 
+  /// A state with one sealed plan of 100 000 names, which takes seconds to build.
+  private static State large;
+
   private final Plans plans = new Plans();
   private final HeapBudget budget = new HeapBudget(plans::state);
+
+  @BeforeAll
+  static void buildLargeState() {
+    Plans plans = new Plans();
+    plans.seal(0, 100_000);
+    large = plans.state();
+  }
+
+  @AfterAll
+  static void dropLargeState() {
+    large = State.EMPTY;
+  }
+
+  /// Replaces this test's state by the large one, and returns the generation of its plan.
+  private long sealLargePlan() {
+    plans.continueFrom(large);
+    return large.lastGeneration();
+  }
 
   private static HeapBudget.Room admit(
       HeapBudget budget, Command command, int octets, boolean inNeed) {
@@ -37,7 +61,7 @@ class HeapBudgetTest {
 
   @Test
   void aRepeatedRequestNeedsNoMoreRoom() {
-    long plan = plans.seal(0, 100_000);
+    long plan = sealLargePlan();
     Request.Key once = new Request.Key("once", Digest.of(new byte[Digest.OCTETS]));
     Request file = new Request(Optional.of(once), "test", "", Plans.zoneFrom(Plans.ZONE, plan));
     budget.members(Map.of("n1", 104 * MIB));
@@ -126,7 +150,7 @@ class HeapBudgetTest {
 
   @Test
   void simultaneousRequestsShareTheBudget() {
-    long plan = plans.seal(0, 100_000);
+    long plan = sealLargePlan();
     Command file = Plans.zoneFrom(Plans.ZONE, plan);
     budget.members(Map.of("n1", 104 * MIB));
 
@@ -140,7 +164,7 @@ class HeapBudgetTest {
 
   @Test
   void reservesRoomForARefusalOfEachEndpoint() {
-    long plan = plans.seal(0, 100_000);
+    long plan = sealLargePlan();
     budget.members(Map.of("n1", 104 * MIB));
 
     assertThat(admit(budget, Plans.zoneFrom(DomainName.of("other."), plan), 100, false))
@@ -175,7 +199,7 @@ class HeapBudgetTest {
 
   @Test
   void aDrainReservesRoomOnlyForZonesThatHaveAPlanner() {
-    plans.importInto(Plans.ZONE, plans.seal(0, 100_000));
+    plans.importInto(Plans.ZONE, sealLargePlan());
     budget.members(Map.of("n1", 90 * MIB));
     Command drain =
         new Command.Drain(
@@ -196,7 +220,7 @@ class HeapBudgetTest {
 
   @Test
   void admitsCleanUpWithoutFreeRoom() {
-    plans.seal(0, 100_000);
+    sealLargePlan();
     budget.members(Map.of("n1", 67 * MIB));
 
     assertThat(admit(budget, new Command.OpenPlan(), 100, false))
@@ -212,7 +236,7 @@ class HeapBudgetTest {
     assertThat(budget.warning("n3")).isEmpty();
     assertThat(budget.warning("n2").orElseThrow()).contains("256 MiB", "512 MiB", "-Xmx");
 
-    plans.seal(0, 100_000);
+    sealLargePlan();
     budget.look();
     budget.members(Map.of("n1", 64 * MIB));
     assertThat(budget.warning("n1").orElseThrow()).startsWith("the store needs about");

@@ -38,6 +38,10 @@ final class Plans {
     return state;
   }
 
+  void continueFrom(State other) {
+    state = other;
+  }
+
   Outcome apply(Command command) {
     Step step = Protocol.apply(state, Request.of("test", command), STAMP);
     state = step.state();
@@ -61,7 +65,7 @@ final class Plans {
       Rdata address = Rdata.of(ByteBuffer.allocate(4).putInt(0x0a000000 + endpoint).array());
       endpoints.add(
           new Command.Desired(
-              DomainName.of("h%d.%s".formatted(endpoint, ZONE)),
+              DomainName.of("h" + endpoint + "." + ZONE),
               RecordSets.of(RecordSet.of(RecordType.A, 60, address))));
     }
     return new Command.StageRecordSets(generation, chunk, endpoints);
