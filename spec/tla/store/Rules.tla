@@ -14,7 +14,6 @@ ASSUME Without \subseteq
       "live by value", "never empty", "no predecessor", "whole plans",
       "roll-back draws", "retired stay", "zone floor", "request table",
       "forgotten told",
-      "variants judged", "variant targets", "variants kept",
       "retiring needs permission", "apex is kept", "target is kept",
       "retiring has budget", "retiring waits", "all planners agree",
       "whole list counts", "departure disputes", "restored is kept",
@@ -29,8 +28,7 @@ ASSUME Without \subseteq
       "min addresses", "nearer wins", "history limit" }
     \cup
     { "marker orders", "whole marker", "target compares", "whole update",
-      "claims outlive restarts", "claims expire", "guards see live",
-      "window is kept", "window adds up", "undo passes", "single changes", "most decide",
+      "claims outlive restarts", "claims expire", "most decide",
       "zone planners", "one vote", "done is reported" }
     \cup
     { "whole effect", "frozen count", "overtaken count", "steady whole",
@@ -98,13 +96,10 @@ ASSUME Without \subseteq
       "overtaken plan counts", "mark starts again", "types apart",
       "types add up", "newer files win", "version survives restart",
       "same files share", "files ordered by intake", "mark keeps origin",
-      "return ends mark", "silent reports stay" }
+      "return ends mark" }
     \cup
     { "permitted in write", "scope heeded", "deny by default",
-      "last admin stays", "enabler is admin",
-      "own sides", "serials outlive", "leases only", "leases need override" }
-    \cup
-    { "open makes room", "caller limit", "idle given up", "abandon" }
+      "last admin stays", "enabler is admin" }
     \cup
     { "all servers first", "this version", "signatures first", "past TTLs count",
       "key first", "old signatures end", "TTLs capped", "parent asked",
@@ -228,18 +223,6 @@ OpenPlansRemember   == "open plans remember"   \notin Without
 TargetsRemember == "targets remember" \notin Without
 
 -----------------------------------------------------------------------------
-(* Variants *)
-
-\* The guards judge each variant of a record set, and not only the catch-all.
-VariantsJudged == "variants judged" \notin Without
-
-\* A change of a name is also judged at the aliases that lead to it only in a variant.
-VariantTargetsIndexed == "variant targets" \notin Without
-
-\* A record set loses its variants only to a writer that is known to mean it.
-VariantsKept == "variants kept" \notin Without
-
------------------------------------------------------------------------------
 (* Plans of differences *)
 
 \* An endpoint is left out only if no older plan of a planner that is still
@@ -316,9 +299,6 @@ MarkKeepsOrigin == "mark keeps origin" \notin Without
 \* A name that enters the files is planned, whatever was done to it by hand.
 ReturnEndsMark == "return ends mark" \notin Without
 
-\* The report of a silent planner stays until another has all its zones.
-SilentReportsStay == "silent reports stay" \notin Without
-
 -----------------------------------------------------------------------------
 (* Outside targets *)
 
@@ -345,20 +325,6 @@ ClaimsExpire == "claims expire" \notin Without
 
 -----------------------------------------------------------------------------
 (* Guards *)
-
-\* Guards judge a change by what is live when it is written.
-GuardsSeeLive == "guards see live" \notin Without
-
-\* What was removed within the window is remembered through a restart,
-\* and counts whoever removed it.
-WindowIsKept == "window is kept" \notin Without
-WindowAddsUp == "window adds up" \notin Without
-
-\* A roll-back may remove more than the guards of removals allow.
-UndoPasses == "undo passes" \notin Without
-
-\* So may a change that replaces the only address of an endpoint.
-SingleChanges == "single changes" \notin Without
 
 \* The guard velocity remembers earlier removals at an alias too.
 AliasRemembers == "alias remembers" \notin Without
@@ -738,21 +704,6 @@ ZonePlanners == "zone planners" \notin Without
 OneVote      == "one vote"      \notin Without
 
 -----------------------------------------------------------------------------
-(* Limits *)
-
-\* OpenPlan makes room itself where the limit of sealed plans is reached.
-OpenMakesRoom == "open makes room" \notin Without
-
-\* No caller has more than its share of the open plans.
-CallerLimit == "caller limit" \notin Without
-
-\* An open plan to which nothing is added for a while is given up.
-IdleGivenUp == "idle given up" \notin Without
-
-\* A plan can be given up by name.
-Abandonable == "abandon" \notin Without
-
------------------------------------------------------------------------------
 (* Access *)
 
 \* The store checks the rights of a caller in the write itself.
@@ -769,18 +720,6 @@ LastAdminStays == "last admin stays" \notin Without
 
 \* Only an admin of the whole store can enable access control.
 EnablerIsAdmin == "enabler is admin" \notin Without
-
-\* At a zone cut, each of the two zones has an endpoint of its own.
-OwnSides == "own sides" \notin Without
-
-\* A recreated zone begins after the last serial of the deleted one.
-SerialsOutlive == "serials outlive" \notin Without
-
-\* An override without an end lets DHCP leases end, and nothing else.
-LeasesOnly == "leases only" \notin Without
-
-\* The name of a lease is removed only while that override is in force.
-LeasesNeedOverride == "leases need override" \notin Without
 
 \* A change of an ACME challenge takes no budget.
 ChallengesAreFree == "challenges are free" \notin Without

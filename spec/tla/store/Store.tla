@@ -40,8 +40,8 @@ Spared(keep) ==
 (* gives them up only when the number of open plans has reached a limit.   *)
 GivenUp ==
     LET open == Cardinality(Open)
-        full == open >= OpenLimit \/ (CallerLimit /\ open >= OpenOfCallerLimit)
-    IN  IF IdleGivenUp /\ full THEN IdlePlans ELSE {}
+        full == open >= OpenLimit \/ open >= OpenOfCallerLimit
+    IN  IF full THEN IdlePlans ELSE {}
 
 (* The plans that a clean-up with this policy would delete now: sealed     *)
 (* plans that nothing needs, and open plans that were never finished.      *)
@@ -55,7 +55,7 @@ Deletable(keep, expired) ==
 Surplus ==
     LET cleanable == Sealed \ Spared(0)
         tooMany   == Cardinality(Sealed) - SealedLimit + 1
-    IN  IF OpenMakesRoom /\ tooMany > 0
+    IN  IF tooMany > 0
         THEN {g \in cleanable : Cardinality({h \in cleanable : h < g}) < tooMany}
         ELSE {}
 
@@ -71,7 +71,7 @@ Deleted(generations) == plans' = PlansWithout(generations)
 
 HasRoomForOpen ==
     LET open == Cardinality(Open \ GivenUp)
-    IN  open < OpenLimit /\ (CallerLimit => open < OpenOfCallerLimit)
+    IN  open < OpenLimit /\ open < OpenOfCallerLimit
 
 HasRoomForSealed == Cardinality(Sealed) < SealedLimit \/ Surplus # {}
 

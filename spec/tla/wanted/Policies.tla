@@ -24,7 +24,7 @@ Permissions == {"fail-closed", "fail-closed at apex", "fail-closed above"}
 ASSUME Overrides \subseteq Permissions \cup {"never-empty", "dead-answer"}
 ASSUME Disturbances \subseteq {"delay", "forced drain", "expiry", "no verdicts", "restore"}
 
-\* Guards.tla has the edits that min-addresses refuses.
+\* AnyCaller.tla has the edits that min-addresses refuses.
 ASSUME Least > 0 => Edits = {}
 
 VARIABLES

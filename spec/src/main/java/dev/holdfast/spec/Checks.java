@@ -94,14 +94,22 @@ public final class Checks {
         .findFirst();
   }
 
-  /// The configurations and modules that stand in for those which a release had, by the released
-  /// name.
-  public static Map<String, String> replaced() {
+  /// What stands in for a configuration or a module that a release had.
+  ///
+  /// @param script the golden script that tests the rule, if no model does. The configuration is
+  ///   then only the closest one
+  public record Replacement(String configuration, Optional<String> script) {}
+
+  /// The replacements by the released name.
+  public static Map<String, Replacement> replaced() {
     return Resources.table("replaced.txt")
         .lines()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
-        .map(line -> line.strip().split("\\s+"))
-        .collect(Collectors.toUnmodifiableMap(words -> words[0], words -> words[1]));
+        .map(line -> List.of(line.strip().split("\\s+")))
+        .collect(
+            Collectors.toUnmodifiableMap(
+                List::getFirst,
+                words -> new Replacement(words.get(1), words.stream().skip(2).findFirst())));
   }
 
   private static List<Check> withoutLong(List<Check> checks) {

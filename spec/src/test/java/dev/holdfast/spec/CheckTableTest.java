@@ -12,7 +12,7 @@ class CheckTableTest {
 
   private static final CheckResult HELD =
       new CheckResult(
-          check("Planners"),
+          check("Returns"),
           1_234_567,
           Duration.ofMillis(9_876),
           new Verdict.AsExpected(),
@@ -24,7 +24,7 @@ class CheckTableTest {
         .isEqualTo(
             """
             configuration        result     states    time  what it shows
-            Planners             holds   1,234,567   9.9 s  No zone loses its planner without an alert.
+            Returns              holds   1,234,567   9.9 s  Only a newer version can take an edit back past guards and stages.
             AnyCaller_bug_fence  breaks         12   0.5 s  Without the fence, an older plan replaces a newer one.
 
             All 2 configurations gave the expected result.

@@ -3,6 +3,7 @@ package dev.holdfast.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.spec.Checks.Extent;
+import dev.holdfast.spec.Checks.Replacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class ChecksTest {
 
   private static final Path SOURCES = Path.of("tla");
+  private static final Path SCRIPTS = Path.of("../store/protocol/src/test/resources/golden");
   private static final Path COMPARISONS = Path.of("src/test/java/dev/holdfast/spec/conformance");
 
   @Test
@@ -123,16 +125,10 @@ class ChecksTest {
             "Policies",
             "AliasSlices",
             "StoredPools",
-            "Planners",
-            "Limits",
             "OutsideTargets",
             "Claims",
-            "Guards",
-            "Velocity",
             "Access",
             "Backends",
-            "ZoneCut",
-            "Leases",
             "Consensus",
             "ConsensusStore");
     for (String module : modules) {
@@ -169,8 +165,15 @@ class ChecksTest {
   @Test
   void aReplacedNameHasNoModelAndLeadsToOne() {
     assertThat(models())
-        .containsAll(Checks.replaced().values())
+        .containsAll(Checks.replaced().values().stream().map(Replacement::configuration).toList())
         .doesNotContainAnyElementsOf(Checks.replaced().keySet());
+  }
+
+  @Test
+  void theGoldenScriptOfARemovedModelExists() {
+    assertThat(Checks.replaced().values().stream().flatMap(it -> it.script().stream()))
+        .isNotEmpty()
+        .allSatisfy(script -> assertThat(SCRIPTS.resolve(script)).exists());
   }
 
   @Test
@@ -229,11 +232,12 @@ class ChecksTest {
     assertThat(names(Extent.DEFAULT, "Incident"))
         .contains("Incident_empty", "Incident_compare")
         .doesNotContain("Incident_compare_long");
-    assertThat(names(Extent.THOROUGH, "Velocity"))
-        .contains("Velocity", "Velocity_bug_undo_passes")
-        .doesNotContain("Velocity_long", "VelocityInduction");
-    assertThat(names(Extent.ALL, "Velocity")).contains("Velocity", "Velocity_long");
-    assertThat(names(Extent.THOROUGH, "Velocity_long")).containsExactly("Velocity_long");
+    assertThat(names(Extent.THOROUGH, "Claims"))
+        .contains("Claims")
+        .anyMatch(name -> name.startsWith("Claims_bug_"))
+        .doesNotContain("Claims_live_long", "ClaimsInduction");
+    assertThat(names(Extent.ALL, "Claims")).contains("Claims", "Claims_live_long");
+    assertThat(names(Extent.THOROUGH, "Claims_live_long")).containsExactly("Claims_live_long");
   }
 
   /// The module that defines `name`: `root`, or a module that it extends.

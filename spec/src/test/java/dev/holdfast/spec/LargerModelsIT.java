@@ -26,7 +26,7 @@ class LargerModelsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"PlanEnactCleanUp_fleet_five_long, fence", "Velocity_long, window adds up"})
+  @CsvSource({"PlanEnactCleanUp_fleet_five_long, fence", "Planning_long, draw first"})
   void theSampleFindsAMissingRule(String configuration, String rule) throws Exception {
     assertThat(SampledCheck.without(rule, configuration)).isInstanceOf(Finding.Broke.class);
   }

@@ -36,7 +36,7 @@ final class RulesInReach {
           Rule.TOO_MANY_PLANNERS,
           Rule.TOO_MANY_CHECKS,
           Rule.NO_BACKEND_REPORT,
-          // Reports of planners are in Planners.tla.
+          // Reports of planners are in the golden scripts planners.txt and limits.txt.
           Rule.TOO_MANY_PLANNER_REPORTS,
           Rule.NO_SUCH_PLANNER,
           // Drains are in Drains.tla, which ModuleComparisonIT compares.

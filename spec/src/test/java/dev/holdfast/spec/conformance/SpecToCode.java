@@ -64,7 +64,8 @@ final class SpecToCode {
               code(List.of(carriedOut.get(command))),
               code(checks.stream().map(SpecToCode::broken).toList()),
               code(all(rules, SpecToCodeMap.Rule::asserted)),
-              code(all(rules, SpecToCodeMap.Rule::tests)),
+              code(
+                  rules.isEmpty() ? map.scriptsOf(command) : all(rules, SpecToCodeMap.Rule::tests)),
               code(checks.stream().map(Check::configuration).toList())));
     }
     page.append("\n## The rules\n\n");

@@ -17,11 +17,13 @@ import java.util.Map;
 /// @param forms of commands, beside their own names
 /// @param time steps of the specification that are not commands
 /// @param modules commands that are not in `Store.tla`, by their module
+/// @param scripts commands that are in no module, by the golden script that tests them
 /// @param rules by the switch in `Rules.tla`
 record SpecToCodeMap(
     Map<String, List<String>> forms,
     List<String> time,
     Map<String, List<String>> modules,
+    Map<String, List<String>> scripts,
     Map<String, Rule> rules) {
 
   /// @param commands that the rule protects, or that apply it
@@ -35,6 +37,7 @@ record SpecToCodeMap(
     Map<String, List<String>> forms = new LinkedHashMap<>();
     List<String> time = new ArrayList<>();
     Map<String, List<String>> modules = new LinkedHashMap<>();
+    Map<String, List<String>> scripts = new LinkedHashMap<>();
     Map<String, Rule> rules = new LinkedHashMap<>();
     for (String line : lines()) {
       String kind = line.split("[ :]", 2)[0];
@@ -43,11 +46,12 @@ record SpecToCodeMap(
         case "command" -> forms.put(before(rest, ":"), words(after(rest, ":")));
         case "time" -> time.addAll(words(after(rest, ":")));
         case "module" -> modules.put(before(rest, ":"), words(after(rest, ":")));
+        case "script" -> scripts.put(before(rest, ":"), words(after(rest, ":")));
         case "rule" -> rules.put(before(rest, " of "), rule(after(rest, " of ")));
         default -> throw new IllegalArgumentException("not a line of the map: " + line);
       }
     }
-    return new SpecToCodeMap(forms, time, modules, rules);
+    return new SpecToCodeMap(forms, time, modules, scripts, rules);
   }
 
   private static Rule rule(String text) {
@@ -76,6 +80,11 @@ record SpecToCodeMap(
     } catch (IOException e) {
       throw new UncheckedIOException("reading spec-to-code.txt", e);
     }
+  }
+
+  /// The golden scripts that stand in for a module at `command`.
+  List<String> scriptsOf(String command) {
+    return scripts.keySet().stream().filter(it -> scripts.get(it).contains(command)).toList();
   }
 
   /// The rules that `command` applies or that protect it.

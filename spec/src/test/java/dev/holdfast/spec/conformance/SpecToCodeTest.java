@@ -44,7 +44,6 @@ class SpecToCodeTest {
             "Backends",
             "Drains",
             "Head",
-            "Planners",
             "Retirement",
             "RollOut",
             "SigningSteps",
@@ -58,6 +57,8 @@ class SpecToCodeTest {
           .allSatisfy(action -> assertThat(spec).containsPattern("(?m)^" + action));
       actions.removeAll(map.modules().get(module));
     }
+    assertThat(map.scripts()).containsOnlyKeys("planners.txt");
+    map.scripts().values().forEach(actions::removeAll);
     map.forms().values().forEach(actions::addAll);
     actions.addAll(map.time());
     assertThat(actions).containsExactlyInAnyOrderElementsOf(GraphEqualityIT.actions());
@@ -90,7 +91,7 @@ class SpecToCodeTest {
                 .isNotEmpty()
                 .allMatch(check -> check.expected() instanceof Expectation.Breaks));
     assertThat(SpecToCode.commands())
-        .filteredOn(command -> map.rulesOf(command).isEmpty())
+        .filteredOn(command -> map.rulesOf(command).isEmpty() && map.scriptsOf(command).isEmpty())
         .as("commands without a rule")
         .isEmpty();
   }
@@ -98,6 +99,9 @@ class SpecToCodeTest {
   @Test
   void everythingNamedInTheMapExists() throws IOException {
     List<String> mutations = Mutations.ofAllModules().stream().map(Mutation::name).toList();
+    for (String script : map.scripts().keySet()) {
+      find(script, TESTS);
+    }
     for (SpecToCodeMap.Rule rule : map.rules().values()) {
       assertThat(SpecToCode.commands()).containsAll(rule.commands());
       assertThat(mutations).containsAll(rule.mutations());

@@ -15,7 +15,7 @@ class CheckCommandTest {
 
   @Test
   void aNameOfBothAModuleAndAConfigurationChecksOnlyTheConfiguration() {
-    Cli run = Cli.run("check", "Leases");
+    Cli run = Cli.run("check", "Returns");
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.err()).isEmpty();
@@ -23,22 +23,22 @@ class CheckCommandTest {
         .isEqualTo(
             """
             configuration  result     states    time  what it shows
-            Leases         holds          42  The override for DHCP leases removes leases, and no other names.
+            Returns        holds         151  Only a newer version can take an edit back past guards and stages.
 
             This is the expected result.
-            This run left out 3 of the 4 configurations of the module Leases.
-              'holdfast check --all Leases' checks all 4.
-              'holdfast check --list Leases' says what each one shows.
+            This run left out 2 of the 3 configurations of the module Returns.
+              'holdfast check --all Returns' checks all 3.
+              'holdfast check --list Returns' says what each one shows.
             """);
   }
 
   @Test
   void allChecksAWholeModuleAndPrintsItsResultsInOrder() {
-    Cli run = Cli.run("check", "--all", "Planners");
+    Cli run = Cli.run("check", "--all", "ManualRepeats");
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.out())
-        .containsPattern("\nPlanners +holds .*\nPlanners_bug_silent_reports_stay +breaks ")
+        .containsPattern("\nManualRepeats +holds .*\nManualRepeats_bug_\\w+ +breaks ")
         .endsWith("All 2 configurations gave the expected result.\n");
   }
 
@@ -83,24 +83,33 @@ class CheckCommandTest {
     Cli run = Cli.run("check", "--list", "Guards_long");
 
     assertThat(run.exitCode()).isZero();
-    assertThat(run.out()).contains("\nGuards_two_endpoints ").hasLineCount(2);
-    assertThat(run.err()).contains("Guards_long was replaced by Guards_two_endpoints");
+    assertThat(run.out()).contains("\nAnyCaller_freeze ").hasLineCount(2);
+    assertThat(run.err()).contains("Guards_long was replaced by AnyCaller_freeze");
+  }
+
+  @Test
+  void aReleasedNameWhoseRuleNoModelHasNamesItsGoldenScript() {
+    Cli run = Cli.run("check", "--list", "ZoneCut_bug_own_sides");
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out()).contains("\nAnyCaller_bug_zone_floor ");
+    assertThat(run.err()).contains("zone-cuts.txt").doesNotContain("the same promises");
   }
 
   @Test
   @Tag("thorough")
   void theReleasedPathOfARowWorksWithTraceAndSet() {
-    String path = "spec/tla/store/models/Leases_bug_leases_only.cfg";
+    String path = "spec/tla/sources/models/Returns_bug_undone_is_no_return.cfg";
     Cli trace = Cli.run("check", "--trace", path);
     Cli repaired = Cli.run("check", path, "--set", "Without={}");
 
-    assertThat(trace.out()).as("%s", trace).contains("Leases_bug_leases_only: ", "Broken: ");
-    assertThat(repaired.out()).as("%s", repaired).startsWith("Leases_bug_leases_only holds");
+    assertThat(trace.out()).as("%s", trace).contains("Returns_bug_undone_is_no_return: ", "Broken: ");
+    assertThat(repaired.out()).as("%s", repaired).startsWith("Returns_bug_undone_is_no_return holds");
   }
 
   @Test
   void refusesAMissingFileOfTheUserThatIsNamedLikeARow(@TempDir Path folder) {
-    String file = folder.resolve("Leases_bug_leases_only.cfg").toString();
+    String file = folder.resolve("Returns_bug_undone_is_no_return.cfg").toString();
     Cli run = Cli.run("check", file);
 
     assertThat(run.exitCode()).isNotZero();
@@ -110,12 +119,12 @@ class CheckCommandTest {
   @Test
   void refusesArgumentsThatExcludeEachOther() {
     Cli options = Cli.run("check", "--all", "--list");
-    Cli names = Cli.run("check", "Leases", "--trace", "Incident");
+    Cli names = Cli.run("check", "Returns", "--trace", "Incident");
 
     assertThat(options.exitCode()).isEqualTo(2);
     assertThat(options.err()).contains("--list and --all cannot be combined");
     assertThat(names.exitCode()).isEqualTo(2);
-    assertThat(names.err()).contains("--trace cannot be combined with the name Leases");
+    assertThat(names.err()).contains("--trace cannot be combined with the name Returns");
   }
 
   @Test

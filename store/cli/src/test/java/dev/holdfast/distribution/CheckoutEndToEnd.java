@@ -31,7 +31,7 @@ class CheckoutEndToEnd {
     Path cache = Files.createDirectories(distribution.resolve("cache"));
     Path jar = distribution.resolve("lib").resolve(jars(distribution, "lib").getFirst());
     Object written = Files.getAttribute(jar, "unix:ctime");
-    assertThat(run(0, "check", "Leases").err()).contains("built holdfast");
+    assertThat(run(0, "check", "Returns").err()).contains("built holdfast");
     assertThat(jars(distribution, "lib/verification"))
         .isEqualTo(jars(Distribution.FOLDER, "lib/verification"));
     assertThat(run(0, "--help").out()).contains("incident");

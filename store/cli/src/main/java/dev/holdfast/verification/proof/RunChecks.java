@@ -184,12 +184,23 @@ public final class RunChecks implements Callable<Integer> {
 
   /// The configuration that has replaced the one with this name, or else the name itself.
   private String current(String given) {
-    String current = Checks.replaced().getOrDefault(given, given);
-    if (!current.equals(given)) {
-      PrintWriter err = spec.commandLine().getErr();
-      err.printf("%s was replaced by %s, which checks the same promises.%n", given, current);
-      err.flush();
+    Checks.Replacement replacement = Checks.replaced().get(given);
+    if (replacement == null) {
+      return given;
     }
+    String current = replacement.configuration();
+    PrintWriter err = spec.commandLine().getErr();
+    replacement
+        .script()
+        .ifPresentOrElse(
+            script ->
+                err.printf(
+                    "%s was removed, because the golden script %s tests the same in the code. Using the closest configuration, %s.%n",
+                    given, script, current),
+            () ->
+                err.printf(
+                    "%s was replaced by %s, which checks the same promises.%n", given, current));
+    err.flush();
     return current;
   }
 

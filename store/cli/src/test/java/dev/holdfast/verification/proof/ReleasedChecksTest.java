@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,6 +37,22 @@ class ReleasedChecksTest {
           .forEach(file -> FILES.add(Path.of(file)));
     }
     assertThat(FILES).hasSizeGreaterThan(800);
+  }
+
+  /// Most configurations of a release are rows of its tables, and have no file.
+  @Test
+  void everyRowOfAReleaseStillExistsOrIsReplaced() throws Exception {
+    List<String> command =
+        new ArrayList<>(List.of("git", "grep", "-hoE", "^(fast|large|long) +[A-Za-z0-9_]+"));
+    command.addAll(Files.readAllLines(TREE.resolve(".ci/releases")));
+    command.addAll(List.of("--", "spec/*checks.txt"));
+    List<String> rows =
+        Program.of(command).in(TREE).output().lines().map(row -> row.split(" +")[1]).toList();
+    Set<String> known = new TreeSet<>(Checks.replaced().keySet());
+    Checks.all().forEach(check -> known.add(check.configuration()));
+
+    assertThat(rows).hasSizeGreaterThan(700);
+    assertThat(rows).filteredOn(row -> !known.contains(row)).isEmpty();
   }
 
   @Test
@@ -72,7 +89,8 @@ class ReleasedChecksTest {
             .map(CheckArgument::withoutEnding)
             .toList();
     for (String name : names) {
-      String current = Checks.replaced().getOrDefault(name, name);
+      Checks.Replacement replacement = Checks.replaced().get(name);
+      String current = replacement == null ? name : replacement.configuration();
 
       assertThat(Model.builtIn(current)).as(name).isPresent();
       if (name.matches(".*_(bug|reach|weak)_.*")) {

@@ -8,7 +8,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.NameState;
 import java.util.Optional;
 
-/// The rules for record sets with variants; `Variants.tla` specifies them.
+/// The rules for record sets with variants.
 final class VariantRules {
   private VariantRules() {}
 
