@@ -19,7 +19,8 @@ CONSTANTS
     Names,
     FirstRoom,       \* the changes that fit into stage 1
     MaxDisturbances,
-    MaxGeneration    \* a bound that no behaviour reaches
+    MaxGeneration    \* a bound that no behaviour reaches.  A disturbance may draw two
+                     \* generations, so it needs one to spare for the random walks
 
 VARIABLES
     lastGeneration,

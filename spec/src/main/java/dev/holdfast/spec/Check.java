@@ -21,4 +21,9 @@ public record Check(Set set, String configuration, Expectation expected) {
     int end = configuration.indexOf('_');
     return end < 0 ? configuration : configuration.substring(0, end);
   }
+
+  /// Whether it starts in all states that satisfy an invariant, and takes one step from each.
+  boolean isInduction() {
+    return module().endsWith("Induction");
+  }
 }

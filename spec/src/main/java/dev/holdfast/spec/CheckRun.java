@@ -15,6 +15,11 @@ public final class CheckRun {
 
   private CheckRun() {}
 
+  /// A way to run TLC in the folder that has the modules and the configuration.
+  private interface Launch {
+    TlcReport in(Path folder) throws IOException, InterruptedException;
+  }
+
   /// The output of a run, and the result read from it.
   public record Outcome(Finding found, TlcReport report, Duration elapsed) {}
 
@@ -46,6 +51,21 @@ public final class CheckRun {
   private static Outcome of(
       Check check, Model model, int workers, TlcPool pool, LongConsumer states)
       throws InterruptedException {
+    return of(
+        check,
+        model,
+        folder -> search(check, model.configuration(), folder, workers, pool, states));
+  }
+
+  /// Takes random walks through `model` until one breaks a property, or the time is over. The walks
+  /// depend only on the seed.
+  static Outcome walks(Model model, Duration time, long seed, TlcPool pool)
+      throws InterruptedException {
+    List<String> arguments = TlcWalks.arguments(model.check(), time, seed);
+    return of(model.check(), model, folder -> pool.run(folder, arguments, _ -> {}));
+  }
+
+  private static Outcome of(Check check, Model model, Launch launch) throws InterruptedException {
     long start = System.nanoTime();
     Optional<ModuleFamily> family = model.family();
     if (family.isEmpty()) {
@@ -59,8 +79,10 @@ public final class CheckRun {
     if (problem.isPresent()) {
       return withoutTlc(problem.get(), start);
     }
-    try (ShutdownGuard _ = new ShutdownGuard()) {
-      TlcReport report = run(check, family.get(), model.configuration(), workers, pool, states);
+    try (ShutdownGuard _ = new ShutdownGuard();
+        TlcFolder folder =
+            TlcFolder.make(family.get().sources(), check.configuration(), model.configuration())) {
+      TlcReport report = launch.in(folder.path());
       return new Outcome(Diagnosis.of(report, configuration), report, since(start));
     } catch (IOException e) {
       throw new CheckException("Cannot run TLC for %s: %s".formatted(check.configuration(), e), e);
@@ -102,25 +124,18 @@ public final class CheckRun {
     };
   }
 
-  private static TlcReport run(
-      Check check,
-      ModuleFamily family,
-      String model,
-      int workers,
-      TlcPool pool,
-      LongConsumer states)
+  private static TlcReport search(
+      Check check, String model, Path folder, int workers, TlcPool pool, LongConsumer states)
       throws IOException, InterruptedException {
-    try (TlcFolder folder = TlcFolder.make(family.sources(), check.configuration(), model)) {
-      List<String> arguments = arguments(check, model, folder.path(), workers);
-      boolean isFast = check.set() == Check.Set.FAST;
-      // TLC reads the option for coverage only once in a JVM.
-      if ((isFast || workers == 1) && !needsCoverage(check, model)) {
-        return pool.run(folder.path(), arguments, states);
-      }
-      List<String> options = workers == 1 ? TlcProcess.LONG_WITH_ONE_THREAD : TlcProcess.LONG;
-      try (TlcProcess process = TlcProcess.start(isFast ? TlcProcess.SHORT : options)) {
-        return process.run(folder.path(), arguments, states);
-      }
+    List<String> arguments = arguments(check, model, folder, workers);
+    boolean isFast = check.set() == Check.Set.FAST;
+    // TLC reads the option for coverage only once in a JVM.
+    if ((isFast || workers == 1) && !needsCoverage(check, model)) {
+      return pool.run(folder, arguments, states);
+    }
+    List<String> options = workers == 1 ? TlcProcess.LONG_WITH_ONE_THREAD : TlcProcess.LONG;
+    try (TlcProcess process = TlcProcess.start(isFast ? TlcProcess.SHORT : options)) {
+      return process.run(folder, arguments, states);
     }
   }
 

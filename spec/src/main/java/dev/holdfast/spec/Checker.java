@@ -64,7 +64,7 @@ public final class Checker {
     }
   }
 
-  private static CheckResult result(Future<CheckResult> future) throws InterruptedException {
+  static <T> T result(Future<T> future) throws InterruptedException {
     try {
       return future.get();
     } catch (ExecutionException e) {

@@ -44,7 +44,7 @@ final class Diagnosis {
   }
 
   private static Finding held(TlcReport report) {
-    return report.messages(Message.SUCCESS).findAny().isPresent()
+    return report.messages(Message.SUCCESS).findAny().isPresent() || report.walks().isPresent()
         ? new Finding.Held()
         : unclear(report);
   }

@@ -3,7 +3,7 @@ package dev.holdfast.spec;
 /// The result of a TLC run.
 public sealed interface Finding {
 
-  /// Every state was visited, and all properties hold.
+  /// All properties hold in every state, or in every random walk that the run has taken.
   record Held() implements Finding {
     @Override
     public String toString() {

@@ -3,11 +3,15 @@ package dev.holdfast.spec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// What TLC checks in one run: a configuration, and the modules that replace those of the jar.
 ///
@@ -16,6 +20,12 @@ import java.util.TreeSet;
 public record Model(String name, String configuration, Map<String, String> modules) {
 
   private static final String ENDING = ".cfg";
+
+  /// The names of the constants that only keep a model finite.
+  private static final Pattern BOUND =
+      Pattern.compile("Max[A-Z]\\w*|Commits|Entries|Keys|Publications|Terms");
+
+  private static final Pattern POSITIVE = Pattern.compile("=\\s*([1-9]\\d{0,8})");
 
   public static Optional<Model> builtIn(String name) {
     return Resources.model(name).map(text -> new Model(name, text, Map.of()));
@@ -60,6 +70,29 @@ public record Model(String name, String configuration, Map<String, String> modul
   /// @throws CheckException if the configuration lacks the constant, or if `value` is not one value
   public Model with(String constant, String value) {
     return new Model(name, Configuration.with(configuration, constant, value), modules);
+  }
+
+  /// The numbers that keep the model finite. A constant with the value 0 is not among them, because
+  /// it switches a part of the module off, and the properties may rely on that.
+  public SequencedMap<String, Integer> bounds() {
+    SequencedMap<String, Integer> bounds = new LinkedHashMap<>();
+    Configuration.settings(configuration)
+        .forEach((constant, value) -> {
+          Matcher number = POSITIVE.matcher(value);
+          if (BOUND.matcher(constant).matches() && number.matches()) {
+            bounds.put(constant, Integer.valueOf(number.group(1)));
+          }
+        });
+    return bounds;
+  }
+
+  /// This model with each of its [#bounds] one higher.
+  public Model withHigherBounds() {
+    Model higher = this;
+    for (Map.Entry<String, Integer> bound : bounds().entrySet()) {
+      higher = higher.with(bound.getKey(), Integer.toString(bound.getValue() + 1));
+    }
+    return higher;
   }
 
   /// The check that all properties hold. Its size is unknown, so it runs as a long one.

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/// The main class of TLC's own JVM. Each line of its input is one run: a folder and TLC's
-/// arguments, separated by tabs.
+/// The main class of TLC's own JVM. Each line of its input is one run: a folder and TLC's arguments
+/// or those of [TlcWalks], separated by tabs.
 final class TlcHost {
 
   static final String SEPARATOR = "\t";
@@ -43,7 +43,10 @@ final class TlcHost {
   /// Each run gets a new thread, because TLC keeps its random numbers in a thread-local variable.
   private static int run(String folder, String... arguments)
       throws InterruptedException, ExecutionException {
-    FutureTask<Integer> run = new FutureTask<>(() -> Tlc.run(folder, arguments));
+    boolean walks = arguments[0].equals(TlcWalks.MARK);
+    FutureTask<Integer> run =
+        new FutureTask<>(
+            () -> walks ? TlcWalks.run(folder, arguments) : Tlc.run(folder, arguments));
     Thread.ofPlatform().name("TLC").start(run);
     return run.get();
   }

@@ -3,6 +3,7 @@ package dev.holdfast.spec;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ public record TlcReport(int exitCode, List<Message> messages, List<String> loose
   private static final Pattern DISTINCT = Pattern.compile("(\\d+) distinct states found");
   private static final Pattern DEPTH = Pattern.compile("graph search is (\\d+)");
   private static final Pattern TAKEN = Pattern.compile(Tlc.TAKEN + "(\\w+) (\\d+)");
+  private static final Pattern WALKS = Pattern.compile(TlcWalks.TAKEN + "(\\d+)");
 
   /// From TLC's own coverage.
   private static final Pattern ACTION = Pattern.compile("<(\\w+) line .*>: \\d+:(\\d+)");
@@ -35,6 +37,14 @@ public record TlcReport(int exitCode, List<Message> messages, List<String> loose
   /// The number of states on the longest path from the start.
   public OptionalInt depth() {
     return figures(Message.DEPTH, DEPTH).mapToInt(match -> Integer.parseInt(match.group(1))).max();
+  }
+
+  /// The number of random walks; empty if the run was a search.
+  public OptionalLong walks() {
+    return loose.stream()
+        .flatMap(line -> WALKS.matcher(line).results())
+        .mapToLong(match -> Long.parseLong(match.group(1)))
+        .max();
   }
 
   /// How often each action was taken.

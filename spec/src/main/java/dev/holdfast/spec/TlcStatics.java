@@ -68,6 +68,7 @@ final class TlcStatics {
     field(BufferedRandomAccessFile.class, "numAvailBuffs").set(null, 0);
 
     TLCGlobals.mainChecker = null;
+    TLCGlobals.simulator = null;
     OutputCollector.setTrace(new ArrayList<>());
     ((List<?>) field(OutputCollector.class, "allMessages").get(null)).clear();
     removeBeans();

@@ -177,6 +177,19 @@ class ChecksTest {
   }
 
   @Test
+  void randomWalksRaiseTheBoundsOfTheModelsThatMustHold() {
+    Map<String, Model> models =
+        Exploration.models(Checks.all()).stream().collect(Collectors.toMap(Model::name, it -> it));
+
+    assertThat(models)
+        .hasSizeGreaterThan(100)
+        .doesNotContainKeys("Incident_empty", "CoreInduction", "Returns");
+    assertThat(models.get("Consensus").bounds()).isEqualTo(Map.of("Terms", 4, "Entries", 3));
+    assertThat(models.get("CoreRefinement").configuration())
+        .contains("MaxGeneration = 3", "MaxOverrides = 0", "HistoryLength = 1");
+  }
+
+  @Test
   void checksAreFoundByModuleAndByConfiguration() {
     assertThat(Checks.matching("Incident"))
         .hasSizeGreaterThan(5)

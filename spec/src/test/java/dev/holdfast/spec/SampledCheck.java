@@ -45,7 +45,7 @@ final class SampledCheck {
 
   /// An induction first lists all its initial states, which a sample does not shorten.
   private static boolean canBeSampled(Check check) {
-    return check.expected() instanceof Expectation.Holds && !check.module().endsWith("Induction");
+    return check.expected() instanceof Expectation.Holds && !check.isInduction();
   }
 
   private static DynamicTest holds(Check check) {

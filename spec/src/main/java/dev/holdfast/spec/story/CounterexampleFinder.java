@@ -5,7 +5,9 @@ import dev.holdfast.spec.Check;
 import dev.holdfast.spec.CheckResult;
 import dev.holdfast.spec.CheckRun;
 import dev.holdfast.spec.Expectation;
+import dev.holdfast.spec.Exploration;
 import dev.holdfast.spec.Finding;
+import dev.holdfast.spec.Message;
 import dev.holdfast.spec.Sources;
 import dev.holdfast.spec.TlcPool;
 import dev.holdfast.spec.TlcReport;
@@ -59,18 +61,39 @@ public final class CounterexampleFinder {
                 : Optional.empty());
   }
 
+  /// What the walks through a model have found. If TLC has failed in a walk, the text has the steps
+  /// up to that failure.
+  public static String describe(Exploration.Result result) {
+    Check check = result.model().check();
+    TlcReport report = result.outcome().report();
+    return switch (result.outcome().found()) {
+      case Finding.Held() -> "";
+      case Finding.Broke(Breach breach) ->
+          describe(check, "These steps break a property.", breach, report).text();
+      case Finding.Failed(String problem) ->
+          report.messages(Message.TRACE_STATE).findAny().isEmpty()
+              ? problem + "\n"
+              : describe(check, "These steps lead to a failure.", report, problem).text();
+    };
+  }
+
   /// The counterexample of a finished run.
   ///
   /// @param about what the configuration shows
   public static CounterexampleText.Found describe(
       Check check, String about, Breach breach, TlcReport report) {
+    return describe(check, about, report, verdict(check, breach));
+  }
+
+  private static CounterexampleText.Found describe(
+      Check check, String about, TlcReport report, String verdict) {
     Trace trace = TraceReader.read(report);
     return new CounterexampleText.Found(
         check.configuration(),
         check.module(),
         about,
         trace.steps(),
-        forEver(trace.ending()) + verdict(check, breach));
+        forEver(trace.ending()) + verdict);
   }
 
   /// Steps are counted from 1, and state 1 is the one before the first step.

@@ -103,8 +103,12 @@ class CheckCommandTest {
     Cli trace = Cli.run("check", "--trace", path);
     Cli repaired = Cli.run("check", path, "--set", "Without={}");
 
-    assertThat(trace.out()).as("%s", trace).contains("Returns_bug_undone_is_no_return: ", "Broken: ");
-    assertThat(repaired.out()).as("%s", repaired).startsWith("Returns_bug_undone_is_no_return holds");
+    assertThat(trace.out())
+        .as("%s", trace)
+        .contains("Returns_bug_undone_is_no_return: ", "Broken: ");
+    assertThat(repaired.out())
+        .as("%s", repaired)
+        .startsWith("Returns_bug_undone_is_no_return holds");
   }
 
   @Test
@@ -133,6 +137,52 @@ class CheckCommandTest {
 
     assertThat(run.exitCode()).as("%s", run).isZero();
     assertThat(run.out()).contains("Core holds", "never takes these actions", "Propose");
+  }
+
+  @Test
+  @Tag("thorough")
+  void randomWalksFindAFlawOneBoundHigherAndPrintHowToRepeatIt(@TempDir Path folder)
+      throws IOException {
+    Files.writeString(
+        folder.resolve("Dice.tla"),
+        """
+        ---- MODULE Dice ----
+        EXTENDS Naturals
+        CONSTANT MaxThrows
+        VARIABLES throws, sum
+        Init == throws = 0 /\\ sum = 0
+        Throw(n) == throws < MaxThrows /\\ throws' = throws + 1 /\\ sum' = sum + n
+        Next == \\E n \\in 1..6 : Throw(n)
+        StaysSmall == sum <= 24
+        ====
+        """);
+    Path model =
+        Files.writeString(
+            folder.resolve("Dice.cfg"),
+            "INIT Init NEXT Next CONSTANT MaxThrows = 4 INVARIANT StaysSmall CHECK_DEADLOCK FALSE");
+
+    Cli within = Cli.run("check", model.toString(), "--explore", "1s", "--set", "MaxThrows=4");
+    Cli higher = Cli.run("check", model.toString(), "--explore", "5m");
+
+    assertThat(within.exitCode()).as("%s", within).isZero();
+    assertThat(within.out()).containsPattern("\nDice +passes +[1-9][\\d,]* +MaxThrows=4\n");
+    assertThat(higher.exitCode()).as("%s", higher).isEqualTo(1);
+    assertThat(higher.out()).contains("MaxThrows=5", "  5. Throw", "Broken: StaysSmall");
+    String repeat = higher.out().replaceFirst("(?s).*To repeat this: holdfast ([^\n]*).*", "$1");
+    String finding = higher.out().substring(higher.out().indexOf("Dice: These steps"));
+    assertThat(Cli.run(repeat.split(" ")).out()).endsWith(finding);
+  }
+
+  @Test
+  void refusesWalksThatCannotBeTaken() {
+    Cli seed = Cli.run("check", "--seed", "1");
+    Cli list = Cli.run("check", "--explore", "1m", "--list");
+    Cli flawed = Cli.run("check", "Incident_empty", "--explore", "1m");
+
+    assertThat(List.of(seed, list, flawed)).extracting(Cli::exitCode).containsOnly(2);
+    assertThat(seed.err()).contains("--seed needs --explore");
+    assertThat(list.err()).contains("--list and --explore cannot be combined");
+    assertThat(flawed.err()).contains("Incident_empty has nothing to explore");
   }
 
   @Test

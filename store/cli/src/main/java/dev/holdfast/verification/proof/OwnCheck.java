@@ -29,7 +29,7 @@ final class OwnCheck {
   static ExitCode run(
       String name, Map<String, String> constants, PrintWriter out, Progress progress)
       throws IOException, InterruptedException {
-    Model model = model(name, constants);
+    Model model = with(model(name), constants);
     model
         .usedModules()
         .forEach(module -> out.println("Using " + Path.of(name).resolveSibling(module + ".tla")));
@@ -51,15 +51,18 @@ final class OwnCheck {
     return outcome.found() instanceof Finding.Held ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
-  private static Model model(String name, Map<String, String> constants) throws IOException {
-    Model model =
-        Model.isFile(name)
-            ? read(Path.of(name))
-            : Model.builtIn(name)
-                .orElseThrow(() ->
-                    CommandException.usage(
-                        "There is no configuration %s. 'holdfast check --list' lists them."
-                            .formatted(name)));
+  static Model model(String name) throws IOException {
+    return Model.isFile(name)
+        ? read(Path.of(name))
+        : Model.builtIn(name)
+            .orElseThrow(() ->
+                CommandException.usage(
+                    "There is no configuration %s. 'holdfast check --list' lists them."
+                        .formatted(name)));
+  }
+
+  static Model with(Model original, Map<String, String> constants) {
+    Model model = original;
     try {
       for (Map.Entry<String, String> constant : constants.entrySet()) {
         model = model.with(constant.getKey().strip(), constant.getValue());

@@ -1,6 +1,7 @@
 package dev.holdfast.verification.proof;
 
 import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.spec.Check;
@@ -10,6 +11,7 @@ import dev.holdfast.spec.CheckTable;
 import dev.holdfast.spec.Checker;
 import dev.holdfast.spec.Checks;
 import dev.holdfast.spec.Checks.Extent;
+import dev.holdfast.spec.Exploration;
 import dev.holdfast.spec.Model;
 import dev.holdfast.spec.Resources;
 import dev.holdfast.spec.story.CounterexampleFinder;
@@ -17,11 +19,13 @@ import dev.holdfast.spec.story.CounterexampleText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -51,6 +55,7 @@ import picocli.CommandLine.Spec;
       "  holdfast check --thorough Consensus",
       "  holdfast check --all",
       "  holdfast check Core --set MaxPlan=4",
+      "  holdfast check --explore 10m",
       "  holdfast check --export my-spec",
       "  holdfast check my-spec/Core.cfg",
       "  holdfast check --trace Incident",
@@ -122,6 +127,23 @@ public final class RunChecks implements Callable<Integer> {
           "Write all configurations as .cfg files into this folder, together with their modules. You can change them there, and check them with this command or with TLC itself.")
   private Optional<Path> export = Optional.empty();
 
+  @Option(
+      names = "--explore",
+      converter = Durations.Positive.class,
+      paramLabel = "TIME",
+      description =
+          "Take random walks for this time, such as 90s or 10m, through the configurations that must hold, with each numeric bound one higher."
+              + " NAME selects some of them, and --set gives a constant a value of your own."
+              + " If a walk breaks a property, print its steps and the command that repeats it, continue with the other configurations, and exit with 1.")
+  private Optional<Duration> explore = Optional.empty();
+
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description =
+          "The number from which --explore generates its walks. Default: a random number.")
+  private Optional<Long> seed = Optional.empty();
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     try {
@@ -143,6 +165,15 @@ public final class RunChecks implements Callable<Integer> {
     if (given.size() > 1) {
       throw CommandException.usage(
           "%s cannot be combined. Give only one of them.".formatted(String.join(" and ", given)));
+    }
+    if (explore.isPresent() && !List.of("--thorough", "--all", "--set").containsAll(given)) {
+      throw CommandException.usage(
+          "%s and --explore cannot be combined. Give only one of them."
+              .formatted(given.getFirst()));
+    }
+    if (seed.isPresent() && explore.isEmpty()) {
+      throw CommandException.usage(
+          "--seed needs --explore, as in 'holdfast check --explore 10m --seed 1'.");
     }
     if (name.isEmpty() && !constants.isEmpty()) {
       throw CommandException.usage(
@@ -172,14 +203,39 @@ public final class RunChecks implements Callable<Integer> {
     }
     name = name.map(this::current);
     boolean isOne = !list && !thorough && !all;
-    if (!constants.isEmpty() || (isOne && name.filter(CheckArgument::isUnlisted).isPresent())) {
+    boolean isOwn =
+        !constants.isEmpty() || (isOne && name.filter(CheckArgument::isUnlisted).isPresent());
+    Extent extent = all ? Extent.ALL : thorough ? Extent.THOROUGH : Extent.DEFAULT;
+    if (explore.isPresent()) {
+      return explore(isOwn, isOne && name.isEmpty() ? Extent.ALL : extent);
+    }
+    if (isOwn) {
       return OwnCheck.run(name.orElseThrow(), constants, spec.commandLine().getOut(), progress());
     }
     if (list) {
       print(CheckTable.list(select(Extent.ALL)));
       return ExitCode.DONE;
     }
-    return check(select(all ? Extent.ALL : thorough ? Extent.THOROUGH : Extent.DEFAULT));
+    return check(select(extent));
+  }
+
+  private ExitCode explore(boolean isOwn, Extent extent) throws IOException, InterruptedException {
+    RandomWalks walks =
+        new RandomWalks(
+            explore.orElseThrow(),
+            seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(Long.MAX_VALUE)),
+            spec.commandLine().getOut());
+    if (isOwn) {
+      Model higher = OwnCheck.model(name.orElseThrow()).withHigherBounds();
+      return walks.run(name.orElseThrow(), OwnCheck.with(higher, constants), constants);
+    }
+    List<Model> models = Exploration.models(select(extent));
+    if (models.isEmpty()) {
+      throw CommandException.usage(
+          "%s has nothing to explore. --explore needs a configuration that must hold, is no induction and has a numeric bound, or else a constant from --set."
+              .formatted(name.orElseThrow()));
+    }
+    return walks.run(models);
   }
 
   /// The configuration that has replaced the one with this name, or else the name itself.
