@@ -50,6 +50,12 @@
       <artifactId>holdfast-testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The tests compare Reconcile.tla with the planner. -->
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-agents</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>

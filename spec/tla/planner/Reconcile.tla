@@ -13,8 +13,8 @@
 (* in this module is that of planners of release 0.3.0, which have no      *)
 (* source: the files that were read last win. `Latest`, `IsNewer`, the     *)
 (* state file and all models with two planners describe only those         *)
-(* planners, and do not protect against an old clone. The rules for hand   *)
-(* edits, refusals and waiting plans hold for all planners.                *)
+(* planners, and do not protect against an old clone. Those models set     *)
+(* `HasSource` to FALSE. The other rules hold for all planners.            *)
 (*                                                                         *)
 (* Generations have no bound.  The model is finite because disturbances    *)
 (* are counted, and because planners come to rest, which is checked.       *)
@@ -30,6 +30,9 @@ CONSTANTS
 ASSUME Disturbances \subseteq
     { "edit", "remove", "put", "roll back", "abandon", "freeze",
       "alarm", "restart", "restart with state" }
+
+\* Whether the planners are those of the current release.
+HasSource == TRUE
 
 VARIABLES
     files,        \* name -> its entry in the files, as their author has them
@@ -90,13 +93,21 @@ Outlasts(wish, ends, n) ==
     /\ HandEditsStay /\ IsMarked(n) /\ ~ends
     /\ HandEditsEnd => wish = live[n].planned
 
+(* The edited types that stay once the plan is live.  With a source, a new *)
+(* wish ends the hand edit only at the types that it changes.              *)
+Staying(wish, ends, n) ==
+    IF Outlasts(wish, ends, n) THEN live[n].types
+    ELSE IF HasSource /\ HandEditsStay /\ ~ends
+    THEN {type \in live[n].types : wish[type] = live[n].planned[type]}
+    ELSE {}
+
 Completes(plan, n) == Outlasts(plan.contents[n], n \in plan.ends, n)
 NewWishWaits(n)    == Waits(n) /\ ~Completes(Newest(n), n)
 
 (* The store merges the hand edit with the plan in the step that writes.   *)
 AfterPlan(g, n) ==
     LET wish     == plans[g].contents[n]
-        types    == IF Completes(plans[g], n) THEN live[n].types ELSE {}
+        types    == Staying(wish, n \in plans[g].ends, n)
         contents == Overlay(wish, types, live[n].contents)
     IN  [generation |-> g, contents |-> contents, origin |-> plans[g].origin,
          planned |-> wish, types |-> IF contents = wish THEN {} ELSE types]
@@ -106,7 +117,8 @@ AfterHandEdit(n, types, contents) ==
     LET overtakes == OvertakenPlanCounts /\ Waits(n)
         planned   == IF overtakes THEN Newest(n).contents[n] ELSE live[n].planned
         origin    == IF overtakes THEN Newest(n).origin ELSE live[n].origin
-        earlier   == IF overtakes /\ NewWishWaits(n) /\ MarkStartsAgain THEN {} ELSE live[n].types
+        earlier   == IF overtakes /\ MarkStartsAgain
+                     THEN Staying(planned, n \in Newest(n).ends, n) ELSE live[n].types
         touched   == IF ~TypesApart THEN Types
                      ELSE IF TypesAddUp THEN earlier \cup types ELSE types
     IN  [generation |-> generation + 1, contents |-> contents, planned |-> planned,
@@ -124,7 +136,7 @@ HasReturned(p, n)   == ReturnEndsMark /\ IsMarked(n) /\ live[n].generation < pla
 KeepsHandEdit(p, n) == Outlasts(Wanted(p, n), HasReturned(p, n), n)
 
 Target(p, n) ==
-    Overlay(Wanted(p, n), IF KeepsHandEdit(p, n) THEN live[n].types ELSE {}, live[n].contents)
+    Overlay(Wanted(p, n), Staying(Wanted(p, n), HasReturned(p, n), n), live[n].contents)
 
 (* The wish has become what a person wrote.  If the mark stayed, a later   *)
 (* return of the wish to `planned` would be taken for no change.           *)
@@ -148,10 +160,14 @@ HasNewerFiles(p, n) ==
 
 ToPropose(p) == {n \in Named(Version(p)) : Differs(p, n) /\ ~HasNewerFiles(p, n)}
 
+(* Whether a plan waits that would change the name.  A planner with a      *)
+(* source leaves any other plan alone.                                     *)
+ChangeWaits(n) == Waits(n) /\ (HasSource => Newest(n).contents[n] # live[n].contents)
+
 (* A plan from after the planner took in its files is of a planner that    *)
 (* still wants the name, and would only be proposed again.                 *)
 ToWithdraw(p) ==
-    {g \in {Max(Waiting(n)) : n \in {n \in Names \ Named(Version(p)) : Waits(n)}} :
+    {g \in {Max(Waiting(n)) : n \in {n \in Names \ Named(Version(p)) : ChangeWaits(n)}} :
         /\ PlansWithdrawn
         /\ plans[g].planner = p \/ plans[g].origin.version \in planners[p].had
         /\ OnlyOlderWithdrawn => g < Since(p)}
@@ -197,7 +213,8 @@ Noted ==
     IF ~AllAtRest THEN edits
     ELSE [n \in Names |->
         LET e == edits[n]
-            gone == IF Wanted(Latest, n) = e.wish THEN {} ELSE e.may \ e.recent
+            changed == {type \in Types : Wanted(Latest, n)[type] # e.wish[type]}
+            gone == (IF HasSource \/ changed = {} THEN changed ELSE Types) \ e.recent
         IN  IF n \notin Named(Version(Latest)) \/ Waits(n) THEN e
              ELSE [e EXCEPT !.wish = Wanted(Latest, n), !.may = @ \ gone, !.recent = {}]]
 
@@ -337,10 +354,10 @@ Put(n, type, value) ==
 (* An operator rolls a name back.                                          *)
 RollBack(n) == Disturb("roll back") /\ ByHand(n, Types, First)
 
-(* An operator abandons a waiting plan.                                    *)
-Abandon ==
+(* An operator abandons the newest waiting plan, or an older one.          *)
+Abandon(isNewest) ==
     /\ Disturb("abandon")
-    /\ \E g \in DOMAIN plans : Delete(g)
+    /\ \E g \in DOMAIN plans : (g = Max(DOMAIN plans)) = isNewest /\ Delete(g)
     /\ UNCHANGED <<files, frozen, alarm>>
 
 (* An operator freezes a name.                                             *)
@@ -377,9 +394,9 @@ Resume(p) ==
 
 (* A planner restarts.  Without a state file, it keeps only its name.  Its *)
 (* folder may still have old files.                                        *)
-Restart(p) ==
-    /\ \/ Resume(p)
-       \/ Disturb("restart") /\ \E version \in {Version(p), files} : TakeIn(p, version, {}, NoneEntered)
+Restart(p, isCurrent) ==
+    /\ \/ ~isCurrent /\ Resume(p)
+       \/ Disturb("restart") /\ TakeIn(p, IF isCurrent THEN files ELSE Version(p), {}, NoneEntered)
     /\ UNCHANGED <<files, frozen, alarm>>
 
 -----------------------------------------------------------------------------
@@ -407,12 +424,12 @@ Next ==
     \/ \E n \in Names, entry \in {Absent, 1, 2} : EditFiles(n, entry)
     \/ \E n \in Names, type \in Types, value \in {1, 2} : Put(n, type, value)
     \/ \E n \in Names : RollBack(n)
-    \/ Abandon
+    \/ \E isNewest \in BOOLEAN : Abandon(isNewest)
     \/ \E n \in Names : Freeze(n)
     \/ \E n \in Names : Unfreeze(n)
     \/ RaiseAlarm
     \/ EndAlarm
-    \/ \E p \in Planners : Restart(p)
+    \/ \E p \in Planners, isCurrent \in BOOLEAN : Restart(p, isCurrent)
 
 Spec == Init /\ [][Next]_vars
 
@@ -459,8 +476,7 @@ HandEditsAreKept ==
 NothingUnwantedWaits ==
     AllAtRest /\ (\A p \in Planners : Version(p) = files) =>
         \A n \in {n \in Names : Waits(n)} :
-            /\ n \in Named(files)
-            /\ Newest(n).contents[n] = Wish(files, n)
+            IF n \in Named(files) THEN Newest(n).contents[n] = Wish(files, n) ELSE ~ChangeWaits(n)
 
 (* A planner must not leave a name to a planner with the same files,       *)
 (* because that planner may have stopped.                                  *)
@@ -517,4 +533,27 @@ NoneIsLate ==
         /\ IsAtRest(p) /\ ~Waits(n)
         /\ n \in DOMAIN planners[q].contents /\ planners[q].open > live[n].generation
         /\ planners[q].contents[n] # live[n].contents
+
+-----------------------------------------------------------------------------
+(* The comparison with the code, for one planner: the store, and the       *)
+(* decisions of the class Reconciler.                                      *)
+
+Decision(p, n) ==
+    IF n \in ToPropose(p) THEN "propose"
+    ELSE IF n \notin Named(Version(p)) /\ Waits(n) /\ Max(Waiting(n)) \in ToWithdraw(p) THEN "withdraw"
+    ELSE IF Waits(n) THEN "await"
+    ELSE IF n \in Named(Version(p)) THEN Drift(p, n)
+    ELSE "none"
+
+Compared ==
+    [n \in Names |->
+        [contents |-> live[n].contents,
+         types    |-> live[n].types,
+         planned  |-> live[n].planned,
+         waiting  |-> {[contents |-> plans[g].contents[n], ends |-> n \in plans[g].ends,
+                        isNewest |-> g = Max(Waiting(n))] : g \in Waiting(n)},
+         decision |-> Decision(Latest, n)]]
+
+SendsEnactNewest(n)      == Waits(n)
+SendsPut(n, type, value) == "put" \in Disturbances /\ n \in frozen
 =============================================================================

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.testing.TestSize;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -77,6 +78,15 @@ class ModuleComparisonIT {
   @CsvSource({"Routine", "Routine_challenge", "Routine_families"})
   void specAndMachineAgreeOnWhatBudgetsCount(String configuration) {
     ModuleComparisonTest.compare(configuration, ModuleComparison.ALL_STATES, "Write");
+  }
+
+  @Test
+  void specAndPlannerAgreeOnEveryDecision() {
+    ModuleComparison.Result result =
+        ModuleComparisonTest.compare(
+            "Reconcile_commands", ModuleComparison.ALL_STATES, "EnactNewest Put");
+
+    assertThat(result.taken()).contains("Withdraw", "EnactOlder", "Abandon", "Restart");
   }
 
   /// The store refuses no report, so these models have only actions that are taken. The three with

@@ -2,6 +2,8 @@ package dev.holdfast.spec.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.agents.planner.Planner;
+import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.spec.conformance.machine.Counterparts;
 import dev.holdfast.spec.conformance.machine.JavaMachine;
@@ -12,7 +14,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /// The state machine, compiled from a changed source, and loaded in a class loader of its own
@@ -22,6 +27,13 @@ final class Mutant implements AutoCloseable {
   private static final String SPEC = "dev.holdfast.spec.";
   private static final String MACHINE = SPEC + "conformance.machine.";
 
+  /// One class of each jar or directory that a mutant needs.
+  private static final List<Class<?>> SOURCES =
+      List.of(Protocol.class, JavaMachine.class, Planner.class, TypeText.class, TreePMap.class);
+
+  private static final String CLASS_PATH =
+      SOURCES.stream().map(Mutant::home).collect(Collectors.joining(File.pathSeparator));
+
   private final SelectiveClassLoader loader;
 
   private Mutant(SelectiveClassLoader loader) {
@@ -30,16 +42,12 @@ final class Mutant implements AutoCloseable {
 
   /// @param folder an empty one, for the changed sources and their classes
   static Mutant of(Mutation mutation, Path folder) throws IOException {
-    Path classes =
-        ChangedClasses.of(
-            mutation.edits(),
-            folder,
-            home(Protocol.class) + File.pathSeparator + home(TreePMap.class));
+    Path classes = ChangedClasses.of(mutation.edits(), folder, CLASS_PATH);
+    URL[] places =
+        Stream.concat(Stream.of(classes.toUri().toURL()), SOURCES.stream().map(Mutant::url))
+            .toArray(URL[]::new);
     return new Mutant(
-        new SelectiveClassLoader(
-            new URL[] {classes.toUri().toURL(), url(Protocol.class), url(JavaMachine.class)},
-            Mutant.class.getClassLoader(),
-            Mutant::isOwn));
+        new SelectiveClassLoader(places, Mutant.class.getClassLoader(), Mutant::isOwn));
   }
 
   /// Whether the class belongs to the state machine; the test's own loader has all others.

@@ -9,6 +9,7 @@ import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,39 +94,11 @@ class MutationIT {
     }
   }
 
+  /// The mutations of one model follow each other, so that TLC parses each model only once.
   @TestFactory
-  Stream<DynamicTest> findsEveryMutationOfTheSmallerModules() {
-    return ModuleMutations.all().stream()
-        .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
-  }
-
-  @TestFactory
-  Stream<DynamicTest> findsEveryMutationOfDefinitionsAndAnswers() {
-    return WantedMutations.all().stream()
-        .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
-  }
-
-  @TestFactory
-  Stream<DynamicTest> findsEveryMutationOfSources() {
-    return SourceMutations.all().stream()
-        .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
-  }
-
-  @TestFactory
-  Stream<DynamicTest> findsEveryMutationOfVerdictsAndPolicies() {
-    return Stream.concat(VerdictMutations.all().stream(), PolicyMutations.all().stream())
-        .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
-  }
-
-  @TestFactory
-  Stream<DynamicTest> findsEveryMutationOfUndo() {
-    return UndoMutations.all().stream()
-        .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
-  }
-
-  @TestFactory
-  Stream<DynamicTest> findsEveryMutationOfRoutineWrites() {
-    return RoutineMutations.all().stream()
+  Stream<DynamicTest> findsEveryMutationOfTheModulesWithAStoreOfTheirOwn() {
+    return Mutations.ofModulesWithOwnStore().stream()
+        .sorted(Comparator.comparing(Mutation::model))
         .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
   }
 

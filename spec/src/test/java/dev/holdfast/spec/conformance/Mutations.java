@@ -10,15 +10,19 @@ final class Mutations {
 
   /// These bugs and those of the modules that have a store of their own.
   static List<Mutation> ofAllModules() {
+    return Stream.concat(all().stream(), ofModulesWithOwnStore().stream()).toList();
+  }
+
+  static List<Mutation> ofModulesWithOwnStore() {
     return Stream.of(
-            all(),
             ModuleMutations.all(),
             WantedMutations.all(),
             VerdictMutations.all(),
             PolicyMutations.all(),
             SourceMutations.all(),
             UndoMutations.all(),
-            RoutineMutations.all())
+            RoutineMutations.all(),
+            PlannerMutations.all())
         .flatMap(List::stream)
         .toList();
   }

@@ -27,6 +27,7 @@ public final class Counterparts {
       case "PartialReturns" -> new PartialReturnsMachine(constants);
       case "ManualRepeats" -> new ManualRepeatsMachine(constants);
       case "Repairs" -> new RepairsMachine();
+      case "Reconcile" -> new ReconcileMachine(constants);
       case "Access" -> new AccessMachine();
       case "Backends" -> new BackendsMachine(constants);
       case "SigningSteps" -> new SigningStepsMachine(constants);
