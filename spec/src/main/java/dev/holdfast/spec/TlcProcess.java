@@ -28,10 +28,18 @@ final class TlcProcess implements AutoCloseable {
   static final List<String> LONG = List.of("-XX:+UseParallelGC");
 
   /// For many runs, or a long one, with a single thread: these options use the least processor
-  /// time.
+  /// time. TLC's evaluator has very large methods, for which more inlining costs more compilation
+  /// than it saves. The young generation holds the tables of a short run, which then die there.
   static final List<String> LONG_WITH_ONE_THREAD =
       List.of(
           "-XX:+UseSerialGC",
+          "-Xmn128m",
+          "-XX:+UseCompactObjectHeaders",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
+          "-XX:MaxInlineLevel=4",
+          "-XX:FreqInlineSize=50",
+          "-XX:InlineSmallCode=500",
           "-XX:Tier4InvocationThreshold=50000",
           "-XX:Tier4MinInvocationThreshold=6000",
           "-XX:Tier4CompileThreshold=150000",

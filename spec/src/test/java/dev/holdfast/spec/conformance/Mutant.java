@@ -16,6 +16,7 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
@@ -46,8 +47,12 @@ final class Mutant implements AutoCloseable {
     URL[] places =
         Stream.concat(Stream.of(classes.toUri().toURL()), SOURCES.stream().map(Mutant::url))
             .toArray(URL[]::new);
+    Set<String> shared = ProtocolPackages.unaffectedBy(mutation.edits());
     return new Mutant(
-        new SelectiveClassLoader(places, Mutant.class.getClassLoader(), Mutant::isOwn));
+        new SelectiveClassLoader(
+            places,
+            Mutant.class.getClassLoader(),
+            name -> isOwn(name) && !shared.contains(name.substring(0, name.lastIndexOf('.')))));
   }
 
   /// Whether the class belongs to the state machine; the test's own loader has all others.

@@ -10,7 +10,7 @@ import java.util.List;
 /// @param command the action at which it finds it
 record Mutation(String name, String model, String command, List<Edit> edits) {
 
-  private static final Path PROTOCOL =
+  static final Path PROTOCOL =
       Path.of("..", "store", "protocol", "src", "main", "java", "dev", "holdfast");
 
   /// Needs two endpoints.

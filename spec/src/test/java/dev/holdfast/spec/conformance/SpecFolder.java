@@ -23,14 +23,26 @@ final class SpecFolder implements FilenameToStream, AutoCloseable {
 
   private static final String TLCS = "/tla2sany/StandardModules/";
 
+  private record Loaded(String configuration, Tool tool) {}
+
+  private static Optional<Loaded> last = Optional.empty();
+
   private final Path folder;
 
   private SpecFolder(Path folder) {
     this.folder = folder;
   }
 
-  /// Loads a model into TLC in this JVM. Earlier models of other modules cannot be used afterwards.
+  /// Loads a model into TLC in this JVM, unless it is the one that was loaded last. Earlier models
+  /// of other modules cannot be used afterwards.
   static Tool load(String module, String configuration) {
+    if (last.filter(it -> it.configuration().equals(configuration)).isEmpty()) {
+      last = Optional.of(new Loaded(configuration, parse(module, configuration)));
+    }
+    return last.orElseThrow().tool();
+  }
+
+  private static Tool parse(String module, String configuration) {
     ToolIO.setMode(ToolIO.TOOL);
     ToolIO.reset();
     // TLC stores the position of each variable and definition in a table of names that all models
