@@ -14,7 +14,6 @@ import dev.holdfast.zone.Zones;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -112,13 +111,8 @@ class ConnectionTest {
 
       assertThat(other.getSection(Section.ANSWER)).hasSize(1);
       assertThat(before.get()).isLessThan(queries / 2);
-      byte[] first = slow.receiveOctets();
-      assertThat(Messages.read(first).getHeader().getID()).isZero();
-      for (int id = 1; id < queries; id++) {
-        // All answers have the same records, and parsing them each time would take seconds.
-        byte[] next = slow.receiveOctets();
-        assertThat(ByteBuffer.wrap(next).getShort()).isEqualTo((short) id);
-        assertThat(next).hasSameSizeAs(first);
+      for (int id = 0; id < queries; id++) {
+        assertThat(slow.receive().getHeader().getID()).isEqualTo(id);
       }
     }
   }
