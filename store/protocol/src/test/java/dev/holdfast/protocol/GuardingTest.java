@@ -12,6 +12,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.ReviewDigest;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -278,6 +279,36 @@ class GuardingTest {
         OptionalInt.of(0),
         Optional.of(new VelocityLimit(0, Duration.ofHours(1))),
         OptionalInt.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  @Test
+  void aRefusalNamesWhereItsGuardWasSet() {
+    StoreFixture guarded = StoreFixture.withZone();
+    DomainName www = DomainName.of("www.example.");
+    guarded.apply(guarded.put("www.example.", StoreFixture.a(1, 2)));
+    guarded.guards("example.", limits(OptionalInt.of(2), OptionalInt.empty()));
+    guarded.apply(
+        new Command.SetGuards(
+            DomainName.of("example."),
+            Optional.of(www),
+            limits(OptionalInt.empty(), OptionalInt.of(50))));
+
+    assertThat(guarded.apply(guarded.delete("www.example.")).refusals())
+        .map(it -> it.rule() + " " + ((Refusal.GuardBroken) it).setBy())
+        .containsExactlyInAnyOrder(
+            "never-empty DEFAULT", "min-addresses ZONE", "max-removal ENDPOINT");
+  }
+
+  private static GuardSettings limits(OptionalInt minAddresses, OptionalInt maxRemoval) {
+    return new GuardSettings(
+        minAddresses,
+        maxRemoval,
+        Optional.empty(),
+        OptionalInt.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
