@@ -4,9 +4,11 @@ import static dev.holdfast.cli.PlanRepository.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.v1.InspectEndpointsRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -14,8 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,26 +42,36 @@ import org.xbill.DNS.Update;
 /// earlier.
 @Tag("thorough")
 class RetiringPlannersIT {
-  private static final String ZONE = "eu.example.";
   private static final String APPS = hosts(1, "app1 app2 app3 app4 app5 app6 app7 app8 app9");
+  private static final AtomicInteger TESTS = new AtomicInteger();
 
+  @AutoClose private static TestCluster shared;
+
+  private final int number = TESTS.incrementAndGet();
+  private final String zone = "eu%d.example.".formatted(number);
+  @AutoClose private TestCluster restored;
   private ExecutorService agents;
   private TestCluster cluster;
   private PlanRepository dns;
   @TempDir Path folder;
 
+  @BeforeAll
+  static void startNode() {
+    shared = TestCluster.start(TestNodeFile.single().with("dns.local_updates", true));
+  }
+
   @BeforeEach
   void createTheZone() throws Exception {
-    start(TestNodeFile.single().with("dns.local_updates", true));
-    createZone(ZONE, "ns1.example.net.");
-    dns = PlanRepository.init(folder.resolve("dns"));
+    use(shared);
+    createZone(zone, "ns1.example.net.");
+    // A planner has the name of its repository, and the store remembers its source by that name.
+    dns = PlanRepository.init(folder.resolve("dns" + number));
   }
 
   @AfterEach
-  void stop() {
+  void stopAgents() {
     agents.shutdownNow();
     agents.close();
-    cluster.close();
   }
 
   @Test
@@ -64,17 +79,17 @@ class RetiringPlannersIT {
     done(
         "plan",
         "submit",
-        Files.writeString(folder.resolve(ZONE + "yaml"), hosts(1, "a b c")).toString(),
+        Files.writeString(folder.resolve(zone + "yaml"), hosts(1, "a b c")).toString(),
         "--enact");
-    dns.write(ZONE, hosts(1, "www api promo")).commit("Add the shop");
+    dns.write(zone, hosts(1, "www api promo")).commit("Add the shop");
     PlanRepository site = dns.cloneAs("site");
     startPlanner(site);
     awaitAddress("promo", "192.0.2.1");
 
-    dns.write(ZONE, hosts(30, "www") + hosts(1, "api"));
+    dns.write(zone, hosts(30, "www") + hosts(1, "api"));
     assertThat(done("plan", "diff", dns.zones()))
         .contains(
-            "promo.eu.example.  has left the files; it would be deleted after 1 s",
+            "promo.%s  has left the files; it would be deleted after 1 s".formatted(zone),
             "They lack 1 live name, of which 1 would be deleted")
         .doesNotContain("not newer", "not certain");
     dns.commit("End the promotion");
@@ -82,41 +97,42 @@ class RetiringPlannersIT {
     awaitAddress("promo", "");
     assertThat(Stream.of("a", "b", "c").map(this::address)).containsOnly("192.0.2.1");
     // A submission computes the same version as the planner.
-    assertThat(done("plan", "submit", dns.zones(), "--source", "zones"))
+    assertThat(done("plan", "submit", dns.zones(), "--source", sourceOf("www")))
         .contains("nothing was submitted");
   }
 
   @Test
   void aRestoredStoreKeepsTheNamesOfATeamWhosePlannerIsAbsent() throws Exception {
-    startPlanner(dns.write(ZONE, APPS + hosts(1, "unused")));
-    startPlanner(PlanRepository.init(folder.resolve("shop")).write(ZONE, hosts(7, "cart pay")));
+    startPlanner(dns.write(zone, APPS + hosts(1, "unused")));
+    startPlanner(PlanRepository.init(folder.resolve("shop")).write(zone, hosts(7, "cart pay")));
     awaitAddress("unused", "192.0.2.1");
     awaitAddress("pay", "192.0.2.7");
     String backup = folder.resolve("store.backup").toString();
     done("backup", "save", backup);
-    stop();
+    stopAgents();
 
-    TestNodeFile restored =
+    TestNodeFile file =
         TestNodeFile.single()
             .with("cluster", "two")
             .with("initialise", false)
             .with("data", folder.resolve("restored"));
-    Cli.run("backup", "restore", backup, "--config", restored.write(folder).toString()).succeeded();
-    start(restored);
+    Cli.run("backup", "restore", backup, "--config", file.write(folder).toString()).succeeded();
+    restored = TestCluster.start(file);
+    use(restored);
     awaitAddress("unused", "192.0.2.1");
-    startPlanner(dns.write(ZONE, APPS));
+    startPlanner(dns.write(zone, APPS));
     awaitAddress("unused", "");
     assertThat(Stream.of("cart", "pay").map(this::address)).containsOnly("192.0.2.7");
   }
 
   @Test
   void thePermissionLetsScriptsDeleteOnlyNamesThatAreInNoFiles() throws Exception {
-    startPlanner(dns.write(ZONE, APPS + hosts(1, "www api")));
+    startPlanner(dns.write(zone, APPS + hosts(1, "www api")));
     awaitAddress("www", "192.0.2.1");
-    done("records", "put", "job." + ZONE, "5", "A", "192.0.2.9");
+    done("records", "put", "job." + zone, "5", "A", "192.0.2.9");
     awaitAddress("job", "192.0.2.9");
 
-    assertThat(run("records", "delete", "www." + ZONE).err()).contains("is in the plan files");
+    assertThat(run("records", "delete", "www." + zone).err()).contains("is in the plan files");
     assertThat(deleteByUpdate("api")).isEqualTo(Rcode.REFUSED);
     assertThat(deleteByUpdate("job")).isEqualTo(Rcode.NOERROR);
     awaitAddress("job", "");
@@ -128,12 +144,13 @@ class RetiringPlannersIT {
     String kept =
         APPS
             + mx("mail")
-            + "_sip._tcp: {type: SRV, value: {priority: 10, weight: 10, port: 5060, target: sip.eu.example.}}\n";
-    startPlanner(dns.write(ZONE, kept + hosts(1, "mail sip ns unused")));
+            + "_sip._tcp: {type: SRV, value: {priority: 10, weight: 10, port: 5060, target: sip.%s}}\n"
+                .formatted(zone);
+    startPlanner(dns.write(zone, kept + hosts(1, "mail sip ns unused")));
     awaitAddress("unused", "192.0.2.1");
-    createZone("us.example.", "ns." + ZONE);
+    createZone("us.example.", "ns." + zone);
 
-    dns.write(ZONE, kept);
+    dns.write(zone, kept);
     awaitAddress("unused", "");
     assertThat(Stream.of("mail", "sip", "ns").map(this::address)).containsOnly("192.0.2.1");
     assertThat(done("plan", "diff", dns.zones()))
@@ -143,41 +160,49 @@ class RetiringPlannersIT {
 
   @Test
   void aDeletionWaitsForThePlanThatAGuardHolds() throws Exception {
-    String unguarded = "lab." + ZONE;
+    String unguarded = "lab." + zone;
     createZone(unguarded, "ns1.example.net.");
     dns.write(unguarded, APPS + hosts(1, "unused"));
     startPlanner(
-        dns.write(ZONE, APPS + mx("mail") + hosts(25, "mail") + hosts(7, "shop cart pay search")));
+        dns.write(zone, APPS + mx("mail") + hosts(25, "mail") + hosts(7, "shop cart pay search")));
     awaitAddress("shop", "192.0.2.7");
     awaitAddress("unused.lab", "192.0.2.1");
-    done("guards", "set", ZONE, "--max-endpoints-changed", "10%/1h");
+    done("guards", "set", zone, "--max-endpoints-changed", "10%/1h");
 
-    dns.write(ZONE, APPS + mx("mx") + hosts(25, "mx") + hosts(8, "* cart pay search"));
+    dns.write(zone, APPS + mx("mx") + hosts(25, "mx") + hosts(8, "* cart pay search"));
     await()
         .atMost(TestTimeouts.WAIT)
-        .until(() -> run("drift", ZONE).out().contains("max-endpoints-changed"));
+        .until(() -> run("drift", zone).out().contains("max-endpoints-changed"));
     dns.write(unguarded, APPS);
     awaitAddress("unused.lab", "");
     assertThat(address("shop")).isEqualTo("192.0.2.7");
     assertThat(address("mail")).isEqualTo("192.0.2.25");
     assertThat(run("plan", "diff", dns.zones()).out()).contains("of which 2 would be deleted");
 
-    done("guards", "set", ZONE, "--clear");
+    done("guards", "set", zone, "--clear");
     awaitAddress("shop", "192.0.2.8");
     awaitAddress("mail", "192.0.2.8");
   }
 
-  private static String mx(String host) {
-    return "'': {type: MX, value: {preference: 10, exchange: %s.%s}}\n".formatted(host, ZONE);
+  private String mx(String host) {
+    return "'': {type: MX, value: {preference: 10, exchange: %s.%s}}\n".formatted(host, zone);
   }
 
-  private void createZone(String zone, String server) {
-    done("zone", "create", zone, "--name-server", server);
-    done("retire", "allow", zone, "--delay", "1s", "--budget", "10/1d");
+  private String sourceOf(String label) {
+    try (HoldfastClient client = cluster.client("ada")) {
+      var request = InspectEndpointsRequest.newBuilder().addNames(label + "." + zone);
+      return client.planners().inspect(request.build()).getEndpoints(0).getSource();
+    }
   }
 
-  private void start(TestNodeFile file) {
-    cluster = TestCluster.start(file);
+  private void createZone(String name, String server) {
+    done("zone", "create", name, "--name-server", server);
+    done("retire", "allow", name, "--delay", "1s", "--budget", "10/1d");
+  }
+
+  /// Starts an enactor for `next`, which gets all further commands and planners.
+  private void use(TestCluster next) {
+    cluster = next;
     agents = Executors.newVirtualThreadPerTaskExecutor();
     agents.execute(TestAgents.enactor(cluster));
   }
@@ -187,8 +212,8 @@ class RetiringPlannersIT {
   }
 
   private int deleteByUpdate(String label) {
-    Update update = new Update(Name.fromConstantString(ZONE));
-    update.delete(Name.fromConstantString(label + "." + ZONE), Type.A);
+    Update update = new Update(Name.fromConstantString(zone));
+    update.delete(Name.fromConstantString(label + "." + zone), Type.A);
     return send(update).getRcode();
   }
 
@@ -197,7 +222,7 @@ class RetiringPlannersIT {
     Message answer =
         send(
             Message.newQuery(
-                Record.newRecord(Name.fromConstantString(label + "." + ZONE), Type.A, DClass.IN)));
+                Record.newRecord(Name.fromConstantString(label + "." + zone), Type.A, DClass.IN)));
     return answer.getRcode() == Rcode.NXDOMAIN
         ? ""
         : answer.getSection(Section.ANSWER).stream()

@@ -7,13 +7,23 @@ import dev.holdfast.process.Program;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.ReadTrafficResponse;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /// Goal: the command prints the lists with any name as text, and reports what it cannot show.
 @Tag("thorough")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TrafficCommandIT {
-  @AutoClose private final TestCluster cluster = TestCluster.start();
+  @AutoClose private static TestCluster cluster;
+
+  @BeforeAll
+  static void startNode() {
+    cluster = TestCluster.start();
+  }
 
   private Cli traffic(String... options) {
     return Cli.at(cluster.grpcAddresses(), Cli.with(new String[] {"traffic"}, options));
@@ -46,7 +56,9 @@ class TrafficCommandIT {
     assertThat(json.getNames(0).getKey()).isEqualTo(name);
   }
 
+  /// This test comes last, because it switches the lists off.
   @Test
+  @Order(Order.DEFAULT + 1)
   void explainsWrongOptionsAndMissingCounts() {
     assertThat(traffic("--minutes", "16").err()).contains("minutes", "15");
     assertThat(traffic("--limit", "0").exitCode()).isEqualTo(2);

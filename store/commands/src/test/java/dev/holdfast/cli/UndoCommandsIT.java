@@ -8,6 +8,8 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.lab.FreePorts;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.v1.FreezeInForce;
+import dev.holdfast.v1.ListFreezesRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -19,8 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,24 +42,31 @@ import org.xbill.DNS.Type;
 /// backends.
 @Tag("thorough")
 class UndoCommandsIT {
-  private static final String ZONE = "eu.example.";
-  private static final String WWW = "www.eu.example.";
   private static final String RIGHT = "192.0.2.1";
   private static final String WRONG = "192.0.2.66";
   private static final String TEN = "n0 n1 n2 n3 n4 n5 n6 n7 n8 n9";
+  private static final AtomicInteger ZONES = new AtomicInteger();
 
+  @AutoClose private static TestCluster cluster;
+
+  private final String zone = "undo%d.example.".formatted(ZONES.incrementAndGet());
+  private final String www = "www." + zone;
   private final ExecutorService agents = Executors.newVirtualThreadPerTaskExecutor();
   private final Map<Integer, ServerSocket> backends = new HashMap<>();
   private final int backendPort = FreePorts.next();
-  private TestCluster cluster;
   private PlanRepository files;
+
+  /// The class has its own node, because its enactors take the plans of all zones.
+  @BeforeAll
+  static void startNode() {
+    cluster = TestCluster.start();
+  }
 
   @BeforeEach
   void createTheZone(@TempDir Path folder) throws IOException {
-    cluster = TestCluster.start();
     Files.createDirectories(folder.resolve("zones"));
     files = new PlanRepository(folder);
-    done("zone", "create", ZONE, "--name-server", "ns1.example.net.");
+    done("zone", "create", zone, "--name-server", "ns1.example.net.");
   }
 
   @AfterEach
@@ -64,17 +76,27 @@ class UndoCommandsIT {
     }
     agents.shutdownNow();
     agents.close();
-    cluster.close();
+    endFreezes();
+  }
+
+  /// The commands `status` and `freezes` show the freezes of all zones.
+  private static void endFreezes() {
+    try (HoldfastClient client = cluster.client("ada")) {
+      for (FreezeInForce freeze :
+          client.freezes().list(ListFreezesRequest.getDefaultInstance()).toList()) {
+        done("unfreeze", freeze.hasZone() ? "--zone=" + freeze.getZone() : freeze.getEndpoint());
+      }
+    }
   }
 
   @Test
   void aFreezeOfAZonesNameShowsThatItCoversOnlyTheApex() {
-    assertThat(act("freeze", ZONE, "--reason", "an incident"))
+    assertThat(act("freeze", zone, "--reason", "an incident"))
         .contains("Warning: The freeze covers only the apex", "--zone");
-    assertThat(act("freeze", WWW, "--reason", "an incident"))
-        .contains("Warning: No record exists at " + WWW);
-    assertThat(act("freeze", "--zone", ZONE, "--reason", "an incident")).doesNotContain("Warning");
-    Cli refused = run("records", "put", WWW, "5", "A", RIGHT, "--dry-run");
+    assertThat(act("freeze", www, "--reason", "an incident"))
+        .contains("Warning: No record exists at " + www);
+    assertThat(act("freeze", "--zone", zone, "--reason", "an incident")).doesNotContain("Warning");
+    Cli refused = run("records", "put", www, "5", "A", RIGHT, "--dry-run");
     assertThat(refused.exitCode()).isOne();
     assertThat(refused.err()).contains("is frozen by ada");
   }
@@ -82,26 +104,26 @@ class UndoCommandsIT {
   @Test
   void aPutOfALowerTtlKeepsTheFailOver() throws IOException {
     startWithPool();
-    assertThat(act("records", "put", WWW, "2", "A", "127.0.0.2", "127.0.0.3"))
+    assertThat(act("records", "put", www, "2", "A", "127.0.0.2", "127.0.0.3"))
         .contains("TTL 5 -> 2", "fail-over goes on");
     backends.get(2).close();
-    awaitAnswer(WWW, "127.0.0.3");
+    awaitAnswer(www, "127.0.0.3");
   }
 
   @Test
   void aStaticPutIsAConditionUntilThePoolIsBackOrHasLeftTheFiles() throws IOException {
     startWithPool();
-    assertThat(act("records", "put", WWW, "5", "A", "127.0.0.2", "127.0.0.3", "--static"))
-        .contains("Warning: Fail-over ends at " + WWW);
-    awaitOutput("static, without fail-over", "conditions");
-    assertThat(act("records", "give-back", WWW)).contains("The plan files decide again");
+    assertThat(act("records", "put", www, "5", "A", "127.0.0.2", "127.0.0.3", "--static"))
+        .contains("Warning: Fail-over ends at " + www);
+    awaitOutput("static, without fail-over", "conditions", "--zone", zone);
+    assertThat(act("records", "give-back", www)).contains("The plan files decide again");
     backends.get(2).close();
-    awaitAnswer(WWW, "127.0.0.3");
+    awaitAnswer(www, "127.0.0.3");
 
-    done("records", "put", WWW, "5", "A", RIGHT);
-    awaitOutput("static, without fail-over", "conditions");
-    files.write(ZONE, hosts(1, "www"));
-    awaitOutput("All names are normal.", "conditions");
+    done("records", "put", www, "5", "A", RIGHT);
+    awaitOutput("static, without fail-over", "conditions", "--zone", zone);
+    files.write(zone, hosts(1, "www"));
+    awaitOutput("All names are normal.", "conditions", "--zone", zone);
   }
 
   @Test
@@ -109,23 +131,23 @@ class UndoCommandsIT {
     submit(hosts(1, "www")).succeeded();
     submit(hosts(66, "www")).succeeded();
     submit(hosts(66, "www")).succeeded();
-    String plan = generation(WWW);
+    String plan = generation(www);
 
     assertThat(act("plan", "rollback", "--plan", plan))
         .contains("  - " + WRONG, "  + " + RIGHT, "are rejected at");
-    awaitAnswer(WWW, RIGHT);
+    awaitAnswer(www, RIGHT);
     assertThat(done("freezes")).containsPattern("ada +plans +rolled back");
     assertThat(done("status")).doesNotContain("Nothing changes or fails over");
-    assertThat(act("unfreeze", WWW)).contains("Values stay rejected");
+    assertThat(act("unfreeze", www)).contains("Values stay rejected");
     Cli again = submit(hosts(66, "www"));
     assertThat(again.exitCode()).isOne();
     assertThat(again.out() + again.err()).contains("which ada has rolled back");
-    assertThat(done("drift")).containsPattern(WWW + " +\\S+ +rolled back +" + plan);
+    assertThat(done("drift")).containsPattern(www + " +\\S+ +rolled back +" + plan);
     assertThat(done("status")).contains("A roll-back has rejected values of plan " + plan);
 
     assertThat(act("records", "give-back", "--plan", plan)).contains("The rejection ends");
     submit(hosts(66, "www")).succeeded();
-    awaitAnswer(WWW, WRONG);
+    awaitAnswer(www, WRONG);
     assertThat(run("records", "give-back", "--plan", plan, "--dry-run").exitCode()).isOne();
     assertThat(run("records", "give-back", "--plan", plan).exitCode()).isOne();
   }
@@ -134,15 +156,15 @@ class UndoCommandsIT {
   void theDryRunOfAGiveBackExitsAsTheRealRunDoes() throws IOException {
     submit(hosts(1, "www db")).succeeded();
     submit(hosts(66, "www")).succeeded();
-    done("plan", "rollback", WWW, "--reason", "wrong address");
-    String[] both = {"records", "give-back", WWW, "db." + ZONE};
+    done("plan", "rollback", www, "--reason", "wrong address");
+    String[] both = {"records", "give-back", www, "db." + zone};
 
-    done("records", "give-back", WWW, "--dry-run");
+    done("records", "give-back", www, "--dry-run");
     Cli dry = run(Cli.with(both, "--dry-run"));
     Cli real = run(both);
 
     assertThat(dry.exitCode()).isEqualTo(real.exitCode()).isOne();
-    assertThat(dry.err()).isEqualTo(real.err()).contains("db." + ZONE);
+    assertThat(dry.err()).isEqualTo(real.err()).contains("db." + zone);
     assertThat(real.out()).startsWith("Gave 1 name back.");
   }
 
@@ -151,42 +173,42 @@ class UndoCommandsIT {
     startWithPool();
     startBackend(4);
     startBackend(5);
-    files.write(ZONE, pool(4, 5));
-    awaitAnswer(WWW, "127.0.0.4", "127.0.0.5");
+    files.write(zone, pool(4, 5));
+    awaitAnswer(www, "127.0.0.4", "127.0.0.5");
     backends.get(2).close();
 
-    assertThat(done("plan", "rollback", WWW))
+    assertThat(done("plan", "rollback", www))
         .contains("+ pool main: 127.0.0.2, 127.0.0.3", "A freeze keeps all plans");
-    awaitAnswer(WWW, "127.0.0.3");
+    awaitAnswer(www, "127.0.0.3");
     startBackend(2);
-    awaitAnswer(WWW, "127.0.0.2", "127.0.0.3");
+    awaitAnswer(www, "127.0.0.2", "127.0.0.3");
   }
 
   @Test
   void aRollBackToAFailOverChangesAndFreezesNothing() throws IOException {
     startWithPool();
     backends.get(2).close();
-    awaitAnswer(WWW, "127.0.0.3");
-    String failOver = generation(WWW);
+    awaitAnswer(www, "127.0.0.3");
+    String failOver = generation(www);
     startBackend(2);
-    awaitAnswer(WWW, "127.0.0.2", "127.0.0.3");
+    awaitAnswer(www, "127.0.0.2", "127.0.0.3");
 
-    assertThat(act("plan", "rollback", WWW, "--to", failOver))
+    assertThat(act("plan", "rollback", www, "--to", failOver))
         .contains("Nothing changes", "holdfast drain")
         .doesNotContain("are live as");
     assertThat(done("freezes")).contains("Nothing is frozen.");
     backends.get(2).close();
-    awaitAnswer(WWW, "127.0.0.3");
+    awaitAnswer(www, "127.0.0.3");
   }
 
   @Test
   void aPlanThatIsRolledBackInItsFirstStageReachesNoOtherName() throws IOException {
-    files.write(ZONE, hosts(1, TEN + " www"));
+    files.write(zone, hosts(1, TEN + " www"));
     startAgents();
     await().atMost(TestTimeouts.WAIT).until(() -> answering(RIGHT).size() == 10);
-    awaitAnswer(WWW, RIGHT);
-    done("rollout", "set", ZONE, "--stages", "5,100", "--wait", "1h", "--approval");
-    files.write(ZONE, hosts(66, TEN) + hosts(1, "www"));
+    awaitAnswer(www, RIGHT);
+    done("rollout", "set", zone, "--stages", "5,100", "--wait", "1h", "--approval");
+    files.write(zone, hosts(66, TEN) + hosts(1, "www"));
     String plan =
         generation(
             await()
@@ -202,9 +224,9 @@ class UndoCommandsIT {
 
     // Without stages, nothing but the rejection holds the value back. The later edit shows that the
     // agents have had their turn.
-    done("rollout", "set", ZONE, "--off");
-    files.write(ZONE, hosts(66, TEN) + hosts(2, "www"));
-    awaitAnswer(WWW, "192.0.2.2");
+    done("rollout", "set", zone, "--off");
+    files.write(zone, hosts(66, TEN) + hosts(2, "www"));
+    awaitAnswer(www, "192.0.2.2");
     assertThat(answering(RIGHT)).hasSize(10);
 
     assertThat(done("records", "give-back", "--plan", plan)).contains("Gave 10 names back.");
@@ -213,16 +235,16 @@ class UndoCommandsIT {
 
   @Test
   void aRollBackOfOneTypeKeepsTheLaterEditOfAnother() {
-    done("records", "put", WWW, "5", "A", RIGHT);
-    done("records", "put", WWW, "5", "A", WRONG);
-    done("records", "put", WWW, "5", "TXT", "token");
+    done("records", "put", www, "5", "A", RIGHT);
+    done("records", "put", www, "5", "A", WRONG);
+    done("records", "put", www, "5", "TXT", "token");
 
-    assertThat(act("plan", "rollback", WWW, "--type", "A")).doesNotContain("TXT");
-    awaitAnswer(WWW, RIGHT);
-    assertThat(act("records", "delete", WWW, "TXT")).contains("  - \"token\"");
-    assertThat(act("records", "put", WWW, "5", "CNAME", "www.example.net."))
+    assertThat(act("plan", "rollback", www, "--type", "A")).doesNotContain("TXT");
+    awaitAnswer(www, RIGHT);
+    assertThat(act("records", "delete", www, "TXT")).contains("  - \"token\"");
+    assertThat(act("records", "put", www, "5", "CNAME", "www.example.net."))
         .contains("  - " + RIGHT, "  + www.example.net.");
-    assertThat(run("plan", "rollback", WWW, "--type", "AAA").exitCode()).isEqualTo(2);
+    assertThat(run("plan", "rollback", www, "--type", "AAA").exitCode()).isEqualTo(2);
   }
 
   /// Runs a command after its dry run, and checks that both print the same effect.
@@ -235,7 +257,7 @@ class UndoCommandsIT {
   }
 
   private Cli submit(String entries) throws IOException {
-    return run("plan", "submit", files.write(ZONE, entries).zones(), "--enact");
+    return run("plan", "submit", files.write(zone, entries).zones(), "--enact");
   }
 
   private String generation(String name) {
@@ -260,9 +282,9 @@ class UndoCommandsIT {
   private void startWithPool() throws IOException {
     startBackend(2);
     startBackend(3);
-    files.write(ZONE, pool(2, 3));
+    files.write(zone, pool(2, 3));
     startAgents();
-    awaitAnswer(WWW, "127.0.0.2", "127.0.0.3");
+    awaitAnswer(www, "127.0.0.2", "127.0.0.3");
   }
 
   private void startBackend(int last) throws IOException {
@@ -288,7 +310,7 @@ class UndoCommandsIT {
 
   private List<String> answering(String address) {
     return Stream.of(TEN.split(" "))
-        .map(label -> label + "." + ZONE)
+        .map(label -> label + "." + zone)
         .filter(name -> answer(name).contains(address))
         .toList();
   }
@@ -324,11 +346,11 @@ class UndoCommandsIT {
         .untilAsserted(() -> assertThat(done(arguments)).contains(text));
   }
 
-  private Cli run(String... arguments) {
+  private static Cli run(String... arguments) {
     return Cli.at(cluster.grpcAddresses(), Cli.with(arguments, "--timeout", "2m"));
   }
 
-  private String done(String... arguments) {
+  private static String done(String... arguments) {
     return run(arguments).succeeded().out();
   }
 }
