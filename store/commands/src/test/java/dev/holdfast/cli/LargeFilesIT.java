@@ -2,6 +2,7 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.JavaCommand;
 import dev.holdfast.process.Program;
 import dev.holdfast.testing.TestSize;
@@ -92,11 +93,12 @@ class LargeFilesIT {
     return file;
   }
 
-  /// Runs the command in a JVM of its own. No server runs at its default address.
+  /// Runs the command in a JVM of its own. No server runs at the address that it is given.
   private Run run(String... arguments) throws InterruptedException {
+    List<String> line = List.of(Cli.with(arguments, "--server", "127.0.0.1:" + FreePorts.next()));
     try {
       Program.Result result =
-          Program.of(JavaCommand.of(JVM, Main.class, List.of(arguments))).runWithSeparateErrors();
+          Program.of(JavaCommand.of(JVM, Main.class, line)).runWithSeparateErrors();
       return new Run(result.exitCode(), result.output(), result.errors());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
