@@ -108,7 +108,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The fixture that runs a command line, which the tests of store/cli use too. -->
+            <!-- The fixtures that the tests of store/cli use too. -->
             <id>fixture</id>
             <goals>
               <goal>test-jar</goal>
@@ -118,6 +118,7 @@
               <skip>false</skip>
               <includes>
                 <include>**/Cli.class</include>
+                <include>**/ResolverClient.class</include>
               </includes>
             </configuration>
           </execution>

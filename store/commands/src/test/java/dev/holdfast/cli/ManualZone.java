@@ -3,8 +3,6 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.chaos.cluster.Cluster;
-import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.process.Program;
 import dev.holdfast.testing.dns.Unbound;
@@ -56,15 +54,17 @@ final class ManualZone implements AutoCloseable {
 
   /// What all zones have in common.
   ///
+  /// @param grpcAddresses of the nodes
+  /// @param nodes the addresses at which the nodes answer DNS queries
   /// @param registry the server of the zone `test.`
   /// @param anchor the file with the key of `test.`
   record Site(
-      ManualPage page, Cluster cluster, HoldfastClient client, KnotSigner registry, Path anchor) {
-
-    List<InetSocketAddress> nodes() {
-      return cluster.nodes().stream().map(NodeProcess::dnsAddress).toList();
-    }
-  }
+      ManualPage page,
+      List<String> grpcAddresses,
+      List<InetSocketAddress> nodes,
+      HoldfastClient client,
+      KnotSigner registry,
+      Path anchor) {}
 
   private final Site site;
   private final String name;
@@ -209,7 +209,7 @@ final class ManualZone implements AutoCloseable {
 
   private Cli holdfast(Stream<String> arguments) {
     return Cli.at(
-        site.cluster().grpcAddresses(),
+        site.grpcAddresses(),
         Stream.concat(arguments, Stream.of("--timeout=2m")).toArray(String[]::new));
   }
 

@@ -34,7 +34,7 @@ final class ResolverClient implements AutoCloseable {
   private static final int ROUNDS_IN_CACHE = 14;
   private static final int ATTEMPTS = 20;
 
-  private final SimpleResolver resolver;
+  private final Unbound unbound;
   private final String zone;
   private final List<String> failures = new CopyOnWriteArrayList<>();
   private final Thread thread;
@@ -46,8 +46,7 @@ final class ResolverClient implements AutoCloseable {
 
   /// @param zone has the names `mail` and `*.any`
   ResolverClient(Unbound unbound, String zone) {
-    this.resolver = new SimpleResolver(unbound.address());
-    this.resolver.setTimeout(Duration.ofSeconds(3));
+    this.unbound = unbound;
     this.zone = zone;
     this.thread = Thread.startVirtualThread(this::run);
   }
@@ -89,7 +88,7 @@ final class ResolverClient implements AutoCloseable {
   private void checkKeyOfCached(String name) throws IOException {
     List<Integer> keys = new ArrayList<>(keyTags());
     List<Integer> signers =
-        answers(ask(name + "." + zone, Type.A, true), RRSIGRecord.class)
+        answers(ask(unbound, name + "." + zone, Type.A, true), RRSIGRecord.class)
             .map(RRSIGRecord::getFootprint)
             .toList();
     keys.addAll(keyTags());
@@ -99,7 +98,7 @@ final class ResolverClient implements AutoCloseable {
   }
 
   private List<Integer> keyTags() throws IOException {
-    return answers(ask(zone, Type.DNSKEY, true), DNSKEYRecord.class)
+    return answers(ask(unbound, zone, Type.DNSKEY, true), DNSKEYRecord.class)
         .map(DNSKEYRecord::getFootprint)
         .toList();
   }
@@ -110,11 +109,23 @@ final class ResolverClient implements AutoCloseable {
 
   /// Asks for the addresses of a name below the zone, as an ordinary client does.
   Message ask(String name) throws IOException {
-    return ask(name + "." + zone, Type.A, false);
+    return ask(unbound, name + "." + zone, Type.A, false);
+  }
+
+  /// Asks `unbound` for the addresses of an absolute name.
+  static Message ask(Unbound unbound, String name) {
+    try {
+      return ask(unbound, name, Type.A, false);
+    } catch (IOException silent) {
+      throw new AssertionError("unbound does not answer", silent);
+    }
   }
 
   /// The question is repeated, because unbound does not send an answer that took it two seconds.
-  private Message ask(String name, int type, boolean withSignatures) throws IOException {
+  private static Message ask(Unbound unbound, String name, int type, boolean withSignatures)
+      throws IOException {
+    SimpleResolver resolver = new SimpleResolver(unbound.address());
+    resolver.setTimeout(Duration.ofSeconds(3));
     Message query = Message.newQuery(Record.newRecord(Name.fromString(name), type, DClass.IN));
     query.getHeader().setFlag(Flags.AD);
     query.addRecord(

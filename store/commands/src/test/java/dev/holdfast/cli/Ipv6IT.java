@@ -3,12 +3,11 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.chaos.cluster.Cluster;
-import dev.holdfast.chaos.cluster.ClusterOptions;
-import dev.holdfast.chaos.cluster.NodeHosts;
-import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.lab.FreePorts;
 import dev.holdfast.lab.NameServer;
+import dev.holdfast.server.RunningNode;
+import dev.holdfast.server.TestCluster;
+import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.SecondaryServer;
 import java.net.InetSocketAddress;
@@ -20,6 +19,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,13 +40,29 @@ class Ipv6IT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+  private static final int SECONDARY_PORT = FreePorts.next();
+
+  @AutoClose private static TestCluster cluster;
+
   @TempDir Path folder;
 
-  private Cluster cluster;
+  @BeforeAll
+  static void startThreeNodes() {
+    List<TestNodeFile.Member> members =
+        Stream.of("a", "b", "c").map(id -> TestNodeFile.Member.onFreePorts(id, "[::1]")).toList();
+    cluster = TestCluster.start(members.stream().map(it -> file(it.id(), members)).toList());
+  }
+
+  private static TestNodeFile file(String id, List<TestNodeFile.Member> members) {
+    return TestNodeFile.of(id, members)
+        .with("dns.transfer_to", "::1/128")
+        .with("dns.local_updates", true)
+        .with("dns.notify", "[::1]:" + SECONDARY_PORT);
+  }
 
   /// The address of a node without its brackets: commands take both forms.
   private Cli done(String... arguments) {
-    String server = cluster.nodes().get(1).grpcAddress().replaceAll("[\\[\\]]", "");
+    String server = cluster.grpcAddresses().get(1).replaceAll("[\\[\\]]", "");
     Cli run = Cli.run(Cli.with(arguments, "--server", server));
     assertThat(run.exitCode()).as("%s: %s", List.of(arguments), run).isZero();
     return run;
@@ -52,49 +70,35 @@ class Ipv6IT {
 
   @Test
   void recordsGoToClientsSecondariesAndOtherServers() throws Exception {
-    int secondary = FreePorts.next();
-    ClusterOptions options =
-        ClusterOptions.small("six")
-            .withSetting(
-                "dns: {transfer_to: ['::1/128'], local_updates: true, notify: ['[::1]:%d']}"
-                    .formatted(secondary));
-    try (Cluster started = Cluster.start(options, NodeHosts.IPV6_LOOPBACK)) {
-      cluster = started;
-      done("zone", "create", "six.test.", "--name-server", "ns1.six.test.");
-      String primaries =
-          "zone \"six.test\" { type secondary; file \"six\"; primaries { ::1 port %d; }; };"
-              .formatted(cluster.nodes().getFirst().dnsAddress().getPort());
-      try (SecondaryServer bind =
-          SecondaryServer.start(
-              SecondaryServer.Kind.BIND, folder.resolve("secondary"), secondary, primaries)) {
-        InetSocketAddress behind = new InetSocketAddress("::1", bind.address().getPort());
-        await()
-            .atMost(TIMEOUT)
-            .ignoreException(PortUnreachableException.class)
-            .until(() -> answers(behind, "six.test.", Type.SOA));
+    done("zone", "create", "six.test.", "--name-server", "ns1.six.test.");
+    String primaries =
+        "zone \"six.test\" { type secondary; file \"six\"; primaries { ::1 port %d; }; };"
+            .formatted(dnsAddress(cluster.all().getFirst()).getPort());
+    try (SecondaryServer bind =
+        SecondaryServer.start(
+            SecondaryServer.Kind.BIND, folder.resolve("secondary"), SECONDARY_PORT, primaries)) {
+      InetSocketAddress behind = new InetSocketAddress("::1", bind.address().getPort());
+      await()
+          .atMost(TIMEOUT)
+          .ignoreException(PortUnreachableException.class)
+          .until(() -> answers(behind, "six.test.", Type.SOA));
 
-        done("records", "put", "www.six.test.", "60", "AAAA", "2001:db8::1");
-        for (NodeProcess node : cluster.nodes()) {
-          update(node.dnsAddress(), "of-%s.six.test.".formatted(node.id()));
-        }
-
-        await().atMost(TIMEOUT).until(() -> answers(behind, "of-c.six.test.", Type.A));
-        assertThat(answers(behind, "www.six.test.", Type.AAAA)).isTrue();
-        assertThat(done("zone", "secondaries").out()).contains("[::1]:" + secondary);
+      done("records", "put", "www.six.test.", "60", "AAAA", "2001:db8::1");
+      for (RunningNode node : cluster.all()) {
+        update(dnsAddress(node), "of-%s.six.test.".formatted(node.config().node()));
       }
+
+      await().atMost(TIMEOUT).until(() -> answers(behind, "of-c.six.test.", Type.A));
+      assertThat(answers(behind, "www.six.test.", Type.AAAA)).isTrue();
+      assertThat(done("zone", "secondaries").out()).contains("[::1]:" + SECONDARY_PORT);
     }
   }
 
   @Test
   void zonesAreFollowedAndWrittenAtOtherServers() throws Exception {
     try (NameServer bind =
-            NameServer.start(
-                NameServer.Kind.BIND,
-                folder,
-                List.of("from.test.", "to.test."),
-                "api A 192.0.2.1");
-        Cluster started = Cluster.start(ClusterOptions.small("six"), NodeHosts.IPV6_LOOPBACK)) {
-      cluster = started;
+        NameServer.start(
+            NameServer.Kind.BIND, folder, List.of("from.test.", "to.test."), "api A 192.0.2.1")) {
       String server = "[::1]:" + bind.address().getPort();
       String key = Files.writeString(folder.resolve("key"), NameServer.KEY).toString();
       CompletableFuture<Cli> follower =
@@ -134,6 +138,10 @@ class Ipv6IT {
                   .toString())
           .contains("192.0.2.7");
     }
+  }
+
+  private static InetSocketAddress dnsAddress(RunningNode node) {
+    return new InetSocketAddress("::1", node.config().self().dns().port());
   }
 
   private static void update(InetSocketAddress node, String name) throws Exception {

@@ -5,11 +5,10 @@ import static dev.holdfast.v1.SigningStage.SIGNING_STAGE_UNSIGNED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.holdfast.chaos.cluster.Cluster;
-import dev.holdfast.chaos.cluster.ClusterOptions;
-import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.lab.FreePorts;
+import dev.holdfast.server.Node;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.v1.KeyState;
@@ -87,6 +86,7 @@ class DnssecProceduresIT {
   @TempDir private Path folder;
 
   private ManualPage page;
+  private SigningNodes nodes;
   private ManualZone.Site site;
 
   /// The signed zone `inner.test.`, which is the parent of those with a parent in the cluster.
@@ -102,14 +102,13 @@ class DnssecProceduresIT {
     registry.start(
         Files.writeString(folder.resolve("test"), text.formatted(ManualZone.TTL)), false);
     Path anchor = Files.writeString(folder.resolve("anchor"), "test. DS " + registry.ds() + "\n");
-    String dns = "dns: {transfer_to: [127.0.0.0/8], notify: ['%s=127.0.0.1:%d']}";
-    Cluster cluster =
-        keep(
-            Cluster.start(
-                ClusterOptions.small("procedures")
-                    .withSetting(dns.formatted(COPIED, secondaryPort))));
+    String secondary = "%s=127.0.0.1:%d".formatted(COPIED, secondaryPort);
+    nodes = keep(SigningNodes.start(file -> file.with("dns.notify", secondary)));
+    TestCluster cluster = nodes.cluster();
     HoldfastClient client = keep(cluster.client("ada"));
-    site = new ManualZone.Site(page, cluster, client, registry, anchor);
+    site =
+        new ManualZone.Site(
+            page, cluster.grpcAddresses(), nodes.dnsAddresses(), client, registry, anchor);
   }
 
   @AfterEach
@@ -570,7 +569,8 @@ class DnssecProceduresIT {
 
   private static void grant(ManualZone zone, String rules) throws Exception {
     String command =
-        "holdfast override grant --rule %s --at eu.example. --for 1h --reason 'moved to another signer'";
+        "holdfast override grant --rule %s --at eu.example. --for 1h --reason 'moved to another"
+            + " signer'";
     zone.let("ID", find("Override (\\d+)", zone.run(command.formatted(rules))));
   }
 
@@ -641,8 +641,8 @@ class DnssecProceduresIT {
     page.begin("The secret", 3);
     ManualZone any = inner.get();
     String next = newSecret(any);
-    for (NodeProcess node : site.cluster().nodes()) {
-      Files.writeString(node.secretFile(), next + Files.readString(node.secretFile()));
+    for (Path file : nodes.secretFiles()) {
+      Files.writeString(file, next + Files.readString(file));
     }
     String zones = any.prepare("zone", "list");
     for (ManualZone zone : finished) {
@@ -667,8 +667,9 @@ class DnssecProceduresIT {
     // The client would give up if the restart took a minute.
     zone.client().close();
     // A running node still has the keys that it has decrypted.
-    site.cluster().stopAll();
-    site.cluster().nodes().forEach(NodeProcess::start);
+    nodes.cluster().all().forEach(nodes.cluster()::stop);
+    // The fixture would wait until the nodes are ready, which they are not without their secret.
+    nodes.configs().forEach(config -> keep(Node.start(config)));
     zone.untilDespiteFailures(
         "the reason",
         () -> zone.attempt("dig @NODE eu.example. SOA +dnssec").out().contains("lacks secret"));
@@ -688,8 +689,8 @@ class DnssecProceduresIT {
   }
 
   private void writeSecret(String secret) throws IOException {
-    for (NodeProcess node : site.cluster().nodes()) {
-      Files.writeString(node.secretFile(), secret);
+    for (Path file : nodes.secretFiles()) {
+      Files.writeString(file, secret);
     }
   }
 

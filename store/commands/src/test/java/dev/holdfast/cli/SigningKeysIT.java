@@ -3,23 +3,28 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.chaos.cluster.Cluster;
-import dev.holdfast.chaos.cluster.ClusterOptions;
-import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.Program;
+import dev.holdfast.server.Node;
+import dev.holdfast.server.RunningNode;
+import dev.holdfast.server.TestCluster;
+import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.server.signing.NodeKeys;
 import dev.holdfast.testing.LiveFolder;
+import dev.holdfast.testing.LogLines;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.testing.dns.Unbound;
 import dev.holdfast.v1.GetSigningRequest;
 import dev.holdfast.v1.Signing;
 import dev.holdfast.v1.SigningStage;
 import dev.holdfast.v1.ZoneKey;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,19 +34,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
-import org.xbill.DNS.Message;
-import org.xbill.DNS.Name;
-import org.xbill.DNS.Record;
-import org.xbill.DNS.SimpleResolver;
-import org.xbill.DNS.Type;
 
 /// Keys come from BIND and Knot and go there, and are stored only encrypted. Needs their tools.
 @Tag("thorough")
@@ -68,20 +68,25 @@ class SigningKeysIT {
           dnssec-policy: quick
       """;
 
-  private static Cluster cluster;
+  private static SigningNodes nodes;
+  private static HoldfastClient client;
+
+  /// The node that answers the queries of the tests.
+  private static InetSocketAddress first;
 
   @TempDir private Path folder;
 
   @BeforeAll
-  static void start() throws InterruptedException {
-    cluster =
-        Cluster.start(
-            ClusterOptions.small("keys").withSetting("dns: {transfer_to: [127.0.0.0/8]}"));
+  static void start() {
+    nodes = SigningNodes.start(UnaryOperator.identity());
+    client = nodes.cluster().client("ada");
+    first = nodes.dnsAddresses().getFirst();
   }
 
   @AfterAll
   static void stop() {
-    cluster.close();
+    client.close();
+    nodes.close();
   }
 
   @Test
@@ -145,11 +150,8 @@ class SigningKeysIT {
     importSigned(zone, "192.0.2.2", true);
     String key = Files.readString(folder.resolve(theirs + ".key")).strip();
 
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> dig(cluster.nodes().getFirst(), "www." + zone).contains("192.0.2.2"));
-    assertThat(dig(cluster.nodes().getFirst(), zone + " DNSKEY"))
-        .contains(key.substring(key.lastIndexOf(' ')));
+    await().atMost(TIMEOUT).until(() -> dig(first, "www." + zone).contains("192.0.2.2"));
+    assertThat(dig(first, zone + " DNSKEY")).contains(key.substring(key.lastIndexOf(' ')));
     assertThat(done("zone", "sign", zone, "--alone").out()).contains("the CDS appears");
   }
 
@@ -159,35 +161,51 @@ class SigningKeysIT {
     done("zone", "sign", zone);
     String tsig = done("access", "token", "create", "ns2", "--for", "ns2", "--tsig").out();
     Files.writeString(folder.resolve("ns2.key"), tsig);
-    NodeProcess node = cluster.nodes().getLast();
-    String old = Files.readString(node.secretFile());
+    TestCluster cluster = nodes.cluster();
+    RunningNode last = cluster.all().getLast();
+    InetSocketAddress node = nodes.dnsAddresses().getLast();
+    Path secretFile = nodes.secretFiles().getLast();
+    String old = Files.readString(secretFile);
     String next = ClusterSecret.randomLine();
 
-    Files.writeString(node.secretFile(), next);
-    await().atMost(TIMEOUT).until(() -> !node.isReady());
+    Files.writeString(secretFile, next);
+    await().atMost(TIMEOUT).until(() -> !isReady(last.config()));
     assertThat(run("zone", "roll", zone).err()).contains("need the cluster's secret");
-    node.stop();
-    node.start();
-    await()
-        .atMost(TIMEOUT)
-        .ignoreExceptions()
-        .until(() -> dig(node, zone).contains("lacks secret"));
-    assertThat(Files.readString(node.logFile())).contains("SERVFAIL to queries for signatures");
+    cluster.stop(last);
+    // The fixture would wait until the node is ready, which it is not without the secret.
+    try (LogLines log = LogLines.of(NodeKeys.class);
+        Node _ = Node.start(last.config())) {
+      await()
+          .atMost(TIMEOUT)
+          .ignoreExceptions()
+          .until(() -> dig(node, zone).contains("lacks secret"));
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(() ->
+              assertThat(log.lines())
+                  .anyMatch(it -> it.contains("SERVFAIL to queries for signatures")));
 
-    for (NodeProcess each : cluster.nodes()) {
-      Files.writeString(each.secretFile(), next + old);
+      for (Path file : nodes.secretFiles()) {
+        Files.writeString(file, next + old);
+      }
+      await().atMost(TIMEOUT).until(() -> done("audit").out().contains("EncryptToken"));
+      for (Path file : nodes.secretFiles()) {
+        Files.writeString(file, next);
+      }
     }
-    await().atMost(TIMEOUT).until(() -> done("audit").out().contains("EncryptToken"));
-    for (NodeProcess each : cluster.nodes()) {
-      Files.writeString(each.secretFile(), next);
-    }
-    node.stop();
-    node.start();
-    cluster.awaitReady();
+    cluster.startStopped();
     assertThat(dig(node, "-k ns2.key www." + zone))
         .contains("RRSIG", "status: NOERROR")
         .doesNotContain("Couldn't verify");
     assertNoFileHas(zone, tsig.replaceFirst("(?s).*secret \"([^\"]*)\".*", "$1"));
+  }
+
+  private static boolean isReady(NodeConfig node) throws Exception {
+    URI page = URI.create("http://%s/readyz".formatted(node.self().http()));
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      return http.send(HttpRequest.newBuilder(page).build(), BodyHandlers.discarding()).statusCode()
+          == 200;
+    }
   }
 
   /// The procedures "If you have the private keys" and "Change the algorithm" of the manual.
@@ -207,14 +225,12 @@ class SigningKeysIT {
     String ds = tool(keymgr + " ds").lines().findFirst().orElseThrow().replaceFirst(".* DS ", "");
     done("records", "put", zone, "2", "NS", "ns.example.");
     done("records", "put", zone, "2", "DS", ds);
-    InetSocketAddress node = cluster.nodes().getFirst().dnsAddress();
 
     try (SecondaryServer knot = knot(zone, "manual: on\n    algorithm: rsasha256")) {
       CompletableFuture<Cli> follower = follow(zone, knot);
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> dig(cluster.nodes().getFirst(), "www." + zone).contains("RRSIG\tA 8"));
-      try (Unbound resolver = Unbound.before(node, node, zone, anchor, folder.resolve("unbound"))) {
+      await().atMost(TIMEOUT).until(() -> dig(first, "www." + zone).contains("RRSIG\tA 8"));
+      try (Unbound resolver =
+          Unbound.before(first, first, zone, anchor, folder.resolve("unbound"))) {
         await()
             .atMost(TIMEOUT)
             .ignoreExceptions()
@@ -316,14 +332,7 @@ class SigningKeysIT {
   }
 
   private static boolean isValidated(Unbound resolver, String name) {
-    Message query =
-        Message.newQuery(Record.newRecord(Name.fromConstantString(name), Type.A, DClass.IN));
-    query.getHeader().setFlag(Flags.AD);
-    try {
-      return new SimpleResolver(resolver.address()).send(query).getHeader().getFlag(Flags.AD);
-    } catch (IOException silent) {
-      throw new UncheckedIOException(silent);
-    }
+    return ResolverClient.ask(resolver, name).getHeader().getFlag(Flags.AD);
   }
 
   private static Signing until(String zone, Predicate<Signing> condition) {
@@ -335,19 +344,14 @@ class SigningKeysIT {
   }
 
   private static Signing signing(String zone) {
-    try (HoldfastClient client = cluster.client("ada")) {
-      return client
-          .signing()
-          .read(GetSigningRequest.newBuilder().setZone(zone).build())
-          .getSigning();
-    }
+    return client.signing().read(GetSigningRequest.newBuilder().setZone(zone).build()).getSigning();
   }
 
   private void assertNoFileHas(String zone, String tsig) throws Exception {
     done("backup", "save", file("backup"));
     Path exported = Path.of(done("zone", "export-keys", zone, file("out")).lines().getFirst());
     String key = Files.readString(exported).replaceFirst("(?s).*PrivateKey: (\\S*).*", "$1");
-    Stream<Path> data = LiveFolder.files(cluster.nodes().getFirst().dataFolder()).stream();
+    Stream<Path> data = LiveFolder.files(nodes.configs().getFirst().dataFolder()).stream();
     for (Path file : Stream.concat(data, Stream.of(folder.resolve("backup"))).toList()) {
       String text = LiveFolder.read(file).map(SigningKeysIT::latin).orElse("");
       for (String secret : List.of(key, tsig)) {
@@ -380,15 +384,15 @@ class SigningKeysIT {
         folder.resolve("anchor"),
         "trust-anchors { %s static-key 257 3 13 \"%s\"; };\n"
             .formatted(zone, key.substring(key.indexOf("257 3 13") + 9).strip()));
-    int port = cluster.nodes().getFirst().dnsAddress().getPort();
+    int port = first.getPort();
     String delv = "delv -a anchor +root=%s @127.0.0.1 -p %d %s".formatted(zone, port, name);
     await()
         .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(tool(delv)).contains("; fully validated", "192.0.2.3"));
   }
 
-  private String dig(NodeProcess node, String question) throws Exception {
-    return tool("dig +dnssec @127.0.0.1 -p %d %s".formatted(node.dnsAddress().getPort(), question));
+  private String dig(InetSocketAddress node, String question) throws Exception {
+    return tool("dig +dnssec +tries=6 @127.0.0.1 -p %d %s".formatted(node.getPort(), question));
   }
 
   private String file(String name) {
@@ -400,10 +404,7 @@ class SigningKeysIT {
   }
 
   private static Cli run(String... arguments) {
-    // The first request to a node that has just started is slow on a busy machine.
-    return Cli.at(
-        cluster.grpcAddresses(),
-        Stream.concat(Stream.of(arguments), Stream.of("--timeout=1m")).toArray(String[]::new));
+    return Cli.at(nodes.cluster().grpcAddresses(), arguments);
   }
 
   private static Cli done(String... arguments) {
