@@ -155,6 +155,17 @@ class VotersTest {
   }
 
   @Test
+  void aCheckInheritsVotesOnlyOnce() {
+    String check = "TCP 192.0.2.1 port 80";
+    String edited = check + ", rise 2, fall 3";
+    report("a", "team", check);
+    report("b", "team", edited);
+    report("c", "team", edited);
+
+    assertThat(votersOf(edited)).containsExactly("a", "b", "c");
+  }
+
+  @Test
   void aSilentPlannerAlsoLosesTheChecksThatItsPeerBeginsLater() {
     report("peer", "team", "web");
     report("gone", "team", "mail", "shop");
