@@ -6,6 +6,7 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeHosts;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.lab.FreePorts;
 import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,13 +16,21 @@ import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Commands while nodes are down: which still work, and how the others fail.
+///
+/// The tests that kill nodes come last, so that no node has to start again.
 @Tag("thorough")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OutageIT {
+
+  private static final String CLOSED = "127.0.0.1:" + FreePorts.next();
 
   @AutoClose private static Cluster cluster;
 
@@ -40,17 +49,17 @@ class OutageIT {
 
   @Test
   void reportsTheAddressOfAnUnreachableServer() {
-    Cli run = Cli.run("zone", "list", "--server", "127.0.0.1:1", "--timeout", "1s");
+    Cli run = Cli.run("zone", "list", "--server", CLOSED, "--timeout", "1s");
     assertThat(run.exitCode()).isEqualTo(3);
-    assertThat(run.err()).contains("127.0.0.1:1", "--server").doesNotContain("Exception", "\tat ");
+    assertThat(run.err()).contains(CLOSED, "--server").doesNotContain("Exception", "\tat ");
     assertThat(run.out()).isEmpty();
   }
 
   @Test
   void statusFailsIfNoNodeAnswers() {
-    Cli run = Cli.run("status", "--server", "127.0.0.1:1", "--timeout", "1s");
+    Cli run = Cli.run("status", "--server", CLOSED, "--timeout", "1s");
     assertThat(run.exitCode()).isEqualTo(3);
-    assertThat(run.err()).contains("No node answers", "127.0.0.1:1");
+    assertThat(run.err()).contains("No node answers", CLOSED);
   }
 
   @Test
@@ -68,63 +77,53 @@ class OutageIT {
   }
 
   @Test
-  void commandsSucceedWithOneNodeKilled() throws InterruptedException {
+  @Order(Order.DEFAULT + 1)
+  void commandsSucceedWithOneNodeKilled() {
     NodeProcess node = cluster.nodes().getFirst();
     done("zone", "create", "killed.test.", "--name-server", "ns1.test.");
     node.kill();
-    try {
-      done("records", "put", "www.killed.test.", "60", "A", "192.0.2.1");
-      Cli status = done("status");
-      assertThat(status.out()).contains("silent");
-      assertThat(status.err()).contains(node.grpcAddress(), "does not answer");
-    } finally {
-      node.start();
-      cluster.awaitReady();
-    }
+    done("records", "put", "www.killed.test.", "60", "A", "192.0.2.1");
+    Cli status = done("status");
+    assertThat(status.out()).contains("silent");
+    assertThat(status.err()).contains(node.grpcAddress(), "does not answer");
   }
 
   @Test
-  void commandsReportALostQuorumAndSuggestLocalReads(@TempDir Path folder) throws Exception {
+  @Order(Order.DEFAULT + 2)
+  void commandsReportALostQuorumAndSuggestLocalReads(@TempDir Path folder) {
     List<NodeProcess> lost = cluster.nodes().subList(0, 2);
     String left = cluster.nodes().getLast().grpcAddress();
     lost.forEach(NodeProcess::kill);
-    try {
-      Awaitility.await()
-          .atMost(Duration.ofSeconds(60))
-          .untilAsserted(() ->
-              assertThat(done("status").out())
-                  .startsWith("NO LEADER: 1 voter of 3 answers, and 2 have to agree on a leader."));
-      assertThat(run("status", "--check").exitCode()).isEqualTo(3);
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(() ->
+            assertThat(done("status").out())
+                .startsWith("NO LEADER: 1 voter of 3 answers, and 2 have to agree on a leader."));
+    assertThat(run("status", "--check").exitCode()).isEqualTo(3);
 
-      Cli put =
-          Cli.timedOut(
-              () -> run("zone", "delete", "lost.test.", "--timeout", "5s"),
-              "knows no leader",
-              "There is no leader");
-      assertThat(put.err())
-          .contains("At %s: ".formatted(left), "knows no leader", "Connection refused")
-          .contains("Changes and linearizable reads wait", "'holdfast status'")
-          .doesNotContain("This command works");
+    Cli put =
+        Cli.timedOut(
+            () -> run("zone", "delete", "lost.test.", "--timeout", "5s"),
+            "knows no leader",
+            "There is no leader");
+    assertThat(put.err())
+        .contains("At %s: ".formatted(left), "knows no leader", "Connection refused")
+        .contains("Changes and linearizable reads wait", "'holdfast status'")
+        .doesNotContain("This command works");
 
-      String backup = folder.resolve("lost.backup").toString();
-      Cli save =
-          Cli.timedOut(
-              () -> run("backup", "save", backup, "--timeout", "5s"), "There is no leader");
-      assertThat(save.err()).contains("This command works without a leader if you add --local.");
-      assertThat(done("backup", "save", backup, "--local").err()).contains("its report failed");
-    } finally {
-      lost.forEach(NodeProcess::start);
-      cluster.awaitReady();
-    }
+    String backup = folder.resolve("lost.backup").toString();
+    Cli save =
+        Cli.timedOut(() -> run("backup", "save", backup, "--timeout", "5s"), "There is no leader");
+    assertThat(save.err()).contains("This command works without a leader if you add --local.");
+    assertThat(done("backup", "save", backup, "--local").err()).contains("its report failed");
   }
 
   @Test
   void statusOmitsAnUnreachableAddressOfNoMember() {
-    String servers = cluster.grpcAddresses().getFirst() + ",127.0.0.1:1";
+    String servers = cluster.grpcAddresses().getFirst() + "," + CLOSED;
     Cli status = Cli.run("status", "--server", servers);
-    assertThat(status.out()).contains("leader").doesNotContain("silent", "127.0.0.1:1 ");
-    assertThat(status.err())
-        .contains("127.0.0.1:1 does not answer, and no member has that address");
+    assertThat(status.out()).contains("leader").doesNotContain("silent", CLOSED + " ");
+    assertThat(status.err()).contains(CLOSED + " does not answer, and no member has that address");
   }
 
   @Test
