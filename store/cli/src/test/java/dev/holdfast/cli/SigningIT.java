@@ -1,15 +1,18 @@
 package dev.holdfast.cli;
 
+import static dev.holdfast.cli.ResolverClient.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.lab.FreePorts;
 import dev.holdfast.process.Program;
 import dev.holdfast.testing.TestSize;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.testing.dns.Unbound;
 import dev.holdfast.v1.GetSigningRequest;
@@ -31,14 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
-import org.xbill.DNS.Message;
-import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
-import org.xbill.DNS.Record;
-import org.xbill.DNS.SimpleResolver;
-import org.xbill.DNS.Type;
 
 /// The life of a signed zone below a parent of the same store, while plans go live and leaders
 /// fail. One unbound in front of a node and one in front of each secondary keep their caches
@@ -54,6 +51,7 @@ class SigningIT {
   private final List<AutoCloseable> started = new ArrayList<>();
   private final List<Unbound> resolvers = new ArrayList<>();
   private Cluster cluster;
+  private HoldfastClient client;
   private NodeProcess steady;
   private int turn;
 
@@ -109,6 +107,8 @@ class SigningIT {
             ClusterOptions.small("signing")
                 .withSetting("dns: {transfer_to: [127.0.0.0/8], notify: [%s]}".formatted(notify)));
     started.add(cluster);
+    client = cluster.client("ada", ClientOptions.DEFAULT.withDeadline(TestTimeouts.WAIT));
+    started.add(client);
     steady = cluster.nodes().stream().filter(node -> node != leader()).findFirst().orElseThrow();
     for (String apex : List.of(PARENT, ZONE)) {
       String text = "$ORIGIN %s\n$TTL 2\n@ SOA ns host 1 2 1 600 2\n@ NS ns\nns A 127.0.0.1\n";
@@ -159,10 +159,8 @@ class SigningIT {
   }
 
   private NodeProcess leader() {
-    try (HoldfastClient client = cluster.client("ada")) {
-      String id = client.cluster().status(StatusRequest.getDefaultInstance()).getLeaderId();
-      return cluster.nodes().stream().filter(node -> node.id().equals(id)).findAny().orElse(steady);
-    }
+    String id = client.cluster().status(StatusRequest.getDefaultInstance()).getLeaderId();
+    return cluster.nodes().stream().filter(node -> node.id().equals(id)).findAny().orElse(steady);
   }
 
   /// Changes the zone and asks all resolvers, until its signing fits.
@@ -204,17 +202,6 @@ class SigningIT {
     return resolvers.stream().allMatch(it -> ask(it, WWW).getHeader().getFlag(Flags.AD));
   }
 
-  private static Message ask(Unbound resolver, String name) {
-    Message query =
-        Message.newQuery(Record.newRecord(Name.fromConstantString(name), Type.A, DClass.IN));
-    query.getHeader().setFlag(Flags.AD);
-    try {
-      return new SimpleResolver(resolver.address()).send(query);
-    } catch (IOException silent) {
-      throw new AssertionError("unbound does not answer", silent);
-    }
-  }
-
   private String delv() throws IOException, InterruptedException {
     String port = Integer.toString(steady.dnsAddress().getPort());
     return Program.of("delv", "-a", "delv.conf", "+root=example.", "@127.0.0.1", "-p", port, WWW)
@@ -223,10 +210,8 @@ class SigningIT {
   }
 
   private Signing signing(String zone) {
-    try (HoldfastClient client = cluster.client("ada")) {
-      GetSigningRequest request = GetSigningRequest.newBuilder().setZone(zone).build();
-      return client.signing().read(request).getSigning();
-    }
+    GetSigningRequest request = GetSigningRequest.newBuilder().setZone(zone).build();
+    return client.signing().read(request).getSigning();
   }
 
   private String run(String... arguments) {
