@@ -39,6 +39,13 @@ final class MixedCluster implements AutoCloseable {
 
   private static final String NAME = "mixed";
 
+  /// These options save CPU time in short-lived JVMs, above all in those of a release, which have
+  /// no AOT cache. They follow those of the launcher, which selects G1 for a node.
+  private static final String JAVA_OPTIONS =
+      "-Xms192m -Xmx512m -XX:-UseG1GC -XX:+UseSerialGC -XX:MetaspaceSize=96m"
+          + " -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3"
+          + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+
   /// One member.
   final class Member {
     private final String id;
@@ -166,7 +173,7 @@ final class MixedCluster implements AutoCloseable {
                 "JAVA_HOME",
                 System.getProperty("java.home"),
                 "HOLDFAST_JAVA_OPTIONS",
-                "-Xmx512m -XX:TieredStopAtLevel=1"));
+                JAVA_OPTIONS));
   }
 
   /// Starts a program that has to run until this cluster is closed.
@@ -260,7 +267,7 @@ final class MixedCluster implements AutoCloseable {
           await(what)
               .pollInSameThread()
               .pollDelay(Duration.ZERO)
-              .pollInterval(Duration.ofMillis(100))
+              .pollInterval(Duration.ofMillis(250))
               .atMost(TIMEOUT)
               .failFast(this::requireRunning));
     } catch (ConditionTimeoutException late) {

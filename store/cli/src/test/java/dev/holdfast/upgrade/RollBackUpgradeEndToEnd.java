@@ -3,6 +3,7 @@ package dev.holdfast.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import dev.holdfast.v1.GetRecordSetsResponse;
 import dev.holdfast.v1.InspectEndpointsResponse;
 import dev.holdfast.v1.LiveEndpoint;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: a plan of release 0.3.0 can be rolled back after the upgrade, and no planner of either
-/// release brings its value again. A freeze of that release keeps its meaning.
+/// release brings its value again. A freeze of that release keeps its meaning. Before the upgrade,
+/// `cluster may-stop` of this build can judge the old node.
 @Tag("thorough")
 class RollBackUpgradeEndToEnd {
 
@@ -51,6 +53,7 @@ class RollBackUpgradeEndToEnd {
       long wrong = endpoint("www").orElseThrow().getGeneration();
       api.call("RollBack", "endpoints: 'early.%s'".formatted(ZONE));
 
+      mayStopFindsTheOldNodeHealthy();
       cluster.first.startAlone(UpgradeEndToEnd.NEW);
       cluster.awaitNewestFormat();
       api.call("RollBack", "all_of_plan: " + wrong);
@@ -75,6 +78,17 @@ class RollBackUpgradeEndToEnd {
       editAndExpect(2, "192.0.2.1");
       editAndExpect(3, "192.0.2.3");
     }
+  }
+
+  private void mayStopFindsTheOldNodeHealthy() {
+    cluster.untilAsserted(
+        "the only voter is healthy, and must not stop",
+        () -> {
+          Program.Result result =
+              cluster.command(UpgradeEndToEnd.NEW, "cluster", "may-stop", "n1").run();
+          assertThat(result.output()).contains("n1 must not stop", "n1 is healthy.");
+          assertThat(result.exitCode()).isEqualTo(1);
+        });
   }
 
   private ChildProcess startPlanner(Path launcher) throws IOException {
