@@ -250,7 +250,7 @@
         </property>
       </activation>
       <properties>
-        <!-- The tests of DNSSEC mostly wait for caches to expire. -->
+        <!-- The tests of clusters often wait, as for an election or a health check. -->
         <tests.jvms>3</tests.jvms>
       </properties>
       <build>

@@ -126,4 +126,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>slower-tests</id>
+      <activation>
+        <property>
+          <name>tests.excluded</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- The tests of DNSSEC mostly wait for caches to expire. -->
+        <tests.jvms>3</tests.jvms>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -8,8 +8,6 @@ public interface NodeHosts {
 
   NodeHosts LOOPBACK = here(_ -> "127.0.0.1");
 
-  NodeHosts IPV6_LOOPBACK = here(_ -> "::1");
-
   /// Node `a` has an IPv4 address, all others have IPv6 ones.
   NodeHosts BOTH_LOOPBACKS = here(node -> node.equals("a") ? "127.0.0.1" : "::1");
 

@@ -15,6 +15,7 @@ import java.util.List;
 public final class Unbound implements AutoCloseable {
 
   /// The source address keeps it from sending anything to other machines.
+  /// The long timeouts are for servers on a busy machine.
   private static final String CONFIGURATION =
       """
       server:
@@ -30,6 +31,7 @@ public final class Unbound implements AutoCloseable {
         pidfile: ""
         directory: "%s"
         num-threads: 1
+        infra-cache-min-rtt: 2000
         aggressive-nsec: no
         log-servfail: yes
         val-log-level: 2
@@ -38,14 +40,13 @@ public final class Unbound implements AutoCloseable {
       """;
 
   /// After a failed validation, unbound would otherwise fetch the records and keys again, which
-  /// hides a step that came too early. The long timeouts are for servers on a busy machine.
+  /// hides a step that came too early.
   private static final String STRICT =
       """
         local-zone: "test." nodefault
         val-max-restart: 0
         val-bogus-ttl: 1
         harden-algo-downgrade: yes
-        infra-cache-min-rtt: 2000
       remote-control:
         control-enable: yes
         control-interface: "%s"
