@@ -14,8 +14,9 @@ class ClassTimeListenerTest {
   void countsTheCpuTimeOfAChildThatHasEndedWhereLinuxReportsIt() throws Exception {
     Duration before = ClassTimeListener.cpuTimeWithChildren();
 
-    // The kernel ends this loop after one second of CPU time.
-    Program.of("sh", "-c", "ulimit -t 1; while :; do :; done").run();
+    // This loop ends when the shell's own user time, in hundredths of a second, reaches a second.
+    String loop = "while read -r s </proc/$$/stat && set -- $s && [ ${14} -lt 100 ]; do %s; done";
+    Program.of("sh", "-c", loop.formatted("i=0; while [ $((i += 1)) -lt 999 ]; do :; done")).run();
 
     Duration reported = Duration.ofMillis(Files.exists(Path.of("/proc/self/stat")) ? 900 : 0);
     assertThat(ClassTimeListener.cpuTimeWithChildren()).isGreaterThan(before.plus(reported));
