@@ -162,6 +162,12 @@ final class GoldenScriptTest {
     if (what.equals("rejections")) {
       return ScriptViews.rejections(state);
     }
+    if (what.equals("effects")) {
+      return ScriptViews.effects(state);
+    }
+    if (what.startsWith("charges ")) {
+      return ScriptViews.charges(state, DomainName.of(what.substring(8)));
+    }
     if (what.equals("audit")) {
       return ScriptViews.audit(state);
     }

@@ -385,10 +385,10 @@ final class ScriptCommand {
   }
 
   private DomainName name(int at) {
-    return DomainName.of(words.get(at));
+    return DomainName.ofEndpoint(words.get(at));
   }
 
   static List<DomainName> names(String text) {
-    return Arrays.stream(text.split(",")).map(DomainName::of).toList();
+    return Arrays.stream(text.split(",")).map(DomainName::ofEndpoint).toList();
   }
 }

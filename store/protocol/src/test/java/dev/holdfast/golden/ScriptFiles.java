@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 /// | `... policy keep-last 50%` | the policy and the least healthy share |
 /// | `... rise 2` | another schedule of the checks |
 /// | `ALIAS 60 lb.example.` | an ALIAS of both families |
+/// | `ALIAS 60 lb.example. AAAA` | an ALIAS of one family |
 /// | `nothing` | no records |
 final class ScriptFiles {
 
@@ -54,7 +55,11 @@ final class ScriptFiles {
     for (String text : records.split(" and ")) {
       List<String> words = List.of(text.split(" "));
       if (words.contains("ALIAS")) {
-        for (RecordType type : List.of(RecordType.A, RecordType.AAAA)) {
+        List<RecordType> families =
+            words.size() > 3
+                ? List.of(RecordType.of(words.get(3)))
+                : List.of(RecordType.A, RecordType.AAAA);
+        for (RecordType type : families) {
           aliases.add(new Alias(type, Integer.parseInt(words.get(1)), DomainName.of(words.get(2))));
         }
       } else if (words.contains("pool")) {

@@ -3,6 +3,7 @@ package dev.holdfast.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Charges;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.FilesPreview;
@@ -189,6 +190,40 @@ final class ScriptViews {
     return List.of(
         "%d changes, %d deletions"
             .formatted(zone.spent().within(window, state.clock()), deletions));
+  }
+
+  /// The stored counts by which `max-endpoints-changed` judges each plan.
+  static List<String> effects(State state) {
+    List<String> lines = new ArrayList<>();
+    state
+        .plans()
+        .effects()
+        .forEach((plan, byZone) ->
+            byZone.forEach((apex, it) ->
+                lines.add(
+                    "plan %d in %s: %d changed, %d waiting, %d added"
+                        .formatted(plan, apex, it.changed(), it.waiting(), it.added()))));
+    return lines.isEmpty() ? List.of("none") : lines;
+  }
+
+  /// The facts that the budgets have stored at a name.
+  static List<String> charges(State state, DomainName owner) {
+    Charges charges = state.zones().at(owner).charges();
+    List<String> lines = new ArrayList<>();
+    for (Charges.Deletion deletion : charges.deletions()) {
+      lines.add(
+          "deletion of "
+              + deletion.missing().stream().map(Charges.DeletedSet::type).toList()
+              + (deletion.tookZoneBudget() ? ", paid by the zone" : "")
+              + deletion.retirement().map(it -> ", paid by the permission at " + it).orElse(""));
+    }
+    if (charges.hasLateDhcid()) {
+      lines.add("older than its DHCID");
+    }
+    if (charges.wasFree()) {
+      lines.add("last edit was free");
+    }
+    return lines.isEmpty() ? List.of("none") : lines;
   }
 
   static List<String> rejections(State state) {
