@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.refresh.Conditions;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.write.AnswerWriter;
 import dev.holdfast.record.DomainName;
@@ -213,6 +214,44 @@ final class HeldNamesTest {
 
     assertThat(due()).isZero();
     assertThat(index.abnormal()).isEmpty();
+  }
+
+  @Test
+  void aHigherLimitFreesAName() {
+    agents.deploy("www.example. A 60 10.0.0.9 pool 10.0.0.1 10.0.0.2");
+    agents.checks("10.0.0.1=down");
+    store.limit(Limit.ENDPOINT_OCTETS, 1);
+    agents.report("pass");
+    assertThat(due()).isZero();
+
+    store.limit(Limit.ENDPOINT_OCTETS, 1_000);
+
+    assertThat(due()).isOne();
+  }
+
+  @Test
+  void theDeletionOfTheSignaturesAtTheApexFreesAName() {
+    agents.deploy("www.example. A 60 10.0.0.9 pool 10.0.0.1 10.0.0.2");
+    run("put example. RRSIG 60 signature");
+    agents.report("10.0.0.1=down");
+    assertThat(due()).isZero();
+
+    run("delete example. RRSIG");
+
+    assertThat(due()).isOne();
+  }
+
+  @Test
+  void theExpiryOfAnOverrideChangesTheGuardThatHoldsAName() {
+    DomainName name = DomainName.of("n0.example.");
+    run("grant max-removal at n0.example. for 10s uses 1 enactors");
+    deployAndDrain(1, "set-guards example. min-addresses=3 max-removal=10");
+    assertThat(index.abnormal().get(name).guard()).isEqualTo("min-addresses");
+
+    store.pass(Duration.ofSeconds(11));
+
+    assertThat(due()).isZero();
+    assertThat(index.abnormal().get(name).guard()).isEqualTo("max-removal");
   }
 
   static IntStream seeds() {

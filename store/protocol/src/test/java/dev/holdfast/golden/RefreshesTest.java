@@ -11,6 +11,9 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.write.AnswerWriter;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.Aliases;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Goal: a refresh does only the work that is due, also if it arrives late or twice.
 final class RefreshesTest {
 
+  private static final DomainName WWW = DomainName.of("www.example.");
   private static final String POOL = "www.example. A 60 10.0.0.9 pool 10.0.0.1 10.0.0.2";
 
   private final ScriptStore store = new ScriptStore();
@@ -101,6 +105,56 @@ final class RefreshesTest {
     index.moveTo(store.state(), store.now());
 
     assertThat(index.nextRefresh()).isEmpty();
+  }
+
+  @Test
+  void aLateRefreshOfChecksThatAreReportedOrGoneTakesNoRevision() {
+    run("create-zone example.");
+    agents.deploy(POOL);
+    String reported = store.state().verdicts().byCheck().keySet().iterator().next();
+    long revision = store.state().revision();
+
+    store.accept(AnswerWriter.AUTHOR, new Command.Refresh(List.of(), List.of(reported, "gone")));
+
+    assertThat(store.state().revision()).isEqualTo(revision);
+  }
+
+  /// The pool of the other family loses one address in each round, which counts the rounds.
+  @Test
+  void anAliasFollowsItsTargetInAtMostAsManyRoundsAsAChainHasLinks() {
+    run("create-zone example.");
+    run("put six.example. AAAA 60 2001:db8::1 2001:db8::2");
+    agents.deploy(poolOf(17) + " and ALIAS 60 six.example. AAAA");
+    run("set-guards example. at www.example. max-removal=10");
+    run("drain 10.0.0.0/24");
+
+    run("put six.example. AAAA 60 2001:db8::2");
+
+    assertThat(addresses(store.state())).isEqualTo(17 - Aliases.LONGEST_CHAIN);
+  }
+
+  /// Each round removes 1 % of the addresses: two while there are 200 or more, and then one.
+  @Test
+  void aPreviewEndsAfterAHundredRounds() {
+    run("create-zone example.");
+    agents.deploy(poolOf(210));
+    run("set-guards example. max-removal=1");
+    run("drain 10.0.0.0/24");
+
+    State previewed = Refreshes.preview(store.state(), List.of(WWW), store.now());
+
+    assertThat(addresses(previewed)).isEqualTo(210 - 6 * 2 - 94);
+  }
+
+  /// A pool whose addresses are all in 10.0.0.0/24, except for one.
+  private static String poolOf(int size) {
+    return IntStream.range(1, size)
+        .mapToObj(i -> "10.0.0." + i + "=up")
+        .collect(Collectors.joining(" ", "www.example. A 60 10.0.1.1 pool 10.0.1.1=up ", ""));
+  }
+
+  private static int addresses(State state) {
+    return state.zones().contents(WWW).find(RecordType.A).orElseThrow().rdata().size();
   }
 
   private Step refresh(String names) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -15,6 +16,8 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.Sweep;
 import dev.holdfast.zone.Zone;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +25,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// When the store forgets a deleted name, and that no late plan can bring it back.
 class DeletedNamesTest {
@@ -56,7 +62,7 @@ class DeletedNamesTest {
 
   private static List<DomainName> batch(int round, int size) {
     return IntStream.range(0, size)
-        .mapToObj(i -> DomainName.of("j%d-%d.example.".formatted(round, i)))
+        .mapToObj(i -> DomainName.of("j" + round + "-" + i + ".example."))
         .toList();
   }
 
@@ -329,5 +335,126 @@ class DeletedNamesTest {
     store.pass(DeletedNames.FOR_TARGETS.plusSeconds(1));
     store.apply(cleanUp);
     assertThat(zone().deleted()).isZero();
+  }
+
+  @Test
+  void anExpiredClaimKeepsNoFenceEvenBeforeCleanUpRemovesIt() {
+    long other = store.plan("www.example.", only(a(1)));
+    store.apply(new Command.ClaimEnactment("edge", other, Duration.ofMinutes(1)));
+    createAndDelete(List.of(JOB));
+    store.pass(Duration.ofMinutes(2));
+
+    store.apply(new Command.SetHistoryLimit(ZONE, 0));
+
+    assertThat(zone().deleted()).isZero();
+  }
+
+  @Test
+  void aClaimOnANewerPlanDoesNotHideAnOpenPlan() {
+    store.apply(new Command.OpenPlan());
+    createAndDelete(List.of(JOB));
+    long newer = store.plan("www.example.", only(a(1)));
+    store.apply(new Command.ClaimEnactment("edge", newer, Duration.ofMinutes(1)));
+
+    assertThat(forget(Duration.ZERO)).isZero();
+  }
+
+  @Test
+  void anOutsideTargetThatIsAheadOfTheStoreKeepsNoName() {
+    createAndDelete(List.of(JOB));
+    long newer = store.plan("job.example.", only(TEXT));
+    store.apply(new Command.ReportEnactment("edge", newer, List.of(JOB)));
+
+    assertThat(forget(Duration.ZERO)).isOne();
+  }
+
+  @Test
+  void aDeletedApexIsForgottenLikeAnyOtherName() {
+    store.apply(store.delete("example.", store.grant(1, "never-empty", "example.")));
+
+    assertThat(forget(Duration.ZERO)).isOne();
+  }
+
+  @Test
+  void aCleanUpThatForgetsNothingTakesNoRevision() {
+    createAndDelete(List.of(JOB));
+    long revision = store.state().revision();
+
+    assertThat(forget(Duration.ofHours(1))).isZero();
+
+    assertThat(store.state().revision()).isEqualTo(revision);
+  }
+
+  /// A search reads the whole zone. So it waits for a number of deletions that grows with the live
+  /// names, and with the deleted names that the last search had to keep.
+  @ParameterizedTest
+  @CsvSource({"0, 100, 10000", "0, 22000, 11000", "12000, 0, 12001"})
+  void aWriteSearchesTheZoneOnlyAfterEnoughDeletions(int live, int left, int enough) {
+    store.apply(new Command.SetHistoryLimit(ZONE, 0));
+    copy(ZONE, batch(0, live));
+    createAndDelete(List.of(JOB));
+    copy(JOB, batch(1, left + enough - 3));
+    store.restore(
+        store.state().with(store.state().zones().with(zone().with(new Sweep(store.now(), left)))));
+
+    createAndDelete(batch(2, 1));
+    assertThat(zone().deleted()).isEqualTo(left + enough - 1);
+    createAndDelete(batch(3, 1));
+    assertThat(zone().deleted()).isZero();
+  }
+
+  @Test
+  void aWriteForgetsNothingBeforeFormatSix() {
+    store.format(5);
+    store.apply(new Command.SetHistoryLimit(ZONE, 0));
+    createAndDelete(List.of(JOB));
+    copy(JOB, batch(0, DeletedNames.KEPT));
+
+    createAndDelete(batch(1, 1));
+
+    assertThat(zone().deleted()).isEqualTo(DeletedNames.KEPT + 2);
+  }
+
+  /// Format 5 has not stored the generation of a change, so that of the endpoint stands in for it.
+  @ParameterizedTest
+  @ValueSource(ints = {5, 8})
+  void theOldestDeletionIsForgottenFirst(int format) {
+    store.format(format);
+    createAndDelete(List.of(JOB));
+    createAndDelete(batch(0, 1));
+    store.format(8);
+
+    searchWithCopiesOf(batch(0, 1).getFirst());
+
+    assertThat(zone().endpoint(JOB)).isEmpty();
+    assertThat(zone().deleted()).isEqualTo(DeletedNames.KEPT);
+  }
+
+  @Test
+  void aPlanThatRepeatsADeletionDoesNotMakeItNewer() {
+    createAndDelete(List.of(JOB));
+    createAndDelete(batch(0, 1));
+    long repeat = store.plan("job.example.", RecordSets.NONE);
+    store.apply(store.enact(repeat, Command.Mode.ATOMIC));
+    store.apply(new Command.AbandonPlan(repeat));
+
+    searchWithCopiesOf(batch(0, 1).getFirst());
+
+    assertThat(zone().endpoint(JOB)).isEmpty();
+  }
+
+  /// Lets cleanup search a zone in which one command has deleted as many names as a zone keeps.
+  private void searchWithCopiesOf(DomainName deleted) {
+    copy(deleted, batch(1, DeletedNames.KEPT - 1));
+    store.apply(new Command.CleanUp(10, Duration.ofDays(1), Optional.empty()));
+  }
+
+  /// Gives many names the endpoint of `model`, which is much quicker than commands are.
+  private void copy(DomainName model, List<DomainName> owners) {
+    Zone zone = zone();
+    Endpoint endpoint = zone.endpoint(model).orElseThrow();
+    List<EndpointUpdate> updates =
+        owners.stream().map(owner -> new EndpointUpdate(zone.at(owner), endpoint)).toList();
+    store.restore(store.state().with(store.state().zones().with(updates)));
   }
 }

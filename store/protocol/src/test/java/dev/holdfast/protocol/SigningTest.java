@@ -4,12 +4,15 @@ import static dev.holdfast.protocol.StoreFixture.a;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.freeze.ZoneFreeze;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.write.KnownDs;
 import dev.holdfast.protocol.write.ParentDs;
 import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.record.DomainName;
@@ -35,6 +38,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -1004,6 +1008,167 @@ class SigningTest {
     advance();
 
     assertThat(steps().stageEnd()).contains(store.now().plus(LAST_WAIT));
+  }
+
+  @Test
+  void anIndependentPlanKeepsTheKeyOfADsAndUsesNoOverrideWhereItIsRefused() {
+    signParent();
+    store.apply(store.put(CHILD, RecordSet.of(RecordType.DNSKEY, 60, KSK.dnskey().rdata())));
+    store.apply(store.put(CHILD, signature(RecordType.DNSKEY, KSK)));
+    store.apply(store.put(CHILD, dsOf(KSK)));
+    long override = store.grant(1, "never-empty", CHILD);
+    RecordSets bare = store.contents(CHILD).without(RecordType.RRSIG).without(RecordType.NS);
+    long plan = store.plan(CHILD, bare, "www.example.", RecordSets.of(a(1)));
+
+    Command enact =
+        new Command.EnactPlan(
+            plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of(override));
+
+    assertThat(store.refusals(enact)).containsExactly(BOGUS);
+    assertThat(store.state().overrides().get(override).usesLeft()).isOne();
+    long unsigned = store.plan(CHILD, store.contents(CHILD).without(RecordType.RRSIG));
+    assertThat(store.refusals(store.enact(unsigned, Command.Mode.INDEPENDENT)))
+        .containsExactly(BOGUS);
+  }
+
+  @Test
+  void formatFiveWritesAnyDsIntoASignedParent() {
+    store.format(5);
+    signParent();
+
+    assertThat(store.refusals(store.put(CHILD, dsOf(KSK)))).isEmpty();
+  }
+
+  @Test
+  void aSignatureWithoutASignerSignsNoKeys() {
+    signParent();
+    store.apply(store.put(CHILD, RecordSet.of(RecordType.DNSKEY, 60, KSK.dnskey().rdata())));
+    byte[] whole = signature(RecordType.DNSKEY, KSK).rdata().getFirst().toBytes();
+    store.apply(
+        store.put(CHILD, RecordSet.of(RecordType.RRSIG, 60, Rdata.of(Arrays.copyOf(whole, 18)))));
+
+    assertThat(store.refusals(store.put(CHILD, dsOf(KSK)))).containsExactly("signed-zone " + CUT);
+  }
+
+  @Test
+  void aChildWithAnEmptyApexDoesNotKeepItsParentFromBeingSigned() {
+    store.apply(store.put(CHILD, dsOf(KSK)));
+    store.apply(store.delete(CHILD, store.grant(1, "never-empty", CHILD)));
+
+    assertThat(signParent()).isEmpty();
+  }
+
+  @Test
+  void aDeletedDelegationKeepsNoDs() {
+    signAndWait();
+    Command grant =
+        new Command.GrantOverride(
+            List.of("never-empty"), List.of(DomainName.ofEndpoint(CUT)), Duration.ofHours(1), 1);
+
+    store.apply(store.delete(CUT, ((Outcome.OverrideGranted) store.apply(grant)).override()));
+
+    assertThat(store.contents(CUT)).isEmpty();
+  }
+
+  @Test
+  void onlyTheParentGetsTheDsAndNoZoneAboveIt() {
+    store.zone(".");
+    signAndWait();
+    RecordSet servers = RecordSet.of(RecordType.NS, 60, StoreFixture.name("ns.invalid."));
+
+    store.apply(store.put(CHILD + "@.", servers));
+
+    assertThat(store.contents(CHILD + "@.")).containsExactly(servers);
+  }
+
+  @Test
+  void aSignedFileReplacesNoDsInAParentThatTheNodesSign() {
+    signParent();
+    signAndWait();
+    RecordSets apex = store.contents("example.").with(signature(RecordType.NS, ZSK));
+    long plan = store.plan("example.", apex, CUT, store.contents(CUT).without(RecordType.DS));
+
+    assertThat(
+            store.refusals(
+                new Command.ImportZone(
+                    DomainName.of("example."), StoreFixture.SOA, new Serial(99), plan, List.of())))
+        .isEmpty();
+
+    assertThat(ds()).containsExactly(KSK.dnskey().ds(APEX));
+  }
+
+  @Test
+  void theTtlOfADsIsUnknownIfTheStoreHasNoParent() {
+    sign();
+    assertThat(ParentDs.steps(store.state(), APEX, signing()).unknownDsTtl()).isZero();
+
+    store.apply(
+        new Command.DeleteZone(
+            DomainName.of("example."), List.of(store.grant(1, "zone-not-empty", "example."))));
+
+    assertThat(ParentDs.steps(store.state(), APEX, signing()).unknownDsTtl())
+        .isEqualTo(SigningPolicy.UNKNOWN_DS_TTL);
+  }
+
+  @Test
+  void theDsInAParentOfTheStoreIsTheOneThatUnsigningWouldBreak() {
+    signAndWait();
+
+    assertThat(KnownDs.ofUnsigning(store.state().zones(), APEX, signing()))
+        .containsInstanceOf(Refusal.DsWithoutKey.class);
+  }
+
+  @Test
+  void cachesMayHaveADsOfAnUnknownDigestOrOneWhoseRemovalWasOnlyConfirmed() {
+    sign();
+    List<Rdata> unknownDigest = List.of(Rdata.of(new byte[] {0, 1, 15, 99, 1}));
+
+    assertThat(ofUnsigningAfter(NO_DS)).isEmpty();
+    assertThat(
+            List.of(
+                new ParentView(unknownDigest, unknownDigest, 0),
+                new ParentView(List.of(), List.of(), 0, true)))
+        .allSatisfy(view ->
+            assertThat(ofUnsigningAfter(view)).containsInstanceOf(Refusal.DsStillCached.class));
+  }
+
+  @Test
+  void aPlanIsCountedAgainWithoutItsSignaturesWhenTheNodesBeginToSign() {
+    store.apply(store.put("www." + CHILD, a(1)));
+    store.guards(
+        CHILD,
+        new GuardSettings(
+            OptionalInt.empty(),
+            OptionalInt.empty(),
+            Optional.empty(),
+            OptionalInt.of(100),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
+    long plan = store.plan("www." + CHILD, RecordSets.of(a(1)).with(signature(RecordType.A, ZSK)));
+    assertThat(store.state().plans().effect(plan, APEX)).contains(new PlanEffect(0, 1, 0));
+
+    sign();
+
+    assertThat(store.state().plans().effect(plan, APEX)).contains(PlanEffect.NONE);
+  }
+
+  private Optional<Refusal> ofUnsigningAfter(ParentView view) {
+    Signing it = signing();
+    return KnownDs.ofUnsigning(
+        store.state().zones(),
+        APEX,
+        new Signing(
+            it.policy(),
+            it.stage(),
+            it.zsk(),
+            it.ksk(),
+            it.period(),
+            it.version(),
+            it.countedAt(),
+            Optional.of(view),
+            it.problem(),
+            it.algorithmRollover()));
   }
 
   private void beginAlgorithmRollover() {

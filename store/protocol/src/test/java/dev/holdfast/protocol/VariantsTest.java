@@ -7,12 +7,14 @@ import static dev.holdfast.protocol.StoreFixture.only;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.PlanDigest;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
@@ -208,5 +210,17 @@ class VariantsTest {
     assertThat(enact(PlanOrigin.Source.HEALTH, varied(a(1), a(2, 3)), Pools.NONE)).isEmpty();
     assertThat(enact(PlanOrigin.Source.HEALTH, varied(a(1), a(2)), Pools.NONE))
         .containsExactly("max-removal " + WWW);
+  }
+
+  @Test
+  void aPlannerThatDoesNotStateItsNameIsTooOldToKnowVariants() {
+    put(WWW, varied(a(1), a(2)));
+    PlanOrigin origin = new PlanOrigin(PlanOrigin.Source.FILES, "", new FilesVersion(1, 1), false);
+    long plan =
+        ((Outcome.PlanOpened) store.apply(new Command.OpenPlan(Optional.of(origin)))).generation();
+    store.seal(plan, List.of(new Command.Desired(DomainName.of(WWW), only(a(1)))));
+
+    assertThat(store.refusals(store.enact(plan, Command.Mode.INDEPENDENT)))
+        .containsExactly("keep-variants " + WWW);
   }
 }
