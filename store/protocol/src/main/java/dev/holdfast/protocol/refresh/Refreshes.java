@@ -113,13 +113,7 @@ public final class Refreshes {
         before.apexes() == after.apexes()
             ? changes
             : changes.stream()
-                .filter(it ->
-                    it.before()
-                        .zone()
-                        .map(Zone::name)
-                        .filter(
-                            apex -> before.find(apex).isPresent() && after.find(apex).isPresent())
-                        .isPresent())
+                .filter(it -> it.before().zone().map(Zone::name).flatMap(after::find).isPresent())
                 .toList();
     NameLookup names = new NameLookup(after);
     return new AffectedAliases(before, after)

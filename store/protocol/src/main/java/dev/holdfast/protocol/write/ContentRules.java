@@ -88,7 +88,7 @@ final class ContentRules {
       return false;
     }
     boolean givesThemUp = name.owner().equals(zone.name()) && !contents.has(RecordType.RRSIG);
-    boolean replacesThem = writer instanceof Writer.Import file && file.apex().equals(zone.name());
+    boolean replacesThem = writer instanceof Writer.Import;
     return !givesThemUp
         && !replacesThem
         && !hasOutdatedSignatures(zone)

@@ -123,9 +123,7 @@ public final class DeletedNames {
     long[] ascending =
         deleted.stream().mapToLong(it -> generationOfDeletion(it.getValue())).sorted().toArray();
     long keptFrom =
-        newest == 0 || deleted.isEmpty()
-            ? Long.MAX_VALUE
-            : ascending[Math.max(0, ascending.length - newest)];
+        newest == 0 ? Long.MAX_VALUE : ascending[Math.max(0, ascending.length - newest)];
     Instant seenByTargets =
         state.clock().minus(state.targets().all().isEmpty() ? Duration.ZERO : FOR_TARGETS);
     List<DomainName> needless =

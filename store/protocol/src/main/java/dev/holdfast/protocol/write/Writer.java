@@ -9,7 +9,6 @@ import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.record.DomainName;
 import java.util.Set;
 
 /// Who makes contents live. The fence and operators' freezes hold for every writer, and [#rules] is
@@ -35,7 +34,7 @@ public sealed interface Writer {
   /// The import of a zone file, which replaces all signatures of the zone.
   ///
   /// @param isSigned whether the file brings signatures that were made elsewhere
-  record Import(DomainName apex, boolean isSigned) implements Writer {}
+  record Import(boolean isSigned) implements Writer {}
 
   /// A put, a deletion, a transaction, or the apex of a new zone.
   record Direct() implements Writer {}

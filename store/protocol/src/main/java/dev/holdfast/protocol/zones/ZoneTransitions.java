@@ -116,7 +116,7 @@ public final class ZoneTransitions {
     LiveWriter writer =
         new LiveWriter(
             prepared,
-            new Writer.Import(name, signing.isSigned()),
+            new Writer.Import(signing.isSigned()),
             plan.generation(),
             Command.Mode.ATOMIC,
             OverrideUse.of(state, command.overrides()),
