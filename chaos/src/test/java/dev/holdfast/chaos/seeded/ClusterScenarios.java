@@ -1,5 +1,8 @@
 package dev.holdfast.chaos.seeded;
 
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.chaos.answer.Answer;
 import dev.holdfast.chaos.answer.DigSocket;
 import dev.holdfast.chaos.answer.Question;
 import dev.holdfast.chaos.cluster.NodeProcess;
@@ -30,6 +33,7 @@ final class ClusterScenarios {
   private static final int ANSWERS = 5;
   private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(500);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private ClusterScenarios() {}
 
@@ -84,6 +88,7 @@ final class ClusterScenarios {
       stage.cluster().nodes().forEach(NodeProcess::kill);
       cache.lose();
       victim.start();
+      awaitResponse(victim, dig, question);
       Set<InetAddress> after = anyAnswer(dig, question);
       if (!after.equals(before)) {
         stage.addFinding(
@@ -109,6 +114,14 @@ final class ClusterScenarios {
       }
     }
     return wanted;
+  }
+
+  /// Waits until a starting node responds at all, so that a slow start is not taken for an empty
+  /// answer. Without an AOT cache, a start can take most of a minute on a busy machine.
+  private static void awaitResponse(NodeProcess node, DigSocket dig, Question question) {
+    await("the first DNS response of node " + node.id())
+        .atMost(START_TIMEOUT)
+        .until(() -> !(dig.ask(question, _ -> new Answer.Addresses(0)) instanceof Answer.Silence));
   }
 
   /// Repeats the query until there is an answer.

@@ -52,7 +52,7 @@ class SeededBugsIT {
 
   @ParameterizedTest
   @MethodSource("bugsToRun")
-  @Timeout(value = 180, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void everyBugIsFound(SeededBug bug) throws Exception {
     ChangedNodes changes = new ChangedNodes(folder);
     ClusterOptions options =
