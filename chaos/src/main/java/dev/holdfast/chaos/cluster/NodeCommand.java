@@ -24,6 +24,8 @@ final class NodeCommand {
           "-XX:+UseCompactObjectHeaders",
           "-XX:+PerfDisableSharedMem",
           "-XX:+UseTransparentHugePages",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
           "-Xlog:aot",
           "-Xlog:cds",
           "-Dholdfast.",
