@@ -53,7 +53,9 @@ import org.slf4j.LoggerFactory;
 /// - All other jobs may start clusters, which miss their timeouts on an overloaded machine. The
 ///   property `tests.modules` limits how many of them run at a time.
 ///
-/// A failed test ends only its own job, so one build reports the failures of all modules.
+/// A failed test ends only its own job, so one build reports the failures of all modules. A failure
+/// of the compiler, or of a check of the whole tree such as the formatter's, also stops the jobs
+/// that have not started.
 @Named("holdfast")
 @Singleton
 public final class TestScheduler implements Builder, ProjectExecutionListener {
@@ -148,7 +150,7 @@ public final class TestScheduler implements Builder, ProjectExecutionListener {
     times.stopBuild(event.getProject());
   }
 
-  private void run(Job job) throws IOException {
+  private void run(Job job, ReactorBuildStatus status) throws IOException {
     MavenProject project = job.project();
     // A session has a current project for each thread.
     job.session().setCurrentProject(project);
@@ -168,6 +170,9 @@ public final class TestScheduler implements Builder, ProjectExecutionListener {
           | PluginConfigurationException
           | PluginManagerException e) {
         fail(job, new LifecycleExecutionException(mojo, project, e));
+        if (project.isExecutionRoot()) {
+          status.halt();
+        }
         break;
       }
     }
@@ -177,6 +182,7 @@ public final class TestScheduler implements Builder, ProjectExecutionListener {
   private static void fail(Job job, LifecycleExecutionException failure) {
     MavenExecutionResult result = job.session().getResult();
     MavenProject project = failure.getProject();
+    LOG.error("{} has failed. The end of the build has the details.", project.getName());
     result.addException(failure);
     result.addBuildSummary(new BuildFailure(project, 0, failure));
   }
@@ -210,10 +216,9 @@ public final class TestScheduler implements Builder, ProjectExecutionListener {
       Job job = waiting.remove();
       if (status.isHalted()) {
         LOG.warn(
-            "The tests of {} did not run, because a module could not be built.",
-            job.project().getName());
+            "The tests of {} did not run, because the build has stopped.", job.project().getName());
       } else {
-        run(job);
+        run(job, status);
       }
       return null;
     }
