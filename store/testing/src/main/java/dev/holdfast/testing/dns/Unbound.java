@@ -14,8 +14,8 @@ import java.util.List;
 /// The validating resolver `unbound` on a loopback port, which asks one server for everything.
 public final class Unbound implements AutoCloseable {
 
-  /// The source address keeps it from sending anything to other machines.
-  /// The long timeouts are for servers on a busy machine.
+  /// The source address keeps it from sending anything to other machines. The long timeouts are for
+  /// servers on a busy machine.
   private static final String CONFIGURATION =
       """
       server:
