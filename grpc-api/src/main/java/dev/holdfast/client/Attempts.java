@@ -22,9 +22,9 @@ final class Attempts {
 
   /// A cluster elects a new leader within a second or two. A longer pause would extend the outage
   /// for this client.
-  private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
+  private static final Duration MAX_PAUSE = Duration.ofMillis(250);
 
-  private static final Duration SHORTEST_ATTEMPT = Duration.ofMillis(250);
+  private static final Duration MIN_ATTEMPT = Duration.ofMillis(250);
 
   private final ClientOptions options;
   private final boolean isChange;
@@ -254,7 +254,7 @@ final class Attempts {
   /// early, while it is still certain that the change was not made.
   private long neededForAttempt() {
     return isChange && !mayHaveHappened
-        ? Math.min(SHORTEST_ATTEMPT.toNanos(), options.deadline().toNanos() / 4)
+        ? Math.min(MIN_ATTEMPT.toNanos(), options.deadline().toNanos() / 4)
         : 0;
   }
 
@@ -279,7 +279,7 @@ final class Attempts {
   static Duration pause(int failures) {
     long ceiling =
         Math.min(
-            LONGEST_PAUSE.toNanos(),
+            MAX_PAUSE.toNanos(),
             FIRST_PAUSE.toNanos() << Math.min(Math.max(0, failures - 1), 16));
     return Duration.ofNanos(ThreadLocalRandom.current().nextLong(ceiling / 2, ceiling + 1));
   }

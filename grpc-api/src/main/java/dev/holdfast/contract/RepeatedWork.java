@@ -26,7 +26,7 @@ public final class RepeatedWork implements Runnable {
   private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private static final long LOG_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final int LONGEST_PAUSE_BITS = 10;
+  private static final int MAX_PAUSE_BITS = 10;
 
   private static final Set<RepeatedWork> FAILING = ConcurrentHashMap.newKeySet();
 
@@ -118,7 +118,7 @@ public final class RepeatedWork implements Runnable {
 
   private void pause() {
     if (failures > 0) {
-      int bits = Math.min(failures, LONGEST_PAUSE_BITS);
+      int bits = Math.min(failures, MAX_PAUSE_BITS);
       LockSupport.parkNanos(Duration.ofMillis(1L << bits).toNanos());
     }
   }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeTrust extends X509ExtendedTrustManager {
 
   private static final Logger log = LoggerFactory.getLogger(NodeTrust.class);
-  private static final int MOST_LOGGED = 100;
+  private static final int MAX_LOGGED = 100;
 
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
   private final X509ExtendedTrustManager signed;
@@ -40,7 +40,7 @@ public final class NodeTrust extends X509ExtendedTrustManager {
   /// Logs each subject once and only a limited number of them, so that refused connections cannot
   /// fill the log.
   private void logRefusal(String subject) {
-    if (logged.size() < MOST_LOGGED && logged.add(subject)) {
+    if (logged.size() < MAX_LOGGED && logged.add(subject)) {
       log.warn(
           "Refused a connection between nodes: the certificate of {} does not belong to a node of"
               + " cluster {} ({})",

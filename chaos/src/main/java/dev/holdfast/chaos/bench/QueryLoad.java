@@ -24,7 +24,7 @@ final class QueryLoad {
 
   private static final int IDS = 1 << 16;
   private static final int HEADER_OCTETS = 12;
-  private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /// Queries without a response for this time are lost.
   private static final int TIMEOUT_SECONDS = 1;
@@ -36,7 +36,7 @@ final class QueryLoad {
   private final int inFlight;
   private final long[] sentNanos = new long[IDS];
   private final byte[] response = new byte[2048];
-  private final Histogram nanos = new Histogram(LONGEST_NANOS, 3);
+  private final Histogram nanos = new Histogram(MAX_NANOS, 3);
   private int next;
   private long sent;
   private long answered;
@@ -113,7 +113,7 @@ final class QueryLoad {
       answered += right ? 1 : 0;
       wrong += right ? 0 : 1;
       int id = (response[0] & 0xff) << 8 | response[1] & 0xff;
-      nanos.recordValue(Math.min(now - sentNanos[id], LONGEST_NANOS));
+      nanos.recordValue(Math.min(now - sentNanos[id], MAX_NANOS));
     }
     return received;
   }

@@ -29,7 +29,7 @@ public final class Restarts {
 
   /// All nodes share this machine's processors. With a larger store, the node that starts takes
   /// them from the two that serve, which nodes on separate machines cannot do to each other.
-  private static final int MOST_UNDER_LOAD = 100_000;
+  private static final int MAX_UNDER_LOAD = 100_000;
 
   private static final String LARGE_HEAP = "-Xmx4g";
 
@@ -64,7 +64,7 @@ public final class Restarts {
       table.step("stop one", () -> stop(one), _ -> "");
       table.step("start it again", () -> start(cluster, one), ANSWERED);
     }
-    int underLoad = Math.min(recordSets, MOST_UNDER_LOAD);
+    int underLoad = Math.min(recordSets, MAX_UNDER_LOAD);
     try (Cluster cluster = Cluster.start(options)) {
       table.weigh(cluster.nodes());
       table.step(

@@ -26,7 +26,7 @@ final class RestartsUnderLoad {
   /// The time after a node is ready and before the next one stops.
   private static final Duration PAUSE = Duration.ofSeconds(10);
 
-  private static final int MOST_IN_FLIGHT = 1_000;
+  private static final int MAX_IN_FLIGHT = 1_000;
 
   private RestartsUnderLoad() {}
 
@@ -40,7 +40,7 @@ final class RestartsUnderLoad {
               () -> Load.run(target, load.lasting(WARM_UP, FULL_LOAD)),
               report -> "%,.0f writes a second".formatted(report.perSecond()));
       LoadOptions half =
-          load.withRate(Math.max(1, (int) full.perSecond() / 2)).withInFlight(MOST_IN_FLIGHT);
+          load.withRate(Math.max(1, (int) full.perSecond() / 2)).withInFlight(MAX_IN_FLIGHT);
       table.step(
           "restart one node after the other, at half that rate",
           () -> restartUnder(half, target, cluster),

@@ -26,7 +26,7 @@ final class CommitAnswers implements AutoCloseable {
   /// The answer of a node that has just started, and is not up to date.
   private static final Answer NOT_YET = new Answer.Unexpected("SERVFAIL");
 
-  private static final int MOST_BREACHES = 20;
+  private static final int MAX_BREACHES = 20;
 
   private record Place(String node, Question question) {}
 
@@ -63,7 +63,7 @@ final class CommitAnswers implements AutoCloseable {
       return;
     }
     Answer before = latest.put(place, answer);
-    if (!judge.weigh(seen) && !answer.equals(before) && breaches.size() < MOST_BREACHES) {
+    if (!judge.weigh(seen) && !answer.equals(before) && breaches.size() < MAX_BREACHES) {
       breaches.add(
           String.format(
               Locale.ROOT,

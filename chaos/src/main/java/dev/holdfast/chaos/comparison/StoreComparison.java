@@ -41,7 +41,7 @@ public final class StoreComparison {
   private static final int IN_FLIGHT = 256;
   private static final Duration FIRST = Duration.ofSeconds(15);
   private static final Duration UNCOUNTED = Duration.ofSeconds(1);
-  private static final int MOST_STARTS = 3;
+  private static final int MAX_STARTS = 3;
   private static final String RATE = "/s";
 
   private static final Quantity WRITES = new Quantity("durable writes, 256 in flight, 256 B", RATE);
@@ -109,7 +109,7 @@ public final class StoreComparison {
   private void starts() throws InterruptedException {
     rounds.repeat(
         "start",
-        Math.min(options.rounds(), MOST_STARTS),
+        Math.min(options.rounds(), MAX_STARTS),
         _ ->
             both(
                 FIRST_WRITES,

@@ -21,7 +21,7 @@ final class AnswerChecks {
   /// What a node answers until it is up to date; resolvers ask another one then.
   private static final Answer NOT_YET = new Answer.Unexpected("SERVFAIL");
 
-  private static final int MOST_FAULTS = 100_000;
+  private static final int MAX_FAULTS = 100_000;
 
   private record Place(String node, Question question) {}
 
@@ -43,7 +43,7 @@ final class AnswerChecks {
       return;
     }
     Place place = new Place(seen.node(), seen.question());
-    if (!judge.weigh(seen) && faults.size() < MOST_FAULTS) {
+    if (!judge.weigh(seen) && faults.size() < MAX_FAULTS) {
       faults.add(new Fault(latest.getOrDefault(place, seen), seen));
     }
     if (!(seen.answer() instanceof Answer.Silence)) {

@@ -46,7 +46,7 @@ public final class RegionDrain {
   private static final Duration IDLE_PER_SAMPLE = Duration.ofMillis(300);
 
   /// For each name.
-  private static final Duration LONGEST_COMPARISON = Duration.ofMillis(2);
+  private static final Duration MAX_COMPARISON = Duration.ofMillis(2);
 
   private static final String POOLED = "drain.example.";
   private static final String PLANNED = "plan.example.";
@@ -208,7 +208,7 @@ public final class RegionDrain {
   /// After a change, each planner compares the changed names again. That must not slow down the
   /// next measurement. Planners with many health checks are never idle, so the wait has a limit.
   private void awaitIdlePlanners() throws InterruptedException {
-    long deadline = System.nanoTime() + LONGEST_COMPARISON.multipliedBy(names).toNanos();
+    long deadline = System.nanoTime() + MAX_COMPARISON.multipliedBy(names).toNanos();
     Duration before;
     do {
       before = plannerTime();

@@ -21,29 +21,29 @@ public record RegionOptions(
   public static final Duration DURATION = Duration.ofMinutes(2);
 
   /// The limit exists because each backend needs a listening socket, and a check every 2 s.
-  private static final int MOST_BACKENDS = 10_000;
+  private static final int MAX_BACKENDS = 10_000;
 
   /// How many checks a second each planner sends to the backends that never fail. At this rate,
   /// three planners and the backends leave most of two cores to the cluster.
   private static final int STEADY_RATE = 500;
 
-  private static final int MOST_ENDPOINTS = 1_000_000;
-  private static final int MOST_FAILURES = 600;
+  private static final int MAX_ENDPOINTS = 1_000_000;
+  private static final int MAX_FAILURES = 600;
 
   /// By default, a deployment changes a tenth of all endpoints.
   private static final int PARTS = 10;
 
   /// Each put encodes its serial number in its address. At ten puts a second, the addresses last
   /// for this long.
-  private static final Duration LONGEST =
+  private static final Duration MAX =
       Duration.ofSeconds(PlanAddresses.GENERATION_MAX / RecordPuts.PER_SECOND);
 
   /// @throws IllegalArgumentException with a message for the user
   public RegionOptions {
-    within("endpoints", endpoints, 10, MOST_ENDPOINTS);
-    within("backends", backends, PoolStates.BACKENDS, MOST_BACKENDS);
+    within("endpoints", endpoints, 10, MAX_ENDPOINTS);
+    within("backends", backends, PoolStates.BACKENDS, MAX_BACKENDS);
     within("changed", changed, 1, endpoints);
-    within("failures", failures, 1, MOST_FAILURES);
+    within("failures", failures, 1, MAX_FAILURES);
     if (backends % PoolStates.BACKENDS != 0) {
       throw new IllegalArgumentException(
           "--backends is %d. It must be a multiple of %d, the size of a pool."
@@ -60,10 +60,10 @@ public record RegionOptions(
           "--endpoints is %d, which is too few: %d endpoints have a pool of backends, and deployments change %d others. Set --endpoints higher, or --backends or --changed lower."
               .formatted(endpoints, backends / PoolStates.BACKENDS, changed));
     }
-    if (!duration.isPositive() || duration.compareTo(LONGEST) > 0) {
+    if (!duration.isPositive() || duration.compareTo(MAX) > 0) {
       throw new IllegalArgumentException(
           "--duration is %d s. It must be greater than 0, and %d s at most."
-              .formatted(duration.toSeconds(), LONGEST.toSeconds()));
+              .formatted(duration.toSeconds(), MAX.toSeconds()));
     }
   }
 
@@ -88,7 +88,7 @@ public record RegionOptions(
   ///
   /// @throws IllegalArgumentException with a message for the user
   public static void checkDrained(int names) {
-    within("drained", names, 0, MOST_ENDPOINTS);
+    within("drained", names, 0, MAX_ENDPOINTS);
   }
 
   /// How many endpoints a deployment changes by default.

@@ -28,7 +28,7 @@ public record RegionReport(
     List<String> problems,
     Optional<RegionDrain.Times> drain) {
 
-  private static final int MOST_PROBLEMS = 20;
+  private static final int MAX_PROBLEMS = 20;
 
   public RegionReport {
     micros = Map.copyOf(micros);
@@ -102,9 +102,9 @@ public record RegionReport(
           "Health checks found working backends of %,d pools down: the machine is busy.%n"
               .formatted(mistaken));
     }
-    problems.stream().limit(MOST_PROBLEMS).forEach(problem -> text.append(problem).append('\n'));
-    if (problems.size() > MOST_PROBLEMS) {
-      text.append("and %,d more%n".formatted(problems.size() - MOST_PROBLEMS));
+    problems.stream().limit(MAX_PROBLEMS).forEach(problem -> text.append(problem).append('\n'));
+    if (problems.size() > MAX_PROBLEMS) {
+      text.append("and %,d more%n".formatted(problems.size() - MAX_PROBLEMS));
     }
     return text.toString();
   }

@@ -8,7 +8,7 @@ record Lanes(TimeAxis axis, double top, List<FaultBar> faults) {
 
   private static final double LANE = 17;
   private static final double BAR = 11;
-  private static final double LEAST_WIDTH = 2;
+  private static final double MIN_WIDTH = 2;
 
   private List<String> names() {
     return faults.stream().filter(FaultBar::happened).map(FaultBar::name).distinct().toList();
@@ -40,7 +40,7 @@ record Lanes(TimeAxis axis, double top, List<FaultBar> faults) {
         fault.trouble().isEmpty() ? "" : " trouble",
         from,
         y,
-        Math.max(LEAST_WIDTH, axis.x(fault.until()) - from),
+        Math.max(MIN_WIDTH, axis.x(fault.until()) - from),
         BAR,
         Markup.escape(
             "%d. %s: %s, %.1f s to %.1f s"

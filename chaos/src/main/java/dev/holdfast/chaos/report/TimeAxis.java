@@ -12,7 +12,7 @@ record TimeAxis(Duration time, double left, double width) {
   private static final int[] STEPS_SECONDS = {
     1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600, 7200, 14_400
   };
-  private static final int MOST_TICKS = 12;
+  private static final int MAX_TICKS = 12;
 
   double x(Duration at) {
     return left + width * Math.min(1, at.toNanos() / (double) time.toNanos());
@@ -24,11 +24,11 @@ record TimeAxis(Duration time, double left, double width) {
 
   private int stepSeconds() {
     for (int step : STEPS_SECONDS) {
-      if (time.toSeconds() / step <= MOST_TICKS) {
+      if (time.toSeconds() / step <= MAX_TICKS) {
         return step;
       }
     }
-    return (int) (time.toSeconds() / MOST_TICKS);
+    return (int) (time.toSeconds() / MAX_TICKS);
   }
 
   /// Vertical lines between two heights.

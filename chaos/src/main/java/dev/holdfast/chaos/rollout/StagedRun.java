@@ -51,7 +51,7 @@ public final class StagedRun implements AutoCloseable {
   private static final int FIRST_STAGE = 2;
   private static final List<String> BACKENDS = List.of("127.0.0.1", "127.0.0.2");
   private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(3);
 
   private final HoldfastClient client;
   private final HoldfastClient plannerClient;
@@ -213,7 +213,7 @@ public final class StagedRun implements AutoCloseable {
   }
 
   private void awaitNewestFiles() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
+    long deadline = System.nanoTime() + MAX_WAIT.toNanos();
     while (!hasNewestFiles()) {
       if (System.nanoTime() > deadline) {
         problems.add("version %d of the files has not reached all names".formatted(version));

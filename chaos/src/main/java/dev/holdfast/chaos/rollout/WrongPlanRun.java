@@ -54,8 +54,8 @@ import org.xbill.DNS.Type;
 /// by DNS at every node. Nothing contacts the addresses in the records.
 public final class WrongPlanRun {
 
-  public static final int FEWEST_NAMES = 100;
-  public static final int MOST_NAMES = 200_000;
+  public static final int MIN_NAMES = 100;
+  public static final int MAX_NAMES = 200_000;
 
   private static final String ZONE = "region.example.";
   private static final String OLD = "192.0.2.1";
@@ -71,7 +71,7 @@ public final class WrongPlanRun {
   private static final int CONFIRMED_NAMES = 100;
 
   private static final Duration PAUSE = Duration.ofMillis(10);
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
   private final Cluster cluster;
   private final HoldfastClient client;
@@ -227,7 +227,7 @@ public final class WrongPlanRun {
 
   private void confirm(List<String> all, String address)
       throws IOException, InterruptedException, TimeoutException {
-    long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
+    long deadline = System.nanoTime() + MAX_WAIT.toNanos();
     for (NodeProcess node : cluster.nodes()) {
       SimpleResolver resolver = new SimpleResolver(node.dnsAddress());
       for (int i = 0; i < all.size(); i += Math.max(1, all.size() / CONFIRMED_NAMES)) {
@@ -249,7 +249,7 @@ public final class WrongPlanRun {
 
   private static void await(String otherwise, BooleanSupplier goal)
       throws InterruptedException, TimeoutException {
-    long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
+    long deadline = System.nanoTime() + MAX_WAIT.toNanos();
     while (!goal.getAsBoolean()) {
       pause(deadline, otherwise);
     }
@@ -258,7 +258,7 @@ public final class WrongPlanRun {
   private static void pause(long deadline, String otherwise)
       throws InterruptedException, TimeoutException {
     if (System.nanoTime() > deadline) {
-      throw new TimeoutException("%s after %d s".formatted(otherwise, LONGEST_WAIT.toSeconds()));
+      throw new TimeoutException("%s after %d s".formatted(otherwise, MAX_WAIT.toSeconds()));
     }
     Thread.sleep(PAUSE);
   }

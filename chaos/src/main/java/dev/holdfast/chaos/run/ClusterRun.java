@@ -54,7 +54,7 @@ final class ClusterRun {
   /// the start of a node on a busy machine.
   static final Duration BOUND = Duration.ofSeconds(120);
 
-  private static final int MOST_STRETCHES = 400;
+  private static final int MAX_STRETCHES = 400;
   private static final Duration CHECK_NODES_EVERY = Duration.ofMillis(100);
 
   /// How long an aborted run waits for the faults in progress to be interrupted.
@@ -93,7 +93,7 @@ final class ClusterRun {
     this.isStaged = isStaged;
     this.folder = folder;
     this.output = output;
-    this.stretch = Duration.ofSeconds(Math.max(1, schedule.time().toSeconds() / MOST_STRETCHES));
+    this.stretch = Duration.ofSeconds(Math.max(1, schedule.time().toSeconds() / MAX_STRETCHES));
   }
 
   /// The records of a run.

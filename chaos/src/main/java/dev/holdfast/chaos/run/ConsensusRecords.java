@@ -18,7 +18,7 @@ final class ConsensusRecords {
   static final String SUFFIX = ".consensus.jsonl";
 
   /// A run with less has recorded nothing worth a check.
-  private static final int LEAST = 100;
+  private static final int MIN = 100;
 
   private ConsensusRecords() {}
 
@@ -34,7 +34,7 @@ final class ConsensusRecords {
     report.records().forEach((kind, count) -> counts.put(kind, (long) count));
     List<String> against = new ArrayList<>();
     report.unexplained().ifPresent(record -> against.addAll(record.text().lines().toList()));
-    if (counts.getOrDefault("leader", 0L) == 0 || counts.getOrDefault("progress", 0L) < LEAST) {
+    if (counts.getOrDefault("leader", 0L) == 0 || counts.getOrDefault("progress", 0L) < MIN) {
       against.add("the nodes recorded too little: " + counts);
     }
     return Check.of(

@@ -25,7 +25,7 @@ final class Injector {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   /// More than there are kinds of faults.
-  private static final int ALONE_MOST = 1000;
+  private static final int MAX_ALONE = 1000;
 
   private static final Duration TOLERATED = Duration.ofMillis(500);
 
@@ -54,7 +54,7 @@ final class Injector {
     Map<Integer, List<ScheduledFault>> parts = new TreeMap<>();
     for (ScheduledFault planned : schedule.faults()) {
       // Each single fault is a part of its own; the groups come after all of them.
-      int part = planned.storm() == 0 ? planned.number() : ALONE_MOST + planned.storm();
+      int part = planned.storm() == 0 ? planned.number() : MAX_ALONE + planned.storm();
       parts.computeIfAbsent(part, _ -> new ArrayList<>()).add(planned);
     }
     for (List<ScheduledFault> part : parts.values()) {

@@ -16,12 +16,12 @@ final class MeasurementChecks {
 
   /// Fewer answers a second prove little. This applies to each node and transport, and to each kind
   /// of operation.
-  private static final int LEAST_ANSWERS_PER_SECOND = 5;
+  private static final int MIN_ANSWERS_PER_SECOND = 5;
 
   /// Stretches of time in which each node that is still there answers.
   private static final int AT_THE_END = 5;
 
-  private static final double LEAST_WORK_PER_SECOND = 0.3;
+  private static final double MIN_WORK_PER_SECOND = 0.3;
 
   private final ClusterRun.Recorded recorded;
 
@@ -88,11 +88,11 @@ final class MeasurementChecks {
             bar -> against.add("%d. %s: %s".formatted(bar.number(), bar.name(), bar.trouble())));
     for (Work work : Work.values()) {
       long done = recorded.samples().total(work);
-      if (done < LEAST_WORK_PER_SECOND * seconds) {
+      if (done < MIN_WORK_PER_SECOND * seconds) {
         against.add("only %d %s in %d s".formatted(done, work, seconds));
       }
     }
-    if (recorded.watched() < LEAST_WORK_PER_SECOND * seconds) {
+    if (recorded.watched() < MIN_WORK_PER_SECOND * seconds) {
       against.add("only %d watch events in %d s".formatted(recorded.watched(), seconds));
     }
     recorded.dns().series().forEach(series -> requireAnswers(series, against));
@@ -126,7 +126,7 @@ final class MeasurementChecks {
                         && series.notYet().get(i) + series.silent().get(i) > 0)
             .count();
     long seconds = asked * recorded.stretch().toSeconds();
-    if (series.total() < Math.max(1, LEAST_ANSWERS_PER_SECOND * seconds)) {
+    if (series.total() < Math.max(1, MIN_ANSWERS_PER_SECOND * seconds)) {
       against.add(
           "only %d DNS answers of %s in %d s".formatted(series.total(), series.name(), seconds));
     }

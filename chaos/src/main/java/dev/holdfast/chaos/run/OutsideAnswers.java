@@ -32,7 +32,7 @@ final class OutsideAnswers implements AutoCloseable {
   /// BIND answers so until it has read its zones.
   private static final Answer LOADING = new Answer.Unexpected("SERVFAIL");
 
-  private static final int MOST_BREACHES = 20;
+  private static final int MAX_BREACHES = 20;
 
   private final Stopwatch stopwatch;
   private final Observer observer;
@@ -61,7 +61,7 @@ final class OutsideAnswers implements AutoCloseable {
     starting &= seen.answer() instanceof Answer.Silence;
     if (seen.at().compareTo(judgedFrom) >= 0
         && !judge.weigh(seen)
-        && breaches.size() < MOST_BREACHES) {
+        && breaches.size() < MAX_BREACHES) {
       breaches.add(seen.toString());
     }
   }

@@ -31,13 +31,13 @@ public record RunOptions(
 
   /// The history is kept in memory until the end, and the addresses of plans last for an hour and a
   /// half.
-  private static final Duration LONGEST = Duration.ofHours(1);
+  private static final Duration MAX = Duration.ofHours(1);
 
   public RunOptions {
-    if (time.compareTo(LONGEST) > 0) {
+    if (time.compareTo(MAX) > 0) {
       throw new IllegalArgumentException(
           "--for is %d s, but the maximum is %d s, because a run keeps all results in memory until it checks them. Make several runs with different seeds instead."
-              .formatted(time.toSeconds(), LONGEST.toSeconds()));
+              .formatted(time.toSeconds(), MAX.toSeconds()));
     }
     faults = List.copyOf(faults);
     List<String> unknown = faults.stream().filter(name -> Faults.named(name).isEmpty()).toList();

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /// node.
 final class Traces {
 
-  private static final int MOST_SECTIONS = 4;
-  private static final int MOST_EVENTS = 250;
+  private static final int MAX_SECTIONS = 4;
+  private static final int MAX_EVENTS = 250;
   private static final String START = "{\"record\":\"start\"";
   private static final String EVENT = "{\"record\":\"event\"";
 
@@ -72,7 +72,7 @@ final class Traces {
       if (line.startsWith(START)) {
         sections.add(new ArrayList<>());
       }
-      if (sections.getLast().size() <= MOST_EVENTS && line.endsWith("}")) {
+      if (sections.getLast().size() <= MAX_EVENTS && line.endsWith("}")) {
         sections.getLast().add(line);
       }
     }
@@ -82,7 +82,7 @@ final class Traces {
   }
 
   private static List<List<String>> spread(List<List<String>> sections) {
-    int count = Math.min(MOST_SECTIONS, sections.size());
+    int count = Math.min(MAX_SECTIONS, sections.size());
     List<List<String>> chosen = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       chosen.add(sections.get(i * sections.size() / count));

@@ -20,7 +20,7 @@ import org.xbill.DNS.Type;
 /// Verifies the signatures of responses with dnsjava, and keeps what resolvers would reject.
 final class Validator {
 
-  private static final int MOST_FINDINGS = 20;
+  private static final int MAX_FINDINGS = 20;
 
   private final ResolverCaches caches;
   private final Map<Integer, DNSKEYRecord> keys = new ConcurrentHashMap<>();
@@ -94,7 +94,7 @@ final class Validator {
   }
 
   private synchronized void found(String text) {
-    if (findings.size() < MOST_FINDINGS) {
+    if (findings.size() < MAX_FINDINGS) {
       findings.add(text);
     }
   }

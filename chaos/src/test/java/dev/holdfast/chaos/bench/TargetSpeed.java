@@ -52,7 +52,7 @@ final class TargetSpeed {
   private static final DomainName TOP = DomainName.of(ZONE);
   private static final String PLAIN_ZONE = "plain.example.";
   private static final int ROUNDS = 5;
-  private static final Duration LONGEST = Duration.ofMinutes(5);
+  private static final Duration MAX = Duration.ofMinutes(5);
 
   private final HoldfastClient client;
   private final int endpoints;
@@ -202,7 +202,7 @@ final class TargetSpeed {
     enact(generation);
     long start = System.nanoTime();
     while (target.written() < endpoints) {
-      check(System.nanoTime() - start < LONGEST.toNanos(), target + " does not take the plan");
+      check(System.nanoTime() - start < MAX.toNanos(), target + " does not take the plan");
       Thread.sleep(5);
     }
     check(isWhole(target.read(TOP), generation), target + " does not hold the plan");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskFaultsIT {
 
   private static final int STOPPED_ITSELF = 70;
-  private static final int MOST_POWER_CUTS = 4;
+  private static final int MAX_POWER_CUTS = 4;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir static Path seen;
@@ -146,7 +146,7 @@ class DiskFaultsIT {
   @Test
   void aPowerCutOfAllNodesLosesNoAcknowledgedWrite() throws Exception {
     long lost = cutPowerAndStart();
-    for (int cuts = 1; lost == 0 && cuts < MOST_POWER_CUTS; cuts++) {
+    for (int cuts = 1; lost == 0 && cuts < MAX_POWER_CUTS; cuts++) {
       assertAllNodesRecoverWithoutLoss();
       lost = cutPowerAndStart();
     }

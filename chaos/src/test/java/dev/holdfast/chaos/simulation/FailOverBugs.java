@@ -83,7 +83,7 @@ final class FailOverBugs {
         Mutation.of(
                 "a long gap between two reports counts in full",
                 VERDICTS,
-                edit(VOTER, "atMost(LONGEST_GAP, gap)", "gap"))
+                edit(VOTER, "atMost(MAX_GAP, gap)", "gap"))
             .from(17),
         Mutation.of(
                 "a planner of another zone costs a silent one its votes",

@@ -20,7 +20,7 @@ public record UnexplainedEvent(int line, int event, String action, String text) 
   private static final Pattern PRINTED = Pattern.compile("^\"?evaluated (\\w+) (.*?)\"?$");
   private static final Pattern REASON =
       Pattern.compile("\\[rule \\|-> \"([^\"]*)\", at \\|-> \\{([^}]*)}]");
-  private static final int LONGEST = 600;
+  private static final int MAX = 600;
 
   static UnexplainedEvent of(
       Section section,
@@ -85,7 +85,7 @@ public record UnexplainedEvent(int line, int event, String action, String text) 
   }
 
   private static String shortened(String text) {
-    return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + " ...";
+    return text.length() <= MAX ? text : text.substring(0, MAX) + " ...";
   }
 
   /// Replaces TLC's names of endpoints by their own.

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 class GraphEqualityIT {
 
   private static final Path REPORT = Path.of("target", "conformance.txt");
-  private static final long LEAST_STATES = 15_000;
-  private static final long LEAST_STORED = 10_000;
+  private static final long MIN_STATES = 15_000;
+  private static final long MIN_STORED = 10_000;
   private static final int ROLL_BACK_WIDTH = 25;
 
   @Test
@@ -36,7 +36,7 @@ class GraphEqualityIT {
     StorageSample storage = new StorageSample();
     Tally total = compare(configurations(), storage, Search.COMPLETE, REPORT);
     total.add(compareRollBacks(storage));
-    assertThat(total.states()).as("states compared").isGreaterThanOrEqualTo(LEAST_STATES);
+    assertThat(total.states()).as("states compared").isGreaterThanOrEqualTo(MIN_STATES);
     assertThat(total.stepsByAction().keySet()).as("actions taken").isEqualTo(actions());
     assertThat(total.refusalsByRule().keySet())
         .as("rules that refused")
@@ -44,7 +44,7 @@ class GraphEqualityIT {
     assertThat(storage.rules())
         .as("rules that refused a stored request")
         .isEqualTo(RulesInReach.inReach());
-    assertThat(storage.requests()).as("stored requests").isGreaterThanOrEqualTo(LEAST_STORED);
+    assertThat(storage.requests()).as("stored requests").isGreaterThanOrEqualTo(MIN_STORED);
   }
 
   /// A roll-back restores something only from the third generation on, which most small models

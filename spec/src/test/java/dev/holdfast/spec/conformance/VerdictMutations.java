@@ -62,7 +62,7 @@ final class VerdictMutations {
             "Verdicts_blind",
             "a whole gap counted as silence",
             "Report",
-            edit("backend/Voter.java", "atMost(LONGEST_GAP, gap)", "gap")),
+            edit("backend/Voter.java", "atMost(MAX_GAP, gap)", "gap")),
         Mutation.in(
             "Verdicts",
             "a long gap counted as silence",

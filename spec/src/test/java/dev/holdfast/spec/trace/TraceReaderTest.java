@@ -21,7 +21,7 @@ class TraceReaderTest {
   private List<String> lines() throws Exception {
     Path file = folder.resolve("trace");
     try (Recorder recorder =
-        TraceRecorder.open("node-1", new TraceOptions(file, TraceOptions.LEAST_OCTETS << 4))) {
+        TraceRecorder.open("node-1", new TraceOptions(file, TraceOptions.MIN_OCTETS << 4))) {
       new RandomRun(1).record(recorder, 10);
     }
     return new ArrayList<>(Files.readAllLines(file));

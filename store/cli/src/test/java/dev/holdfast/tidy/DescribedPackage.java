@@ -12,7 +12,7 @@ record DescribedPackage() implements Rule {
   private static final String NAME = "described-package";
 
   /// Less than this is a name, not a description.
-  private static final int FEWEST_LETTERS = 80;
+  private static final int MIN_LETTERS = 80;
 
   @Override
   public Stream<Finding> breaches(SourceTree tree) {
@@ -25,7 +25,7 @@ record DescribedPackage() implements Rule {
                     TreeMap::new,
                     Collectors.summingInt(DescribedPackage::lettersOfDescription)));
     return descriptions.entrySet().stream()
-        .filter(letters -> letters.getValue() < FEWEST_LETTERS)
+        .filter(letters -> letters.getValue() < MIN_LETTERS)
         .map(DescribedPackage::finding);
   }
 
@@ -41,7 +41,7 @@ record DescribedPackage() implements Rule {
   private static Finding finding(Map.Entry<Path, Integer> letters) {
     var detail =
         "the description has %d letters, at least %d: say what the package is, where it sits, what holds in it"
-            .formatted(letters.getValue(), FEWEST_LETTERS);
+            .formatted(letters.getValue(), MIN_LETTERS);
     return new Finding(letters.getKey().resolve("package-info.java"), 1, NAME, detail);
   }
 }

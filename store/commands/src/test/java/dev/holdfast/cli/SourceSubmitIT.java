@@ -284,7 +284,7 @@ class SourceSubmitIT {
 
   @Test
   void moreZonesThanFitIntoOneOfferGetTheirHeads() throws Exception {
-    int count = Offer.MOST_ZONES + 1;
+    int count = Offer.MAX_ZONES + 1;
     for (int i = 0; i < count; i++) {
       dns.write("z%d.%s".formatted(i, zone), hosts(1, "www"));
     }

@@ -8,21 +8,21 @@ import java.util.regex.Pattern;
 /// file can.
 public final class DefinitionLimits {
 
-  public static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
-  public static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
+  public static final Duration MIN_INTERVAL = Duration.ofMillis(100);
+  public static final Duration MAX_INTERVAL = Duration.ofHours(1);
 
   /// The greatest `rise` and `fall` of a check.
-  public static final int MOST_RESULTS = 100;
+  public static final int MAX_RESULTS = 100;
 
   public static final int HIGHEST_PORT = 0xffff;
   public static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+");
   public static final Pattern PATH = Pattern.compile("/[!-~]*");
 
   /// The pools of one rule, including its fallbacks.
-  public static final int MOST_POOLS = 100;
+  public static final int MAX_POOLS = 100;
 
-  public static final int LONGEST_POOL_NAME = 255;
-  public static final int LONGEST_TEXT = 8_192;
+  public static final int MAX_POOL_NAME = 255;
+  public static final int MAX_TEXT = 8_192;
   public static final Pattern LINE = Pattern.compile("\\P{Cc}*");
   public static final Pattern POINTER = Pattern.compile("/\\P{Cc}*");
 

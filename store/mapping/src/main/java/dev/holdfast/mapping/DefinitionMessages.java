@@ -163,14 +163,14 @@ public final class DefinitionMessages {
         parent.child("pools"),
         messages,
         1,
-        DefinitionLimits.MOST_POOLS,
+        DefinitionLimits.MAX_POOLS,
         (at, pool) -> pool(at, type, pool));
   }
 
   private static Pool pool(Field field, RecordType type, BackendPool message) {
     field
         .child("name")
-        .count(message.getName().length(), 0, DefinitionLimits.LONGEST_POOL_NAME, "characters");
+        .count(message.getName().length(), 0, DefinitionLimits.MAX_POOL_NAME, "characters");
     return new Pool(
         text(field.child("name"), message.getName(), DefinitionLimits.LINE, "one line of text"),
         each(
@@ -203,8 +203,8 @@ public final class DefinitionMessages {
                     .child("interval_millis")
                     .number(
                         Integer.toUnsignedLong(millis),
-                        DefinitionLimits.SHORTEST_INTERVAL.toMillis(),
-                        DefinitionLimits.LONGEST_INTERVAL.toMillis()))
+                        DefinitionLimits.MIN_INTERVAL.toMillis(),
+                        DefinitionLimits.MAX_INTERVAL.toMillis()))
             .map(Duration::ofMillis);
     return new HealthCheck.Options(
         protocol,
@@ -216,8 +216,8 @@ public final class DefinitionMessages {
                 field.child("path"), message.getPath(), DefinitionLimits.LINE, "one line of text"),
         new HealthCheck.Schedule(
             interval,
-            field.child("rise").number(message.getRise(), 1, DefinitionLimits.MOST_RESULTS),
-            field.child("fall").number(message.getFall(), 1, DefinitionLimits.MOST_RESULTS)),
+            field.child("rise").number(message.getRise(), 1, DefinitionLimits.MAX_RESULTS),
+            field.child("fall").number(message.getFall(), 1, DefinitionLimits.MAX_RESULTS)),
         message.hasCapacity()
             ? Optional.of(capacity(field.child("capacity"), message.getCapacity(), protocol, host))
             : Optional.empty());
@@ -250,7 +250,7 @@ public final class DefinitionMessages {
   }
 
   private static String text(Field field, String text, Pattern form, String expected) {
-    field.count(text.length(), 0, DefinitionLimits.LONGEST_TEXT, "characters");
+    field.count(text.length(), 0, DefinitionLimits.MAX_TEXT, "characters");
     if (field.isOfRequest() && !form.matcher(text).matches()) {
       throw field.invalid("is not " + expected);
     }

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 /// Converts the settings of guards to a message, and back.
 public final class GuardSettingsMessages {
 
-  private static final Duration SHORTEST_WINDOW = Duration.ofSeconds(1);
+  private static final Duration MIN_WINDOW = Duration.ofSeconds(1);
 
   private GuardSettingsMessages() {}
 
@@ -100,8 +100,8 @@ public final class GuardSettingsMessages {
         Times.duration(
             field,
             message.getMaxEndpointsChangedWindow(),
-            SHORTEST_WINDOW,
-            VelocityLimit.LONGEST_WINDOW));
+            MIN_WINDOW,
+            VelocityLimit.MAX_WINDOW));
   }
 
   private static OptionalInt percent(Field field, int unsigned) {
@@ -114,8 +114,8 @@ public final class GuardSettingsMessages {
         Times.duration(
             field.child("window"),
             message.getWindow(),
-            SHORTEST_WINDOW,
-            VelocityLimit.LONGEST_WINDOW));
+            MIN_WINDOW,
+            VelocityLimit.MAX_WINDOW));
   }
 
   private static TtlRange range(Field field, dev.holdfast.v1.TtlRange message) {

@@ -10,7 +10,7 @@ import java.time.Instant;
 public final class Times {
 
   /// Bounds of `google.protobuf.Duration`, some ten thousand years.
-  private static final long MOST_SECONDS = 315_576_000_000L;
+  private static final long MAX_SECONDS = 315_576_000_000L;
 
   private static final int NANOS_PER_SECOND = 1_000_000_000;
 
@@ -25,7 +25,7 @@ public final class Times {
     if (!field.isOfRequest()) {
       return TimeMessages.duration(message);
     }
-    if (message.getSeconds() < -MOST_SECONDS || message.getSeconds() > MOST_SECONDS) {
+    if (message.getSeconds() < -MAX_SECONDS || message.getSeconds() > MAX_SECONDS) {
       throw field.child("seconds").invalid("%d is no duration".formatted(message.getSeconds()));
     }
     if (message.getNanos() <= -NANOS_PER_SECOND || message.getNanos() >= NANOS_PER_SECOND) {

@@ -26,7 +26,7 @@ public record Voter(
 
   /// Planners report every 15 seconds. In the rest of a longer gap, the store may have had no
   /// leader.
-  private static final Duration LONGEST_GAP = Duration.ofSeconds(20);
+  private static final Duration MAX_GAP = Duration.ofSeconds(20);
 
   /// @param length at most [#PATIENCE]
   public record Silence(String planner, Duration length) {}
@@ -51,7 +51,7 @@ public record Voter(
   /// This voter after one more report.
   public Voter heard(Instant now, SortedTable<String, Voter> others) {
     Duration gap = Duration.between(heardAt, now);
-    Duration counted = isSilent(now) ? Duration.ZERO : atMost(LONGEST_GAP, gap);
+    Duration counted = isSilent(now) ? Duration.ZERO : atMost(MAX_GAP, gap);
     List<Silence> next = new ArrayList<>();
     others.forEach((planner, other) -> {
       if (!other.heardAt.isAfter(heardAt)) {

@@ -29,11 +29,11 @@ public record Drain(
 
   public static final int MAX_NETWORKS = 256;
   public static final int MAX_SCOPES = 1_000;
-  public static final Duration LONGEST = Duration.ofDays(366);
+  public static final Duration MAX = Duration.ofDays(366);
 
   /// The most names of planners of earlier releases that the store changes when a drain begins. All
   /// other changes wait meanwhile, so those planners change the rest.
-  public static final int MOST_NAMES_AT_ONCE = 200_000;
+  public static final int MAX_NAMES_AT_ONCE = 200_000;
 
   public Drain {
     networks = networks.stream().sorted().distinct().toList();
@@ -50,9 +50,9 @@ public record Drain(
       throw new IllegalArgumentException(
           "a drain has 1 to %d zones or suffixes, not %d".formatted(MAX_SCOPES, scopes.size()));
     }
-    if (time.filter(it -> it.toSeconds() < 1 || it.compareTo(LONGEST) > 0).isPresent()) {
+    if (time.filter(it -> it.toSeconds() < 1 || it.compareTo(MAX) > 0).isPresent()) {
       throw new IllegalArgumentException(
-          "a drain with an end lasts from 1 second to %d days".formatted(LONGEST.toDays()));
+          "a drain with an end lasts from 1 second to %d days".formatted(MAX.toDays()));
     }
   }
 

@@ -21,7 +21,7 @@ public record Orphans(List<Name> names, int unlisted, boolean areFilesEmpty) {
   public static final Orphans NONE = new Orphans(List.of(), 0, false);
 
   /// A longer list is over every budget anyway.
-  public static final int MOST_LISTED = 1_000;
+  public static final int MAX_LISTED = 1_000;
 
   /// @param since when the planner first reported the name
   /// @param isDisputed whether another planner still had the name when its report of the zone ended
@@ -34,15 +34,15 @@ public record Orphans(List<Name> names, int unlisted, boolean areFilesEmpty) {
       DomainName zone, List<DomainName> names, int unlisted, boolean areFilesEmpty) {
 
     public Report {
-      if (names.size() > MOST_LISTED || unlisted < 0) {
+      if (names.size() > MAX_LISTED || unlisted < 0) {
         throw new IllegalArgumentException(
-            "a report lists at most %d names, and counts the others".formatted(MOST_LISTED));
+            "a report lists at most %d names, and counts the others".formatted(MAX_LISTED));
       }
       names = names.stream().sorted().distinct().toList();
     }
 
     public static Report of(DomainName zone, Collection<DomainName> all, boolean areFilesEmpty) {
-      List<DomainName> listed = all.stream().limit(MOST_LISTED).toList();
+      List<DomainName> listed = all.stream().limit(MAX_LISTED).toList();
       return new Report(zone, listed, all.size() - listed.size(), areFilesEmpty);
     }
   }

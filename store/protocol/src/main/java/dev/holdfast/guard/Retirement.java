@@ -15,23 +15,23 @@ public record Retirement(DomainName suffix, Terms terms, Change by, Spending spe
 
   /// The most permissions of one zone. They are stored with the zone's settings, which every write
   /// to the zone sums up anew.
-  public static final int MOST_IN_ZONE = 100;
+  public static final int MAX_IN_ZONE = 100;
 
   /// @param delay how long a name must have been missing from the plan files
   /// @param budget how many names may be deleted within `window`
   public record Terms(Duration delay, int budget, Duration window) {
 
-    public static final int LARGEST_BUDGET = Orphans.MOST_LISTED;
-    public static final Duration SHORTEST = Duration.ofSeconds(1);
-    public static final Duration LONGEST = Duration.ofDays(30);
+    public static final int MAX_BUDGET = Orphans.MAX_LISTED;
+    public static final Duration MIN = Duration.ofSeconds(1);
+    public static final Duration MAX = Duration.ofDays(30);
 
     public Terms {
-      if (budget < 1 || budget > LARGEST_BUDGET) {
+      if (budget < 1 || budget > MAX_BUDGET) {
         throw new IllegalArgumentException(
-            "the budget is %d; it must be from 1 to %d".formatted(budget, LARGEST_BUDGET));
+            "the budget is %d; it must be from 1 to %d".formatted(budget, MAX_BUDGET));
       }
       if (Stream.of(delay, window)
-          .anyMatch(it -> it.compareTo(SHORTEST) < 0 || it.compareTo(LONGEST) > 0)) {
+          .anyMatch(it -> it.compareTo(MIN) < 0 || it.compareTo(MAX) > 0)) {
         throw new IllegalArgumentException(
             "the delay and the window must be from 1 second to 30 days");
       }

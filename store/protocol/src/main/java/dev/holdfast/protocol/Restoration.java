@@ -41,7 +41,7 @@ public final class Restoration {
   public static final long USUAL_LEAP = 1_000_000_000;
 
   /// Serials are compared on a circle of 32 bits, and further than half of it is back.
-  public static final long LONGEST_LEAP = Integer.MAX_VALUE;
+  public static final long MAX_LEAP = Integer.MAX_VALUE;
 
   private final State saved;
   private final long leap;
@@ -56,13 +56,13 @@ public final class Restoration {
   /// The state to begin with. Equal arguments give equal states, so each node of a new cluster can
   /// make it for itself.
   ///
-  /// @param leap how far numbers jump, 1 to [#LONGEST_LEAP]
+  /// @param leap how far numbers jump, 1 to [#MAX_LEAP]
   /// @param author who restores, for the record
   /// @param reason from what, for the record
   public static State of(State saved, long leap, String author, String reason) {
-    if (leap < 1 || leap > LONGEST_LEAP) {
+    if (leap < 1 || leap > MAX_LEAP) {
       throw new IllegalArgumentException(
-          "numbers cannot jump by %d; it must be 1 to %d".formatted(leap, LONGEST_LEAP));
+          "numbers cannot jump by %d; it must be 1 to %d".formatted(leap, MAX_LEAP));
     }
     Change by = new Change(author, reason, saved.clock(), saved.revision() + leap);
     return new Restoration(saved, leap, by).state();

@@ -22,7 +22,7 @@ import java.util.Optional;
 /// capitals.
 public final class RecordSets implements Iterable<RecordSet> {
   /// Larger contents keep their objects, because each access would take too long to build them.
-  private static final int MOST_PACKED_BYTES = 512;
+  private static final int MAX_PACKED_BYTES = 512;
 
   private static final byte[] NOT_PACKED = {};
 
@@ -74,7 +74,7 @@ public final class RecordSets implements Iterable<RecordSet> {
 
   private static RecordSets ofOrdered(RecordSet[] sets) {
     long length = PackedSets.length(sets);
-    boolean fits = length <= MOST_PACKED_BYTES;
+    boolean fits = length <= MAX_PACKED_BYTES;
     boolean hasCapitals = false;
     for (RecordSet set : sets) {
       fits &= !set.hasVariants();

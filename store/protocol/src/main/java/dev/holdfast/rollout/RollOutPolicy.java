@@ -14,13 +14,13 @@ public record RollOutPolicy(List<Integer> percents, Duration waitingTime, Gate g
   public static final String RULE = "staged-rollout";
 
   public static final int MAX_STAGES = 10;
-  public static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
-  public static final Duration LONGEST_WAIT = Duration.ofDays(7);
+  public static final Duration MIN_WAIT = Duration.ofSeconds(1);
+  public static final Duration MAX_WAIT = Duration.ofDays(7);
 
   public RollOutPolicy {
     percents = List.copyOf(percents);
     checkPercents(percents);
-    if (waitingTime.compareTo(SHORTEST_WAIT) < 0 || waitingTime.compareTo(LONGEST_WAIT) > 0) {
+    if (waitingTime.compareTo(MIN_WAIT) < 0 || waitingTime.compareTo(MAX_WAIT) > 0) {
       throw new IllegalArgumentException("the waiting time must be from 1 second to 7 days");
     }
   }

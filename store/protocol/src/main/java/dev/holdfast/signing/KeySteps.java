@@ -314,7 +314,7 @@ public record KeySteps(
     return Math.clamp(
         Math.max(seenDsTtl(), stated.toSeconds()),
         signing.policy().keysCachedSeconds(),
-        SigningPolicy.LONGEST_CACHED.toSeconds());
+        SigningPolicy.MAX_CACHED.toSeconds());
   }
 
   private Optional<Instant> after(Optional<Instant> seenAt, long seconds) {

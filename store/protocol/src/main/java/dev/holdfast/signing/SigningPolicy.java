@@ -31,14 +31,14 @@ public record SigningPolicy(
     @Since(Feature.SIGNING_OPTIONS) boolean nxdomain,
     @Since(Feature.SIGNING_OPTIONS) Optional<Duration> longerValidity) {
 
-  public static final Duration SHORTEST_VALIDITY = Duration.ofMinutes(1);
-  public static final Duration LONGEST_VALIDITY = Duration.ofDays(180);
-  public static final Duration LONGEST_PROPAGATION = Duration.ofDays(30);
-  public static final Duration LONGEST_LIFETIME = Duration.ofDays(3650);
-  public static final int MOST_PARENT_SERVERS = 32;
+  public static final Duration MIN_VALIDITY = Duration.ofMinutes(1);
+  public static final Duration MAX_VALIDITY = Duration.ofDays(180);
+  public static final Duration MAX_PROPAGATION = Duration.ofDays(30);
+  public static final Duration MAX_LIFETIME = Duration.ofDays(3650);
+  public static final int MAX_PARENT_SERVERS = 32;
 
   /// No resolver keeps a record longer (RFC 8767, section 4).
-  public static final Duration LONGEST_CACHED = Duration.ofDays(7);
+  public static final Duration MAX_CACHED = Duration.ofDays(7);
 
   /// What a DS record with an unknown TTL counts as. Registries use up to one day.
   public static final Duration UNKNOWN_DS_TTL = Duration.ofDays(2);
@@ -54,15 +54,15 @@ public record SigningPolicy(
           List.of());
 
   public SigningPolicy {
-    check("the validity of signatures", validity, SHORTEST_VALIDITY, LONGEST_VALIDITY);
-    check("the propagation delay", propagation, Duration.ZERO, LONGEST_PROPAGATION);
-    check("the lifetime of a key", zskLifetime, Duration.ZERO, LONGEST_LIFETIME);
-    check("the lifetime of a key", kskLifetime, Duration.ZERO, LONGEST_LIFETIME);
+    check("the validity of signatures", validity, MIN_VALIDITY, MAX_VALIDITY);
+    check("the propagation delay", propagation, Duration.ZERO, MAX_PROPAGATION);
+    check("the lifetime of a key", zskLifetime, Duration.ZERO, MAX_LIFETIME);
+    check("the lifetime of a key", kskLifetime, Duration.ZERO, MAX_LIFETIME);
     parentServers = List.copyOf(parentServers);
-    if (parentServers.size() > MOST_PARENT_SERVERS) {
+    if (parentServers.size() > MAX_PARENT_SERVERS) {
       throw new IllegalArgumentException(
           "%d servers of the parent are more than %d"
-              .formatted(parentServers.size(), MOST_PARENT_SERVERS));
+              .formatted(parentServers.size(), MAX_PARENT_SERVERS));
     }
   }
 
@@ -144,7 +144,7 @@ public record SigningPolicy(
   }
 
   private static int longestTtlSeconds(Duration validity) {
-    return (int) Math.min(LONGEST_CACHED.toSeconds(), validity.toSeconds() / 2);
+    return (int) Math.min(MAX_CACHED.toSeconds(), validity.toSeconds() / 2);
   }
 
   /// PastValidityCounts: how long a cache may have the keys. A server that is behind may still

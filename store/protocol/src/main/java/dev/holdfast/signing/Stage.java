@@ -21,7 +21,7 @@ public record Stage(
     Optional<Instant> seenAt,
     @Since(Feature.SIGNER_MIGRATION) boolean commonCds) {
 
-  public static final int MOST_OTHER_KEYS = 8;
+  public static final int MAX_OTHER_KEYS = 8;
 
   static final Stage SIGNED = of(Kind.SIGNED, List.of(), Duration.ZERO);
 

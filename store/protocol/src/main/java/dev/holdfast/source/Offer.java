@@ -20,10 +20,10 @@ public record Offer(
     List<OfZone> zones) {
 
   /// With these limits, an offer fits into one request even with the longest names.
-  public static final int MOST_ZONES = 2_000;
+  public static final int MAX_ZONES = 2_000;
 
-  public static final int MOST_NAMES = 1_000;
-  public static final int MOST_ANCESTORS = 100;
+  public static final int MAX_NAMES = 1_000;
+  public static final int MAX_ANCESTORS = 100;
 
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{" + Commit.KEY_DIGITS + "}");
 
@@ -51,10 +51,10 @@ public record Offer(
   public Offer {
     Source.checkName(source);
     if (zones.isEmpty()
-        || zones.size() > MOST_ZONES
+        || zones.size() > MAX_ZONES
         || zones.stream().map(OfZone::zone).distinct().count() < zones.size()) {
       throw new IllegalArgumentException(
-          "an offer has 1 to %d zones, each of them once".formatted(MOST_ZONES));
+          "an offer has 1 to %d zones, each of them once".formatted(MAX_ZONES));
     }
     if (zones.stream().anyMatch(it -> it.zone().isOuterSide())) {
       throw new IllegalArgumentException("the side of a zone cut is no zone");
@@ -63,14 +63,14 @@ public record Offer(
             .flatMap(it -> it.move().stream())
             .mapToInt(it -> it.added().size() + it.left().size())
             .sum()
-        > MOST_NAMES) {
+        > MAX_NAMES) {
       throw new IllegalArgumentException(
-          "an offer adds and removes at most %d names".formatted(MOST_NAMES));
+          "an offer adds and removes at most %d names".formatted(MAX_NAMES));
     }
-    if (ancestors.size() > MOST_ANCESTORS || !ancestors.stream().allMatch(KEY.asMatchPredicate())) {
+    if (ancestors.size() > MAX_ANCESTORS || !ancestors.stream().allMatch(KEY.asMatchPredicate())) {
       throw new IllegalArgumentException(
           "an offer has at most %d ancestors, each as %d lower-case hexadecimal digits"
-              .formatted(MOST_ANCESTORS, Commit.KEY_DIGITS));
+              .formatted(MAX_ANCESTORS, Commit.KEY_DIGITS));
     }
   }
 

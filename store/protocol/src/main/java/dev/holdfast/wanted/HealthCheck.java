@@ -56,7 +56,7 @@ public record HealthCheck(Target target, Options options) {
     public Schedule {
       if (rise < 1
           || fall < 1
-          || interval.filter(it -> !it.isPositive() || it.toDays() > LONGEST_DAYS).isPresent()) {
+          || interval.filter(it -> !it.isPositive() || it.toDays() > MAX_DAYS).isPresent()) {
         throw new InvalidRecordException(
             "a check needs a rise and a fall of at least 1, and an interval of at most a year");
       }
@@ -130,13 +130,13 @@ public record HealthCheck(Target target, Options options) {
   }
 
   /// The most characters of a [#key].
-  public static final int LONGEST_KEY = 1_000;
+  public static final int MAX_KEY = 1_000;
 
   private static final String CAPACITY_IN_KEY = ", capacity at port ";
   private static final Pattern SCHEDULE_IN_KEY =
       Pattern.compile(", (every \\d+ ms, )?rise \\d+, fall \\d+(?=$|" + CAPACITY_IN_KEY + ")");
 
-  private static final int LONGEST_DAYS = 366;
+  private static final int MAX_DAYS = 366;
   private static final int V4_OCTETS = 4;
 
   public HealthCheck(InetAddress address, Options options) {
@@ -198,9 +198,9 @@ public record HealthCheck(Target target, Options options) {
   /// The text that stands for this check in reports. It is the same in all releases.
   public String key() {
     String text = toString();
-    return text.length() <= LONGEST_KEY
+    return text.length() <= MAX_KEY
         ? text
-        : text.substring(0, LONGEST_KEY / 2)
+        : text.substring(0, MAX_KEY / 2)
             + "... "
             + Digest.ofContent(text.getBytes(StandardCharsets.UTF_8));
   }

@@ -18,7 +18,7 @@ import org.pcollections.TreePSet;
 public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget, int followers) {
 
   /// How many CNAMEs are followed one after the other.
-  public static final int LONGEST_CHAIN = 8;
+  public static final int MAX_CHAIN = 8;
 
   public static final Aliases NONE = new Aliases(TreePMap.empty(), 0);
 

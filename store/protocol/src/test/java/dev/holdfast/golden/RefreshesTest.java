@@ -130,7 +130,7 @@ final class RefreshesTest {
 
     run("put six.example. AAAA 60 2001:db8::2");
 
-    assertThat(addresses(store.state())).isEqualTo(17 - Aliases.LONGEST_CHAIN);
+    assertThat(addresses(store.state())).isEqualTo(17 - Aliases.MAX_CHAIN);
   }
 
   /// Each round removes 1 % of the addresses: two while there are 200 or more, and then one.

@@ -40,7 +40,7 @@ final class ScriptAgents {
 
   private static final String PLANNER = "planner";
   private static final Duration RENEWAL = Duration.ofSeconds(15);
-  private static final int MOST_REFRESHES = 20;
+  private static final int MAX_REFRESHES = 20;
 
   private final ScriptStore store;
   private final AnswerIndex index = new AnswerIndex();
@@ -221,7 +221,7 @@ final class ScriptAgents {
     List<String> lines = new ArrayList<>();
     int refreshes = 0;
     for (var due = nextRefresh(); due.isPresent(); due = nextRefresh()) {
-      assertThat(++refreshes).as("refreshes in a row").isLessThan(MOST_REFRESHES);
+      assertThat(++refreshes).as("refreshes in a row").isLessThan(MAX_REFRESHES);
       assertThat(index.dueCount()).isEqualTo(due.get().names().size());
       for (Event event : store.accept(AnswerWriter.AUTHOR, due.get()).events()) {
         if (event instanceof Event.EndpointChanged changed) {

@@ -130,11 +130,11 @@ final class StoredDetailsTest {
   void needlessMarksAreRemovedOnlyAmongTheOrphansThatCanBeListed(int more, boolean stays) {
     sources.join(List.of("one", "dns"));
     // One offer cannot list all of these names.
-    sources.files("one c1: a.example.," + names("m", Orphans.MOST_LISTED / 2) + " TXT 60 note");
+    sources.files("one c1: a.example.," + names("m", Orphans.MAX_LISTED / 2) + " TXT 60 note");
     sources.files("one c2 after: a.example. TXT 60 note");
     sources.files(
         "one c3 after: a.example.,www.example.,"
-            + names("n", Orphans.MOST_LISTED / 2 + more)
+            + names("n", Orphans.MAX_LISTED / 2 + more)
             + " TXT 60 note");
     sources.files("one c4 after: a.example. TXT 60 note");
     run("delete www.example.");

@@ -184,7 +184,7 @@ class CommandArgumentsTest {
         Duration.ofDays(zskDays),
         Duration.ofDays(kskDays),
         false,
-        Collections.nCopies(SigningPolicy.MOST_PARENT_SERVERS, "127.0.0.1:53"));
+        Collections.nCopies(SigningPolicy.MAX_PARENT_SERVERS, "127.0.0.1:53"));
   }
 
   private static Command token(String id, int seconds) {

@@ -81,14 +81,14 @@ class DrainsTest {
   @Test
   @Tag("thorough")
   void leavesTheNamesBeyondItsLimitToThePlanners() {
-    for (int first = 0; first <= Drain.MOST_NAMES_AT_ONCE; first += 10_000) {
+    for (int first = 0; first <= Drain.MAX_NAMES_AT_ONCE; first += 10_000) {
       publish(
           a(1, 2),
           IntStream.range(first, first + 10_000).mapToObj(n -> "h" + n).toArray(String[]::new));
     }
     report();
 
-    assertThat(drainFirstAddress(Scope.STORE)).isEqualTo(Drain.MOST_NAMES_AT_ONCE);
+    assertThat(drainFirstAddress(Scope.STORE)).isEqualTo(Drain.MAX_NAMES_AT_ONCE);
     assertThat(drainFirstAddress(Scope.STORE)).isEqualTo(10_000);
   }
 

@@ -112,7 +112,7 @@ class OffersTest {
 
   @Test
   void moreMarksThanASurveyListsAreTooManyForAnyBudget() {
-    List<DomainName> marked = names("gone", Orphans.MOST_LISTED);
+    List<DomainName> marked = names("gone", Orphans.MAX_LISTED);
     DomainName first = marked.getFirst();
     store.apply(store.put(first.toString(), a(1)));
     Stream.of("p", "q").forEach(it -> store.apply(store.put(it + ".example.", a(1))));

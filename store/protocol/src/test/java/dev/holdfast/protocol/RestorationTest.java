@@ -194,7 +194,7 @@ final class RestorationTest {
   void restoresEqualBackupsEquallyAndRefusesInvalidLeaps() {
     live(3);
     assertThat(Restoration.of(saved, LEAP, "ops", "from a test")).isEqualTo(restored);
-    for (long leap : List.of(0L, -1L, Restoration.LONGEST_LEAP + 1)) {
+    for (long leap : List.of(0L, -1L, Restoration.MAX_LEAP + 1)) {
       assertThatThrownBy(() -> Restoration.of(saved, leap, "ops", ""))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("must be 1 to 2147483647");
@@ -208,7 +208,7 @@ final class RestorationTest {
     store.grant(1, "never-empty", "api.example.");
     State before = store.state();
 
-    for (long leap : List.of(1L, Restoration.LONGEST_LEAP)) {
+    for (long leap : List.of(1L, Restoration.MAX_LEAP)) {
       State after = Restoration.of(before, leap, "ops", "");
 
       assertThat(after.revision()).isEqualTo(before.revision() + leap);

@@ -30,7 +30,7 @@ class SourceLimitsTest {
 
   @Test
   void eachCallerFoundsALimitedNumberOfSources() {
-    for (int i = 0; i < SourceTransitions.MOST_OF_CALLER; i++) {
+    for (int i = 0; i < SourceTransitions.MAX_PER_CALLER; i++) {
       assertThat(join("team", "", "s" + i).refusals()).isEmpty();
     }
 
@@ -54,7 +54,7 @@ class SourceLimitsTest {
             List.of(),
             List.of()));
     join("team", "silent", "web");
-    for (int i = 2; i <= SourceTransitions.MOST_PLANNERS; i++) {
+    for (int i = 2; i <= SourceTransitions.MAX_PLANNERS; i++) {
       join("team", "p" + i, "web");
     }
 
@@ -85,12 +85,12 @@ class SourceLimitsTest {
 
   @Test
   void anOfferMayReachEachLimitButNotExceedIt() {
-    assertThat(offer(Offer.MOST_ZONES, 0, Offer.MOST_ANCESTORS).zones()).hasSize(Offer.MOST_ZONES);
-    assertThat(offer(1, Offer.MOST_NAMES / 2, 0).zones()).hasSize(1);
+    assertThat(offer(Offer.MAX_ZONES, 0, Offer.MAX_ANCESTORS).zones()).hasSize(Offer.MAX_ZONES);
+    assertThat(offer(1, Offer.MAX_NAMES / 2, 0).zones()).hasSize(1);
 
-    assertThatThrownBy(() -> offer(Offer.MOST_ZONES + 1, 0, 0)).hasMessageContaining("zones");
-    assertThatThrownBy(() -> offer(1, Offer.MOST_NAMES / 2 + 1, 0)).hasMessageContaining("names");
-    assertThatThrownBy(() -> offer(1, 0, Offer.MOST_ANCESTORS + 1))
+    assertThatThrownBy(() -> offer(Offer.MAX_ZONES + 1, 0, 0)).hasMessageContaining("zones");
+    assertThatThrownBy(() -> offer(1, Offer.MAX_NAMES / 2 + 1, 0)).hasMessageContaining("names");
+    assertThatThrownBy(() -> offer(1, 0, Offer.MAX_ANCESTORS + 1))
         .hasMessageContaining("ancestors");
   }
 

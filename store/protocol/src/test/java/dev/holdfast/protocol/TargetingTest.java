@@ -134,8 +134,8 @@ class TargetingTest {
         .isThrownBy(() -> new Command.ClaimEnactment("bind", 1, Duration.ofMillis(999)))
         .withMessageContaining("from 1 second to 7 days");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Command.ClaimEnactment("bind", 1, Limits.LONGEST_CLAIM.plusNanos(1)));
-    assertThat(new Command.ClaimEnactment("bind", 1, Limits.LONGEST_CLAIM).validFor())
+        .isThrownBy(() -> new Command.ClaimEnactment("bind", 1, Limits.MAX_CLAIM.plusNanos(1)));
+    assertThat(new Command.ClaimEnactment("bind", 1, Limits.MAX_CLAIM).validFor())
         .isEqualTo(Duration.ofDays(7));
   }
 

@@ -71,7 +71,7 @@ class VotersTest {
   void beyondTheLimitTheCallerWithMostPlannersLosesItsLongestSilentOne() {
     report("quiet", "other", "mail");
     report("z", "team", "web");
-    for (int count = 2; count < Voting.MOST_VOTERS; count++) {
+    for (int count = 2; count < Voting.MAX_VOTERS; count++) {
       store.pass(Duration.ofMinutes(5));
       report("p" + count, "team", "check " + count);
     }
@@ -79,7 +79,7 @@ class VotersTest {
 
     report("newest", "team", "shop");
 
-    assertThat(voters()).hasSize((int) Voting.MOST_VOTERS).doesNotContain("z");
+    assertThat(voters()).hasSize((int) Voting.MAX_VOTERS).doesNotContain("z");
     assertThat(votersOf("web")).isEmpty();
     assertThat(votersOf("mail")).containsExactly("quiet");
     assertThat(votersOf("shop")).containsExactly("newest");
@@ -261,7 +261,7 @@ class VotersTest {
 
   @Test
   void beyondTheLimitACallerLeavesItsBallotsWithItsLastPlanner() {
-    for (int count = 0; count <= Voting.MOST_VOTERS; count++) {
+    for (int count = 0; count <= Voting.MAX_VOTERS; count++) {
       store.pass(Duration.ofMinutes(5));
       report("p" + count, "caller" + count, count < 2 ? "web" : "check " + count);
     }

@@ -61,11 +61,11 @@ class HealthCheckTest {
 
   @Test
   void longKeysAreShortenedAndStayDistinct() {
-    String path = "x".repeat(HealthCheck.LONGEST_KEY - http("").at(ADDRESS).key().length());
+    String path = "x".repeat(HealthCheck.MAX_KEY - http("").at(ADDRESS).key().length());
 
     assertThat(http(path).at(ADDRESS).key()).endsWith(path);
     assertThat(http(path + "a").at(ADDRESS).key())
-        .hasSizeLessThan(HealthCheck.LONGEST_KEY)
+        .hasSizeLessThan(HealthCheck.MAX_KEY)
         .isNotEqualTo(http(path + "b").at(ADDRESS).key());
   }
 

@@ -11,7 +11,7 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 /// the processors among them.
 final class CarrierThreads {
 
-  static final int FEWEST = 8;
+  static final int MIN = 8;
 
   private CarrierThreads() {}
 
@@ -20,7 +20,7 @@ final class CarrierThreads {
     if (System.getProperty("jdk.virtualThreadScheduler.parallelism") == null) {
       VirtualThreadSchedulerMXBean scheduler =
           ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
-      scheduler.setParallelism(Math.max(FEWEST, scheduler.getParallelism()));
+      scheduler.setParallelism(Math.max(MIN, scheduler.getParallelism()));
     }
   }
 }

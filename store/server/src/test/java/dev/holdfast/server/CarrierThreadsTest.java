@@ -15,7 +15,7 @@ class CarrierThreadsTest {
   @Test
   void letsACallRunBesideSeveralThatNeverBlock() throws InterruptedException {
     CarrierThreads.prepare();
-    int calls = CarrierThreads.FEWEST / 2;
+    int calls = CarrierThreads.MIN / 2;
     CountDownLatch running = new CountDownLatch(calls);
     AtomicBoolean busy = new AtomicBoolean(true);
 

@@ -16,8 +16,8 @@ import java.util.random.RandomGenerator;
 /// Limits the bandwidth of the nodes: packets wait in a queue, and are dropped when it is full.
 public record NarrowNetwork() implements Fault {
 
-  private static final int LEAST_KILOBITS = 400;
-  private static final int MOST_KILOBITS = 2000;
+  private static final int MIN_KILOBITS = 400;
+  private static final int MAX_KILOBITS = 2000;
 
   @Override
   public String name() {
@@ -26,7 +26,7 @@ public record NarrowNetwork() implements Fault {
 
   @Override
   public String words() {
-    return "%d to %d kbit a second for each node".formatted(LEAST_KILOBITS, MOST_KILOBITS);
+    return "%d to %d kbit a second for each node".formatted(MIN_KILOBITS, MAX_KILOBITS);
   }
 
   @Override
@@ -36,7 +36,7 @@ public record NarrowNetwork() implements Fault {
 
   @Override
   public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    int kilobits = chance.nextInt(LEAST_KILOBITS, MOST_KILOBITS + 1);
+    int kilobits = chance.nextInt(MIN_KILOBITS, MAX_KILOBITS + 1);
     List<Network.Obstacle> obstacles = new ArrayList<>();
     for (NodeProcess node : world.cluster().nodes()) {
       obstacles.add(world.network().narrow(node.id(), kilobits));

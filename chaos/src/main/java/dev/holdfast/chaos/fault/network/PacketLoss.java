@@ -16,8 +16,8 @@ import java.util.random.RandomGenerator;
 /// Drops some packets between nodes, and from clients to nodes.
 public record PacketLoss() implements Fault {
 
-  private static final int LEAST_PERCENT = 5;
-  private static final int MOST_PERCENT = 30;
+  private static final int MIN_PERCENT = 5;
+  private static final int MAX_PERCENT = 30;
 
   @Override
   public String name() {
@@ -26,7 +26,7 @@ public record PacketLoss() implements Fault {
 
   @Override
   public String words() {
-    return "%d to %d %% of all packets lost".formatted(LEAST_PERCENT, MOST_PERCENT);
+    return "%d to %d %% of all packets lost".formatted(MIN_PERCENT, MAX_PERCENT);
   }
 
   @Override
@@ -36,7 +36,7 @@ public record PacketLoss() implements Fault {
 
   @Override
   public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    int percent = chance.nextInt(LEAST_PERCENT, MOST_PERCENT + 1);
+    int percent = chance.nextInt(MIN_PERCENT, MAX_PERCENT + 1);
     List<NodeProcess> nodes = world.cluster().nodes();
     List<Network.Obstacle> obstacles = new ArrayList<>();
     for (NodeProcess to : nodes) {

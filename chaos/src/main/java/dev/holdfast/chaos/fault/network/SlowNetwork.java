@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
 /// out of order.
 public record SlowNetwork() implements Fault {
 
-  private static final int LEAST_MILLIS = 20;
-  private static final int MOST_MILLIS = 250;
+  private static final int MIN_MILLIS = 20;
+  private static final int MAX_MILLIS = 250;
 
   @Override
   public String name() {
@@ -29,7 +29,7 @@ public record SlowNetwork() implements Fault {
   @Override
   public String words() {
     return "messages between nodes delayed by up to %d to %d ms"
-        .formatted(LEAST_MILLIS, MOST_MILLIS);
+        .formatted(MIN_MILLIS, MAX_MILLIS);
   }
 
   @Override
@@ -39,7 +39,7 @@ public record SlowNetwork() implements Fault {
 
   @Override
   public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    int most = chance.nextInt(LEAST_MILLIS, MOST_MILLIS + 1);
+    int most = chance.nextInt(MIN_MILLIS, MAX_MILLIS + 1);
     Map<String, Integer> ports = new HashMap<>();
     for (NodeProcess node : world.cluster().nodes()) {
       String address = node.raftAddress();

@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 /// Sets the clocks of some nodes wrong by hours, and corrects them again.
 public record ClockJump(boolean ahead) implements Fault {
 
-  private static final int MOST_HOURS = 12;
+  private static final int MAX_HOURS = 12;
 
   @Override
   public String name() {
@@ -25,7 +25,7 @@ public record ClockJump(boolean ahead) implements Fault {
 
   @Override
   public String words() {
-    return "clocks %d hours %s at the most".formatted(MOST_HOURS, ahead ? "ahead" : "behind");
+    return "clocks %d hours %s at the most".formatted(MAX_HOURS, ahead ? "ahead" : "behind");
   }
 
   @Override
@@ -35,7 +35,7 @@ public record ClockJump(boolean ahead) implements Fault {
 
   @Override
   public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    Duration jump = Duration.ofMinutes(chance.nextInt(30, MOST_HOURS * 60));
+    Duration jump = Duration.ofMinutes(chance.nextInt(30, MAX_HOURS * 60));
     List<NodeProcess> all = NetworkFaults.shuffled(world, chance);
     List<NodeProcess> nodes = all.subList(0, chance.nextInt(1, all.size() + 1));
     nodes.forEach(node -> world.clocks().set(node.id(), ahead ? jump : jump.negated()));

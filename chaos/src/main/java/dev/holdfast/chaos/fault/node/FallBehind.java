@@ -22,7 +22,7 @@ public record FallBehind() implements Fault {
   private static final Duration LOOK_EVERY = Duration.ofMillis(200);
 
   /// More entries than a node can have in its log without having applied them.
-  private static final long MOST_NOT_APPLIED = 100;
+  private static final long MAX_NOT_APPLIED = 100;
 
   @Override
   public String name() {
@@ -45,7 +45,7 @@ public record FallBehind() implements Fault {
     if (applied.isEmpty()) {
       return Optional.empty();
     }
-    long reached = applied.getAsLong() + MOST_NOT_APPLIED;
+    long reached = applied.getAsLong() + MAX_NOT_APPLIED;
     node.kill();
     return Optional.of(
         new ActiveFault(

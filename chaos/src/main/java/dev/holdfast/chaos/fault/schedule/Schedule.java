@@ -16,12 +16,12 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
   private static final Duration CALM = Duration.ofSeconds(5);
 
   /// The shortest time of a fault: longer than an election.
-  public static final Duration SHORTEST = Duration.ofSeconds(4);
+  public static final Duration MIN = Duration.ofSeconds(4);
 
-  private static final Duration LONGEST = Duration.ofSeconds(9);
+  private static final Duration MAX = Duration.ofSeconds(9);
   private static final Duration RECOVERY = Duration.ofSeconds(4);
   private static final Duration STORM = Duration.ofSeconds(18);
-  private static final int MOST_AT_ONCE = 3;
+  private static final int MAX_AT_ONCE = 3;
 
   public Schedule {
     faults = List.copyOf(faults);
@@ -30,7 +30,7 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
   /// The shortest run that has room for these faults.
   public static Duration shortest(List<Fault> faults) {
     return faults.stream()
-        .map(fault -> fault.time().orElse(SHORTEST).plus(RECOVERY))
+        .map(fault -> fault.time().orElse(MIN).plus(RECOVERY))
         .reduce(CALM, Duration::plus);
   }
 
@@ -64,10 +64,10 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
             .reduce(Duration.ZERO, Duration::plus);
     long drawable = faults.stream().filter(fault -> fault.time().isEmpty()).count();
     Duration half = time.minus(CALM).minus(fixed).dividedBy(2L * Math.max(1, drawable));
-    Duration slot = between(half, SHORTEST.plus(RECOVERY), LONGEST.plus(RECOVERY));
+    Duration slot = between(half, MIN.plus(RECOVERY), MAX.plus(RECOVERY));
     Duration at = CALM;
     for (Fault fault : order) {
-      Duration lasts = fault.time().orElseGet(() -> drawn(chance, SHORTEST, slot.minus(RECOVERY)));
+      Duration lasts = fault.time().orElseGet(() -> drawn(chance, MIN, slot.minus(RECOVERY)));
       drawn.add(new ScheduledFault(0, 0, fault, at, lasts, chance.nextLong()));
       at = at.plus(fault.time().map(RECOVERY::plus).orElse(slot));
     }
@@ -88,10 +88,10 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
       storm++;
       List<Fault> mixed = new ArrayList<>(faults);
       Collections.shuffle(mixed, chance);
-      int count = Math.min(mixed.size(), chance.nextInt(2, MOST_AT_ONCE + 1));
+      int count = Math.min(mixed.size(), chance.nextInt(2, MAX_AT_ONCE + 1));
       for (Fault fault : mixed.subList(0, count)) {
-        Duration begins = drawn(chance, Duration.ZERO, SHORTEST);
-        Duration lasts = drawn(chance, SHORTEST, LONGEST);
+        Duration begins = drawn(chance, Duration.ZERO, MIN);
+        Duration lasts = drawn(chance, MIN, MAX);
         drawn.add(new ScheduledFault(0, storm, fault, at.plus(begins), lasts, chance.nextLong()));
       }
     }

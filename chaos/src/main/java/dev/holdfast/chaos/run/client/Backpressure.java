@@ -12,10 +12,10 @@ final class Backpressure {
   private static final double BUSY = 0.9;
   private static final double RELAXED = 0.7;
   private static final double STEP = 1.5;
-  private static final double MOST_SLOWDOWN = 5;
+  private static final double MAX_SLOWDOWN = 5;
 
   /// A step that has waited for a failed node must not lead to a long pause afterwards.
-  private static final Duration LONGEST_STEP = Duration.ofMillis(500);
+  private static final Duration MAX_STEP = Duration.ofMillis(500);
 
   private final OperatingSystemMXBean machine =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
@@ -27,7 +27,7 @@ final class Backpressure {
     return () -> {
       long beganNanos = System.nanoTime();
       step.run();
-      long nanos = Math.min(System.nanoTime() - beganNanos, LONGEST_STEP.toNanos());
+      long nanos = Math.min(System.nanoTime() - beganNanos, MAX_STEP.toNanos());
       Thread.sleep(Duration.ofNanos((long) (nanos * (slowdown() - 1))));
     };
   }
@@ -37,7 +37,7 @@ final class Backpressure {
       measuredNanos = System.nanoTime();
       double used = machine.getCpuLoad();
       if (used > BUSY) {
-        slowdown = Math.min(MOST_SLOWDOWN, slowdown * STEP);
+        slowdown = Math.min(MAX_SLOWDOWN, slowdown * STEP);
       } else if (used < RELAXED) {
         slowdown = Math.max(1, slowdown / STEP);
       }

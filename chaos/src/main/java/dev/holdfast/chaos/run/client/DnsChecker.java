@@ -26,7 +26,7 @@ public final class DnsChecker implements AutoCloseable {
   private static final Observer.Pace TCP_PACE =
       new Observer.Pace(Duration.ofMillis(20), Duration.ofMillis(500));
   private static final Answer NOT_YET = new Answer.Unexpected("SERVFAIL");
-  private static final int MOST_BREACHES = 20;
+  private static final int MAX_BREACHES = 20;
 
   private record Place(String who, Question question) {}
 
@@ -71,7 +71,7 @@ public final class DnsChecker implements AutoCloseable {
       return;
     }
     Place place = new Place(seen.node(), seen.question());
-    if (!judge.weigh(seen) && breaches.size() < MOST_BREACHES) {
+    if (!judge.weigh(seen) && breaches.size() < MAX_BREACHES) {
       if (latest.containsKey(place)) {
         breaches.add(words(latest.get(place)));
       }

@@ -18,14 +18,14 @@ public final class Samples {
   /// @param failed calls without a response
   public record Stretch(long done, long failed, double p50Millis, double p99Millis) {}
 
-  private static final long LONGEST_MICROS = 120_000_000;
+  private static final long MAX_MICROS = 120_000_000;
 
   private final Stopwatch stopwatch;
   private final Duration width;
   private final Map<Work, List<Bin>> bins = new EnumMap<>(Work.class);
 
   private static final class Bin {
-    final Histogram micros = new Histogram(LONGEST_MICROS, 2);
+    final Histogram micros = new Histogram(MAX_MICROS, 2);
     long failed;
   }
 
@@ -56,7 +56,7 @@ public final class Samples {
   synchronized void done(Work work, Duration began) {
     Duration now = stopwatch.elapsed();
     long micros = now.minus(began).toNanos() / 1000;
-    bin(work, now).micros.recordValue(Math.min(micros, LONGEST_MICROS));
+    bin(work, now).micros.recordValue(Math.min(micros, MAX_MICROS));
   }
 
   private synchronized void failed(Work work) {

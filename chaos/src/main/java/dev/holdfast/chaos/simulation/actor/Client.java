@@ -23,8 +23,8 @@ final class Client implements StoreCalls {
 
   private static final long TIMEOUT_MICROS = 2_000_000;
   private static final long RETRY_FOR_MICROS = 30_000_000;
-  private static final long PAUSE_LEAST_MICROS = 50_000;
-  private static final long PAUSE_MOST_MICROS = 400_000;
+  private static final long MIN_PAUSE_MICROS = 50_000;
+  private static final long MAX_PAUSE_MICROS = 400_000;
 
   private final Process process;
   private final Environment environment;
@@ -112,7 +112,7 @@ final class Client implements StoreCalls {
     long until = process.nowMicros() + RETRY_FOR_MICROS;
     for (int attempt = 0; process.nowMicros() < until; attempt++) {
       if (attempt > 0) {
-        process.sleep(process.chance().between(PAUSE_LEAST_MICROS, PAUSE_MOST_MICROS));
+        process.sleep(process.chance().between(MIN_PAUSE_MICROS, MAX_PAUSE_MICROS));
       }
       Optional<Answer> answer = once(believedLeader, call, arrived);
       if (answer.isPresent()

@@ -52,7 +52,7 @@ public final class PlanSources {
   /// The scope of the drains that concern the planners' names.
   static final Scope RECONCILED = new Scope.Suffix(SimulatedNames.RECONCILED);
 
-  private static final long LONGEST_DELAY_MICROS = 8_000_000;
+  private static final long MAX_DELAY_MICROS = 8_000_000;
 
   /// The entry of one name: four addresses, two of which depend on `variant`, and a text. There are
   /// few different entries, so that names often return to an earlier one.
@@ -154,7 +154,7 @@ public final class PlanSources {
     versions.add(files);
     for (String planner : planners) {
       timeline.after(
-          chance.skewed(0, LONGEST_DELAY_MICROS),
+          chance.skewed(0, MAX_DELAY_MICROS),
           "files delivered",
           () -> delivered.merge(planner, number, Math::max));
     }

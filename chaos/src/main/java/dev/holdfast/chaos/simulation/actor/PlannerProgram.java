@@ -18,7 +18,7 @@ import java.util.Set;
 /// The product takes each kind of step in a thread of its own. Here a step may stall before any
 /// call to the store, and steps of other kinds may run in between.
 final class PlannerProgram implements Process.Program {
-  private static final long LONGEST_PAUSE_MICROS = 1_000_000;
+  private static final long MAX_PAUSE_MICROS = 1_000_000;
   private static final long FIRST_CHECKS_MICROS = 3_000_000;
   private static final double RESTARTS = 0.03;
   private static final double STALLS = 0.1;
@@ -40,7 +40,7 @@ final class PlannerProgram implements Process.Program {
     while (true) {
       Life life = new Life(me, client);
       do {
-        me.sleep(me.chance().between(10_000, LONGEST_PAUSE_MICROS));
+        me.sleep(me.chance().between(10_000, MAX_PAUSE_MICROS));
         for (Step step : Step.values()) {
           life.take(step);
         }

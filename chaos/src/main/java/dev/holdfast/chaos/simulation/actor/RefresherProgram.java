@@ -7,7 +7,7 @@ import dev.holdfast.protocol.state.State;
 /// of any other request, so they arrive late, twice or not at all.
 final class RefresherProgram implements Process.Program {
 
-  private static final long LONGEST_PAUSE_MICROS = 2_000_000;
+  private static final long MAX_PAUSE_MICROS = 2_000_000;
 
   /// How often the index starts from nothing, as after the restart of a node.
   private static final double RESTARTS = 0.03;
@@ -17,7 +17,7 @@ final class RefresherProgram implements Process.Program {
     Client client = new Client(me);
     AnswerIndex index = new AnswerIndex();
     while (true) {
-      me.sleep(me.chance().between(10_000, LONGEST_PAUSE_MICROS));
+      me.sleep(me.chance().between(10_000, MAX_PAUSE_MICROS));
       if (!me.environment().sources().isFinal() && me.chance().happens(RESTARTS)) {
         index = new AnswerIndex();
       }

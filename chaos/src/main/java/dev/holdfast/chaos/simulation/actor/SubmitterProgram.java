@@ -17,7 +17,7 @@ import java.util.function.Function;
 /// Submits plans for most names of two zones, like a deployment job. It is slow between opening a
 /// plan and writing it, and sometimes leaves the plan open.
 public final class SubmitterProgram implements Process.Program {
-  private static final int CHUNK_MOST = 4;
+  private static final int MAX_CHUNK = 4;
 
   @Override
   public void run(Process me) {
@@ -82,7 +82,7 @@ public final class SubmitterProgram implements Process.Program {
     }
     int chunk = 0;
     for (int from = 0; from < desired.size(); chunk++) {
-      int to = Math.min(desired.size(), from + 1 + chance.below(CHUNK_MOST));
+      int to = Math.min(desired.size(), from + 1 + chance.below(MAX_CHUNK));
       Command stage =
           new Command.StageRecordSets(generation, chunk, List.copyOf(desired.subList(from, to)));
       Reply staged = call.apply(stage);

@@ -17,8 +17,8 @@ final class Consensus {
 
   private static final long TICK_MICROS = 250_000;
   private static final long HEARTBEAT_MICROS = 500_000;
-  private static final long ELECTION_LEAST_MICROS = 1_500_000;
-  static final long ELECTION_MOST_MICROS = 3_000_000;
+  private static final long MIN_ELECTION_MICROS = 1_500_000;
+  static final long MAX_ELECTION_MICROS = 3_000_000;
 
   private enum Role {
     FOLLOWER,
@@ -84,7 +84,7 @@ final class Consensus {
   private void tick() {
     long now = member.nowMicros();
     if (leads()) {
-      if (followers.quorumHeardSince(now - ELECTION_MOST_MICROS)) {
+      if (followers.quorumHeardSince(now - MAX_ELECTION_MICROS)) {
         if (now - heartbeatAt >= HEARTBEAT_MICROS) {
           appendToAll();
         }
@@ -104,7 +104,7 @@ final class Consensus {
 
   private void putOff() {
     deadline =
-        member.nowMicros() + member.chance().between(ELECTION_LEAST_MICROS, ELECTION_MOST_MICROS);
+        member.nowMicros() + member.chance().between(MIN_ELECTION_MICROS, MAX_ELECTION_MICROS);
   }
 
   private void stand() {

@@ -30,7 +30,7 @@ final class DnsService {
             this::standing,
             this::upToDate,
             () -> new Applied(member.durableIndex(), member.durable()),
-            Duration.ofNanos(1000 * Consensus.ELECTION_MOST_MICROS),
+            Duration.ofNanos(1000 * Consensus.MAX_ELECTION_MICROS),
             CONFIG,
             member::nanos);
   }

@@ -20,7 +20,7 @@ final class InterruptedWrite {
   private static final int SECTOR_BYTES = 512;
 
   /// Ratis syncs after this many entries, so later ones have not reached the file.
-  private static final int MOST_ENTRIES = 128;
+  private static final int MAX_ENTRIES = 128;
 
   // Field numbers of Ratis' LogEntryProto and StateMachineLogEntryProto.
   private static final int TERM = 1;
@@ -49,7 +49,7 @@ final class InterruptedWrite {
         int last = (file.size() + frame.length - Integer.BYTES - 1) / SECTOR_BYTES * SECTOR_BYTES;
         lostFrom = chance.happens(0.5) ? file.size() : Math.max(file.size(), last);
       }
-      if (record.index() - firstLost < MOST_ENTRIES) {
+      if (record.index() - firstLost < MAX_ENTRIES) {
         file.writeBytes(frame);
       }
     }

@@ -18,8 +18,8 @@ import java.util.Set;
 public record Schedule(long seed, long safetyMicros, List<Fault> faults, Set<String> absent) {
 
   private static final double KIND_ABSENT = 0.45;
-  private static final long SHORTEST_MICROS = 100_000;
-  private static final long LONGEST_MICROS = 45_000_000;
+  private static final long MIN_MICROS = 100_000;
+  private static final long MAX_MICROS = 45_000_000;
 
   /// The share of runs in which only one clock may be wrong, so that most clocks are right.
   private static final double ONE_CLOCK = 0.7;
@@ -86,7 +86,7 @@ public record Schedule(long seed, long safetyMicros, List<Fault> faults, Set<Str
         kind.isOfEnactor()
             ? chance.pick(enactors)
             : chance.below(kind.isOfProcess() ? processes : nodes);
-    long forMicros = chance.skewed(SHORTEST_MICROS, LONGEST_MICROS);
+    long forMicros = chance.skewed(MIN_MICROS, MAX_MICROS);
     long strength =
         switch (kind) {
           case LOSE_MESSAGES, REPEAT_MESSAGES -> chance.between(1, 50);

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /// write of an agent, others may act, so that the write is late.
 final class Agents {
 
-  static final int MOST_ROUNDS = 30;
+  static final int MAX_ROUNDS = 30;
   private static final List<String> ENACTORS = List.of("enactor-1", "enactor-2");
 
   private final World world;
@@ -265,7 +265,7 @@ final class Agents {
     cutOff.clear();
 
     for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
-      if (rounds > MOST_ROUNDS) {
+      if (rounds > MAX_ROUNDS) {
         throw Property.PROGRESS.broken("the agents do not come to rest", rounds + " rounds");
       }
       // A planner looks at some names only every ten seconds.

@@ -142,7 +142,7 @@ final class FailOverJudge {
     }
     Map<Reporter, Finding> votes = new HashMap<>(count.map(Ballots.Count::votes).orElse(Map.of()));
     // The store counts a silence from the witness's next report.
-    Duration longest = Reports.MINUTE.plus(Reports.LONGEST_GAP);
+    Duration longest = Reports.MINUTE.plus(Reports.MAX_GAP);
     votes
         .keySet()
         .removeIf(silent ->

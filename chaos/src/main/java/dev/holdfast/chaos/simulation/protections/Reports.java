@@ -18,7 +18,7 @@ final class Reports {
   static final Duration MINUTE = Duration.ofMinutes(1);
 
   /// Only this much of the time between two reports counts against a silent planner.
-  static final Duration LONGEST_GAP = Duration.ofSeconds(20);
+  static final Duration MAX_GAP = Duration.ofSeconds(20);
 
   private static final class Report {
     final Map<Probe, Checks.Result> results = new LinkedHashMap<>();
@@ -81,11 +81,11 @@ final class Reports {
           .forEach(other ->
               other.missed.merge(
                   part.planner,
-                  Collections.min(List.of(gap, LONGEST_GAP, Duration.between(other.at, now))),
+                  Collections.min(List.of(gap, MAX_GAP, Duration.between(other.at, now))),
                   Duration::plus));
     }
     report.span =
-        isRenewal ? report.span.plus(Collections.min(List.of(gap, LONGEST_GAP))) : Duration.ZERO;
+        isRenewal ? report.span.plus(Collections.min(List.of(gap, MAX_GAP))) : Duration.ZERO;
     report.at = now;
     report.missed.clear();
   }

@@ -13,9 +13,9 @@ import java.util.Map;
 final class Run implements Scenario.Play<Situation> {
 
   private static final int PERIODS = 2;
-  private static final int MOST_ACTIONS = 14;
-  private static final int MOST_ACTIONS_WITH_RETIREMENT = 50;
-  private static final int MOST_GATES = 20;
+  private static final int MAX_ACTIONS = 14;
+  private static final int MAX_ACTIONS_WITH_RETIREMENT = 50;
+  private static final int MAX_GATES = 20;
   private static final double LATE_WRITES = 0.1;
 
   private final SeededRandom chance;
@@ -101,8 +101,8 @@ final class Run implements Scenario.Play<Situation> {
     }
     int mostActions =
         retiresNames
-            ? MOST_ACTIONS_WITH_RETIREMENT
-            : disturbsPlanners || undoes ? 2 * MOST_ACTIONS : MOST_ACTIONS;
+            ? MAX_ACTIONS_WITH_RETIREMENT
+            : disturbsPlanners || undoes ? 2 * MAX_ACTIONS : MAX_ACTIONS;
     for (int period = 0; period < PERIODS; period++) {
       isDisturbed = true;
       for (int left = chance.below(mostActions); left >= 0; left--) {
@@ -164,7 +164,7 @@ final class Run implements Scenario.Play<Situation> {
     operator.allowOneLargeChange();
     agents.round();
     for (int gates = 0; operator.advanceRollOuts(); gates++) {
-      if (gates > MOST_GATES) {
+      if (gates > MAX_GATES) {
         throw Property.PROGRESS.broken("a roll-out does not end", gates + " gates");
       }
       agents.round();

@@ -382,7 +382,7 @@ final class Store {
             .map(survey::message)
             .toList();
     long id = ((Outcome.Drained) apply("operator", command).outcome()).drain();
-    for (int round = 0; round < Agents.MOST_ROUNDS && refresh(() -> {}); round++) {}
+    for (int round = 0; round < Agents.MAX_ROUNDS && refresh(() -> {}); round++) {}
     DrainSurvey status = survey(state.drains().find(id).orElseThrow());
     truth.judgeDrain(
         command,

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// The planners, the jobs that submit files, the enactors and the leader's retirements.
 final class Agents {
-  private static final int MOST_ROUNDS = 40;
+  private static final int MAX_ROUNDS = 40;
 
   /// A planner reports after 15 seconds that it is behind, and looks at some names only every 10.
   private static final Duration QUIET_TIME = Duration.ofSeconds(16);
@@ -140,7 +140,7 @@ final class Agents {
   void rest() {
     world.story().log("judge", () -> "lets the agents come to rest");
     for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
-      if (rounds > MOST_ROUNDS) {
+      if (rounds > MAX_ROUNDS) {
         throw Property.PROGRESS.broken("the agents do not come to rest", rounds + " rounds");
       }
       world.pass(quiet == 0 ? Duration.ofSeconds(2) : QUIET_TIME);

@@ -92,7 +92,7 @@ final class EarlierPlanner {
             List.of()),
         "");
     List<DomainName> orphans =
-        LiveNames.read(caller.read(), Layout.SHOP, Optional.empty(), Orphans.MOST_LISTED, _ -> true)
+        LiveNames.read(caller.read(), Layout.SHOP, Optional.empty(), Orphans.MAX_LISTED, _ -> true)
             .planned()
             .stream()
             .filter(owner -> !files.entries.containsKey(owner))

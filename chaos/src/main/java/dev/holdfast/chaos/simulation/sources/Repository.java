@@ -172,7 +172,7 @@ final class Repository {
     public List<String> ancestors(Commit own) {
       return history(own)
           .skip(1)
-          .limit(isShallow ? 0 : Offer.MOST_ANCESTORS)
+          .limit(isShallow ? 0 : Offer.MAX_ANCESTORS)
           .map(Commit::key)
           .toList();
     }

@@ -15,8 +15,8 @@ import java.util.Map;
 /// The run of one seed: random actions with a few rests, and then the check of progress.
 final class Run implements Scenario.Play<Situation> {
   private static final int PERIODS = 3;
-  private static final int MOST_ACTIONS = 30;
-  private static final int MOST_GATES = 20;
+  private static final int MAX_ACTIONS = 30;
+  private static final int MAX_GATES = 20;
 
   private final SeededRandom chance;
   private final World world;
@@ -92,7 +92,7 @@ final class Run implements Scenario.Play<Situation> {
       people.useStages();
     }
     for (int period = 0; period < PERIODS; period++) {
-      for (int left = chance.below(MOST_ACTIONS); left >= 0; left--) {
+      for (int left = chance.below(MAX_ACTIONS); left >= 0; left--) {
         people.act();
         world.pass(Duration.ofSeconds(chance.below(2)));
       }
@@ -121,7 +121,7 @@ final class Run implements Scenario.Play<Situation> {
     deliverAll();
     agents.rest();
     for (int gates = 0; operator.moveRollOut(GateAnswer.Verdict.PASSED); gates++) {
-      if (gates > MOST_GATES) {
+      if (gates > MAX_GATES) {
         throw Property.PROGRESS.broken("a roll-out does not end", gates + " gates");
       }
       deliverAll();

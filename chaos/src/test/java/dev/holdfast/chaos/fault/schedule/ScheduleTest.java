@@ -68,7 +68,7 @@ class ScheduleTest {
 
     assertThat(schedule.faults())
         .allSatisfy(
-            planned -> assertThat(planned.time()).isGreaterThanOrEqualTo(Schedule.SHORTEST));
+            planned -> assertThat(planned.time()).isGreaterThanOrEqualTo(Schedule.MIN));
     assertThat(schedule.faults()).extracting(ScheduledFault::number).first().isEqualTo(1);
   }
 

@@ -38,7 +38,7 @@ final class GateProbe implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /// The most that is read of an answer. A query that needs more should aggregate its result.
-  static final int MOST_BYTES = 64 << 10;
+  static final int MAX_BYTES = 64 << 10;
 
   /// How much of a body the answer's text shows.
   private static final int SHOWN_BYTES = 200;
@@ -100,7 +100,7 @@ final class GateProbe implements AutoCloseable {
       if (tokenFile != null && (status == 401 || status == 403)) {
         return unclear("HTTP %d: the gate refuses the enactor's token".formatted(status));
       }
-      byte[] body = in.readNBytes(isQuery ? MOST_BYTES + 1 : SHOWN_BYTES);
+      byte[] body = in.readNBytes(isQuery ? MAX_BYTES + 1 : SHOWN_BYTES);
       // All readers of the zone see the text, and a page could repeat the token.
       String text = text(status, tokenFile == null ? body : new byte[0]);
       return isQuery ? ofQuery(policy, status, body, text) : ofUrl(status, text);
@@ -135,8 +135,8 @@ final class GateProbe implements AutoCloseable {
     if (status != 200) {
       return unclear(text);
     }
-    if (body.length > MOST_BYTES) {
-      return unclear("the result has more than %d bytes".formatted(MOST_BYTES));
+    if (body.length > MAX_BYTES) {
+      return unclear("the result has more than %d bytes".formatted(MAX_BYTES));
     }
     List<Double> values;
     try {

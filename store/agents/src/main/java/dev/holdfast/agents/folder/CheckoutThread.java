@@ -28,9 +28,9 @@ import java.util.function.Function;
 final class CheckoutThread implements AutoCloseable {
 
   /// A longer walk through the history goes on, and answers a later call.
-  private static final Duration LONGEST_QUESTION = Duration.ofSeconds(2);
+  private static final Duration MAX_QUESTION = Duration.ofSeconds(2);
 
-  private static final int MOST_ANSWERS = 1000;
+  private static final int MAX_ANSWERS = 1000;
 
   private final Path path;
   private final CheckoutFinder finder;
@@ -58,7 +58,7 @@ final class CheckoutThread implements AutoCloseable {
         () -> {
           CheckoutFinder.Found found = search(layout, all, due);
           if (last.filter(it -> it.origin().equals(found.origin())).isEmpty()
-              || ancestries.size() > MOST_ANSWERS) {
+              || ancestries.size() > MAX_ANSWERS) {
             ancestries.clear();
             ancestors.clear();
           }
@@ -110,7 +110,7 @@ final class CheckoutThread implements AutoCloseable {
     try {
       return answers
           .computeIfAbsent(key, _ -> CompletableFuture.supplyAsync(() -> answer(question), thread))
-          .get(LONGEST_QUESTION.toNanos(), TimeUnit.NANOSECONDS);
+          .get(MAX_QUESTION.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       answers.remove(key);
       throw e.getCause() instanceof UnreadableRepositoryException known

@@ -12,7 +12,7 @@ import java.util.Map;
 /// Follows each symbolic link only once. All paths through a link therefore lead into the same
 /// folder, even if the link is switched meanwhile.
 final class Links {
-  private static final int LONGEST_CHAIN = 40;
+  private static final int MAX_CHAIN = 40;
 
   record Link(Path path, Path target) {}
 
@@ -40,7 +40,7 @@ final class Links {
   }
 
   private Way follow(Path path, int depth) throws IOException {
-    if (depth > LONGEST_CHAIN) {
+    if (depth > MAX_CHAIN) {
       throw new FileSystemLoopException(path.toString());
     }
     Way parent = way(path.getParent(), depth);

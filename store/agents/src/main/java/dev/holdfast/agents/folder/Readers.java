@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /// of the virtual threads that check backends.
 final class Readers implements AutoCloseable {
 
-  static final int MOST_THREADS = 64;
+  static final int MAX_THREADS = 64;
   private static final int USUAL_THREADS = 2;
 
   /// Threads are added when no task has ended for this time.
@@ -58,19 +58,19 @@ final class Readers implements AutoCloseable {
       long ended = threads.getCompletedTaskCount();
       Thread.sleep(STALL);
       boolean hasStalled = threads.getCompletedTaskCount() == ended;
-      resize(Math.min(MOST_THREADS, USUAL_THREADS + tasksOlderThan(hasStalled ? STALL : SLOW)));
+      resize(Math.min(MAX_THREADS, USUAL_THREADS + tasksOlderThan(hasStalled ? STALL : SLOW)));
     } while (!threads.getQueue().isEmpty());
   }
 
   private void resize(int size) {
     // The core size must never exceed the maximum.
-    threads.setMaximumPoolSize(MOST_THREADS);
+    threads.setMaximumPoolSize(MAX_THREADS);
     threads.setCorePoolSize(size);
     threads.setMaximumPoolSize(size);
   }
 
   boolean isExhausted() {
-    return tasksOlderThan(SLOW) == MOST_THREADS;
+    return tasksOlderThan(SLOW) == MAX_THREADS;
   }
 
   private int tasksOlderThan(Duration age) {

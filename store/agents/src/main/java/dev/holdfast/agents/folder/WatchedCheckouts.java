@@ -31,7 +31,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   private static final Duration OVERDUE = Duration.ofSeconds(10);
 
   /// Contents without a checkout are a problem after this time and the settle time.
-  private static final Duration LONGEST_CHANGE = Duration.ofMinutes(1);
+  private static final Duration MAX_CHANGE = Duration.ofMinutes(1);
 
   /// After this time a new thread tries again, because the clone may have been replaced.
   private static final Duration GIVEN_UP = Duration.ofMinutes(5);
@@ -39,7 +39,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   /// Zones without a result are examined again after this many times as long as the search took.
   private static final int RETRY_FACTOR = 20;
 
-  private static final Duration LONGEST_RETRY = Duration.ofSeconds(5);
+  private static final Duration MAX_RETRY = Duration.ofSeconds(5);
 
   private static final class Zone {
     private final PlannedContents contents;
@@ -187,7 +187,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
     if (!found.zones().isEmpty()) {
       long now = System.nanoTime();
       retryNanos =
-          now + Math.min((now - ended.startNanos()) * RETRY_FACTOR, LONGEST_RETRY.toNanos());
+          now + Math.min((now - ended.startNanos()) * RETRY_FACTOR, MAX_RETRY.toNanos());
     }
   }
 
@@ -205,7 +205,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
         undecided.remove(name);
       }
       case Finding.Changing _ -> {
-        if (zone.known.isEmpty() && hasPassed(around.settle().plus(LONGEST_CHANGE), zone.readAt)) {
+        if (zone.known.isEmpty() && hasPassed(around.settle().plus(MAX_CHANGE), zone.readAt)) {
           zone.problem =
               Optional.of(
                   source.path()

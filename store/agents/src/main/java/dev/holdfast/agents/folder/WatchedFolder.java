@@ -38,15 +38,15 @@ import java.util.concurrent.TimeoutException;
 public final class WatchedFolder implements AutoCloseable {
 
   /// How long a look waits for the checks that it has started.
-  private static final Duration LONGEST_LOOK = Duration.ofSeconds(1);
+  private static final Duration MAX_POLL_TIME = Duration.ofSeconds(1);
 
   /// How long a look waits for the commit or number, even if the checks have used up its time.
-  private static final Duration SHORTEST_SEARCH = Duration.ofMillis(200);
+  private static final Duration MIN_SEARCH = Duration.ofMillis(200);
 
   /// A check that takes longer is a problem.
   private static final Duration OVERDUE = Duration.ofSeconds(10);
 
-  private static final Duration LONGEST_PARSE = Duration.ofMinutes(10);
+  private static final Duration MAX_PARSE = Duration.ofMinutes(10);
 
   /// Up to this many files, each look scans all of them.
   static final int SMALL_FOLDER = 200;
@@ -146,7 +146,7 @@ public final class WatchedFolder implements AutoCloseable {
   /// @return the same object as before if nothing has changed
   public FolderContents look() throws InterruptedException {
     wakeup.reset();
-    long endNanos = System.nanoTime() + LONGEST_LOOK.toNanos();
+    long endNanos = System.nanoTime() + MAX_POLL_TIME.toNanos();
     takeReports(new HashSet<>(), endNanos);
     list(endNanos);
     if (problem.isEmpty()) {
@@ -465,7 +465,7 @@ public final class WatchedFolder implements AutoCloseable {
                 check.hasStarted
                     ? overdue(check.watched.accessed())
                     : "%s: it cannot be read while %d reads of other zones have not ended"
-                        .formatted(check.watched.accessed(), Readers.MOST_THREADS));
+                        .formatted(check.watched.accessed(), Readers.MAX_THREADS));
         touched.add(zone.name);
       }
     }
@@ -505,7 +505,7 @@ public final class WatchedFolder implements AutoCloseable {
             .anyMatch(check -> !check.isScan && !check.hasStarted && !isOverdue(check.since));
     if (isListed && !(hasQueue && checkouts.isOrdered())) {
       long now = System.nanoTime();
-      checkouts.look(layout, now + Math.max(endNanos - now, SHORTEST_SEARCH.toNanos()));
+      checkouts.look(layout, now + Math.max(endNanos - now, MIN_SEARCH.toNanos()));
     }
   }
 
@@ -628,7 +628,7 @@ public final class WatchedFolder implements AutoCloseable {
 
     /// A large file gets more time, because a new check would have to parse all of it again.
     boolean seemsToHang() {
-      return hasStarted && isOverdue(isLongRead ? since.plus(LONGEST_PARSE) : since);
+      return hasStarted && isOverdue(isLongRead ? since.plus(MAX_PARSE) : since);
     }
 
     private WatchedZone.Checked failure(Throwable cause) {

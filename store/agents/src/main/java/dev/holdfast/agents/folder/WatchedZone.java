@@ -44,7 +44,7 @@ final class WatchedZone implements AutoCloseable {
   private static final int RETRY_FACTOR = 20;
 
   /// Waiting for complete files is a problem when it lasts this much longer than the settle time.
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
   /// @param contents the newest good ones
   /// @param problems why the newest files are not these contents, a line for each
@@ -357,7 +357,7 @@ final class WatchedZone implements AutoCloseable {
             .map(file -> file.getKey() + ": " + file.getValue())
             .toList();
     Optional<Path> awaited = completeness.awaited();
-    Duration longest = around.settle().plus(LONGEST_WAIT);
+    Duration longest = around.settle().plus(MAX_WAIT);
     if (waitingSince.filter(since -> since.plus(longest).isBefore(now)).isPresent()) {
       problems =
           List.of(

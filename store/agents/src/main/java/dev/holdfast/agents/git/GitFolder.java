@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public record GitFolder(Path root) {
 
   private static final String POINTER = "gitdir:";
-  private static final int LONGEST_LINE = 4096;
+  private static final int MAX_LINE = 4096;
 
   /// The nearest such folder at or above a path that has no symbolic links.
   public static Optional<GitFolder> around(Path real) {
@@ -53,7 +53,7 @@ public record GitFolder(Path root) {
 
   static String firstLine(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(LONGEST_LINE), StandardCharsets.UTF_8)
+      return new String(in.readNBytes(MAX_LINE), StandardCharsets.UTF_8)
           .lines()
           .findFirst()
           .orElse("");

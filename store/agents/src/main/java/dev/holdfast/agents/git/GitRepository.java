@@ -180,14 +180,14 @@ public final class GitRepository implements AutoCloseable {
     return read(reader -> {
       Set<ObjectId> found = new LinkedHashSet<>();
       Deque<ObjectId> queue = new ArrayDeque<>(List.of(ObjectId.fromString(id)));
-      while (!queue.isEmpty() && found.size() < Offer.MOST_ANCESTORS) {
+      while (!queue.isEmpty() && found.size() < Offer.MAX_ANCESTORS) {
         ObjectId next = queue.remove();
         if (reader.has(next)) {
           new RawCommit(reader, next).parents().stream().filter(found::add).forEach(queue::add);
         }
       }
       return found.stream()
-          .limit(Offer.MOST_ANCESTORS)
+          .limit(Offer.MAX_ANCESTORS)
           .map(it -> it.name().substring(0, Commit.KEY_DIGITS))
           .toList();
     });

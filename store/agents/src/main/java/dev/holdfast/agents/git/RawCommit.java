@@ -22,7 +22,7 @@ final class RawCommit {
   private static final long LATEST_SECOND = 253_402_300_799L;
 
   /// More than a [Commit] keeps of an author or a subject.
-  private static final int LONGEST_TEXT = 2000;
+  private static final int MAX_TEXT = 2000;
 
   private final ObjectId id;
   private final byte[] bytes;
@@ -69,7 +69,7 @@ final class RawCommit {
   private String line(int at) {
     return at < 0
         ? ""
-        : new String(bytes, at, Math.min(LONGEST_TEXT, bytes.length - at), encoding())
+        : new String(bytes, at, Math.min(MAX_TEXT, bytes.length - at), encoding())
             .strip()
             .split("\n", 2)[0]
             .strip();

@@ -6,10 +6,10 @@ import java.util.OptionalInt;
 final class BackendWeight {
 
   /// Smaller changes are ignored, because each one changes answers.
-  static final int LEAST_CHANGE_PERCENT = 10;
+  static final int MIN_CHANGE_PERCENT = 10;
 
   /// A weight that grows or shrinks by a greater factor may be a fault of the backend.
-  static final int MOST_FACTOR = 10;
+  static final int MAX_FACTOR = 10;
 
   /// So many answers in a row confirm such a change.
   static final int CONFIRMATIONS = 3;
@@ -40,7 +40,7 @@ final class BackendWeight {
     unconfirmed = 0;
     problem = "";
     long change = Math.abs((long) reported - weight);
-    if (100 * change >= (long) LEAST_CHANGE_PERCENT * weight) {
+    if (100 * change >= (long) MIN_CHANGE_PERCENT * weight) {
       weight = reported;
     }
   }
@@ -48,6 +48,6 @@ final class BackendWeight {
   private boolean isSudden(int reported) {
     long greater = Math.max(reported, weight);
     long smaller = Math.min(reported, weight);
-    return greater > MOST_FACTOR * smaller;
+    return greater > MAX_FACTOR * smaller;
   }
 }

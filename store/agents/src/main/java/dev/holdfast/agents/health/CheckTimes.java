@@ -11,13 +11,13 @@ record CheckTimes(long originNanos, Duration interval) {
   private static final int GROUPS = 20;
 
   /// More backends get more groups, so that no burst of connections overruns a network or a host.
-  private static final int LARGEST_GROUP = 50;
+  private static final int MAX_GROUP = 50;
 
   /// Spreads `count` backends over the interval.
   ///
   /// @param place of this one among them, from 0
   static CheckTimes spread(long nowNanos, Duration interval, int place, int count) {
-    long groups = Math.max(GROUPS, Math.ceilDiv(count, LARGEST_GROUP));
+    long groups = Math.max(GROUPS, Math.ceilDiv(count, MAX_GROUP));
     long group = groups * place / count;
     return new CheckTimes(nowNanos + interval.toNanos() / groups * group, interval);
   }

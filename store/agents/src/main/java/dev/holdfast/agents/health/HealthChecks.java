@@ -51,7 +51,7 @@ public final class HealthChecks implements AutoCloseable {
   private static final Duration FIRST_GAP = Duration.ofMillis(10);
 
   /// The most checks of one queue that run at a time, if the process may open enough files.
-  private static final int MOST_AT_A_TIME = 4096;
+  private static final int MAX_AT_A_TIME = 4096;
 
   /// A check that begins this much after its time shows that the planner is overloaded.
   private static final Duration LATE = Duration.ofSeconds(10);
@@ -63,7 +63,7 @@ public final class HealthChecks implements AutoCloseable {
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(30);
 
   /// The most addresses of one family that the check of a name connects to.
-  private static final int MOST_OF_NAME = 8;
+  private static final int MAX_PER_NAME = 8;
 
   private static final Logger log = LoggerFactory.getLogger(HealthChecks.class);
 
@@ -242,8 +242,8 @@ public final class HealthChecks implements AutoCloseable {
   private static int socketsOfQueue() {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
             && unix.getMaxFileDescriptorCount() > 0
-        ? Math.clamp(unix.getMaxFileDescriptorCount() / 4, 1, MOST_AT_A_TIME)
-        : MOST_AT_A_TIME;
+        ? Math.clamp(unix.getMaxFileDescriptorCount() / 4, 1, MAX_AT_A_TIME)
+        : MAX_AT_A_TIME;
   }
 
   private void repeat(String name, RepeatedWork.Turn turn) {
@@ -454,7 +454,7 @@ public final class HealthChecks implements AutoCloseable {
             await(() -> resolver.resolve(name, type), LOOKUP_TIMEOUT).addresses();
         all.addAll(addresses);
         addresses.stream()
-            .limit(MOST_OF_NAME)
+            .limit(MAX_PER_NAME)
             .map(backend.check.options()::at)
             .forEach(checks::add);
       } catch (IOException failed) {

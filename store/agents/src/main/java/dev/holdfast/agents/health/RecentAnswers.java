@@ -12,7 +12,7 @@ final class RecentAnswers {
   /// A family is given up only after so many answers in a row have lacked it.
   private static final int EMPTY_ANSWERS = 3;
 
-  static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+  static final Duration MAX_PAUSE = Duration.ofMinutes(5);
 
   private Optional<TargetResolver.Answer> last = Optional.empty();
   private int emptyInARow;
@@ -45,7 +45,7 @@ final class RecentAnswers {
       return least;
     }
     Duration ttl = last.orElseThrow().ttl();
-    Duration pause = ttl.compareTo(LONGEST_PAUSE) < 0 ? ttl : LONGEST_PAUSE;
+    Duration pause = ttl.compareTo(MAX_PAUSE) < 0 ? ttl : MAX_PAUSE;
     return pause.compareTo(least) > 0 ? pause : least;
   }
 }

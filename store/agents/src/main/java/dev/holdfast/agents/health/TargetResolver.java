@@ -43,10 +43,10 @@ public record TargetResolver(Store store, List<InetSocketAddress> resolvers) {
   static final TargetResolver NONE = new TargetResolver(_ -> Map.of(), List.of());
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final int MOST_CNAMES = 16;
+  private static final int MAX_CNAMES = 16;
 
   /// Bounds what the owner of a target can put into the store.
-  private static final int MOST_ADDRESSES = 100;
+  private static final int MAX_ADDRESSES = 100;
 
   /// Reads live endpoints.
   public interface Store {
@@ -81,7 +81,7 @@ public record TargetResolver(Store store, List<InetSocketAddress> resolvers) {
   /// @throws IOException with the reason if it is not known which addresses the name has
   Answer resolve(DomainName name, RecordType type) throws IOException {
     DomainName next = name;
-    for (int followed = 0; followed <= MOST_CNAMES; followed++) {
+    for (int followed = 0; followed <= MAX_CNAMES; followed++) {
       Optional<RecordSets> stored = stored(next);
       if (stored.isEmpty()) {
         return ask(next, type);
@@ -108,7 +108,7 @@ public record TargetResolver(Store store, List<InetSocketAddress> resolvers) {
 
   private static IOException loop(DomainName name) {
     return new IOException(
-        "the CNAMEs of %s form a loop, or are more than %d".formatted(name, MOST_CNAMES));
+        "the CNAMEs of %s form a loop, or are more than %d".formatted(name, MAX_CNAMES));
   }
 
   /// What a zone of the store has for `name`, also by a wildcard. Empty if the name is in no such
@@ -200,12 +200,12 @@ public record TargetResolver(Store store, List<InetSocketAddress> resolvers) {
       throws IOException {
     Name owner = new Name(name.toWire());
     long ttlSeconds = Long.MAX_VALUE;
-    for (int followed = 0; followed <= MOST_CNAMES; followed++) {
+    for (int followed = 0; followed <= MAX_CNAMES; followed++) {
       List<Record> cnames = records(response, owner, RecordType.CNAME);
       List<Record> found = cnames.isEmpty() ? records(response, owner, type) : cnames;
       ttlSeconds = found.stream().mapToLong(Record::getTTL).reduce(ttlSeconds, Math::min);
-      if (found.size() > MOST_ADDRESSES) {
-        throw new IOException("%s has more than %d addresses".formatted(name, MOST_ADDRESSES));
+      if (found.size() > MAX_ADDRESSES) {
+        throw new IOException("%s has more than %d addresses".formatted(name, MAX_ADDRESSES));
       }
       if (found.isEmpty() || !(found.getFirst() instanceof CNAMERecord cname)) {
         List<Rdata> addresses =

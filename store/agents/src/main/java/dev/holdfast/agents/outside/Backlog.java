@@ -19,7 +19,7 @@ final class Backlog {
 
   /// A turn with fewer endpoints is filled up with others, because each request costs changes of
   /// markers too.
-  private static final int FEWEST = 10;
+  private static final int MIN = 10;
 
   private boolean newestIsNext = true;
 
@@ -40,13 +40,13 @@ final class Backlog {
     for (TargetChange change : waiting.get(zone)) {
       if (change.generation() == generation) {
         byHash.computeIfAbsent(Markers.hash(change.owner()), _ -> new ArrayList<>()).add(change);
-      } else if (others.size() < FEWEST) {
+      } else if (others.size() < MIN) {
         others.add(change);
       }
     }
     List<TargetChange> changes = new ArrayList<>();
     byHash.values().forEach(changes::addAll);
-    changes.addAll(others.subList(0, Math.clamp(FEWEST - (long) changes.size(), 0, others.size())));
+    changes.addAll(others.subList(0, Math.clamp(MIN - (long) changes.size(), 0, others.size())));
     return new Turn(zone, changes);
   }
 

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 final class RefusedChanges {
 
   private static final Duration FIRST = Duration.ofMinutes(1);
-  private static final Duration LONGEST = Duration.ofMinutes(10);
+  private static final Duration MAX = Duration.ofMinutes(10);
 
   private record Refused(TargetChange change, String cause, Duration pause, long since) {}
 
@@ -74,7 +74,7 @@ final class RefusedChanges {
             new Refused(
                 change,
                 cause,
-                pause.compareTo(LONGEST) < 0 ? pause : LONGEST,
+                pause.compareTo(MAX) < 0 ? pause : MAX,
                 nanoTime.getAsLong()));
       }
     }

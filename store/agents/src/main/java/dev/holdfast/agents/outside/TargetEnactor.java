@@ -34,7 +34,7 @@ public final class TargetEnactor {
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   /// No change waits longer than this for others.
-  private static final Duration LONGEST_COLLECTION = Duration.ofMillis(200);
+  private static final Duration MAX_COLLECTION = Duration.ofMillis(200);
 
   /// How often to ask whether a change has reached the target's name servers.
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
@@ -211,7 +211,7 @@ public final class TargetEnactor {
     while (!found && !watch.isClosed() && System.nanoTime() < until) {
       found = due.add(watch.next(Duration.ofNanos(Math.max(1, until - System.nanoTime()))));
     }
-    until = System.nanoTime() + LONGEST_COLLECTION.toNanos();
+    until = System.nanoTime() + MAX_COLLECTION.toNanos();
     while (found && System.nanoTime() < until) {
       Optional<WatchRecordSetsResponse> next = watch.next(PAUSE);
       due.add(next);

@@ -60,7 +60,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterStore implements PlannerStore {
 
   /// How long a planner may add nothing to an open plan until others stop leaving the work to it.
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
   private static final Logger log = LoggerFactory.getLogger(ClusterStore.class);
 
@@ -285,7 +285,7 @@ public final class ClusterStore implements PlannerStore {
               plan.getGeneration(), hasGrown ? new Progress(plan.getEndpointCount(), now) : last);
         });
     return progress.values().stream()
-        .anyMatch(plan -> now - plan.sinceNanos() < LONGEST_PAUSE.toNanos());
+        .anyMatch(plan -> now - plan.sinceNanos() < MAX_PAUSE.toNanos());
   }
 
   @Override

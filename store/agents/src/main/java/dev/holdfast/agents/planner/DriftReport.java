@@ -22,7 +22,7 @@ import java.util.TreeSet;
 final class DriftReport {
 
   /// The most names that a report lists. It counts the others.
-  static final int MOST_NAMES = 100_000;
+  static final int MAX_NAMES = 100_000;
 
   /// So many names, and as many zones, fit into one request even with the longest texts.
   private static final int PART = 150;
@@ -61,7 +61,7 @@ final class DriftReport {
     if (listed.remove(owner) != null) {
       unsentNames.add(owner);
     }
-    if (drift.isPresent() && listed.size() < MOST_NAMES) {
+    if (drift.isPresent() && listed.size() < MAX_NAMES) {
       listed.put(owner, drift.get());
       unsentNames.add(owner);
     } else {
@@ -141,7 +141,7 @@ final class DriftReport {
 
   private void listWhatFits() {
     List<DomainName> fitting =
-        unlisted.keySet().stream().limit(MOST_NAMES - listed.size()).toList();
+        unlisted.keySet().stream().limit(MAX_NAMES - listed.size()).toList();
     fitting.forEach(owner -> put(owner, Optional.of(unlisted.get(owner))));
   }
 

@@ -261,7 +261,7 @@ public final class FollowedHeads {
     unjudged.forEach(refused::remove);
     unjudged.removeIf(zone -> zone.version().isEmpty());
     int lines = 0;
-    for (List<FollowedZone> group : byCheckout(unjudged, Offer.MOST_ZONES)) {
+    for (List<FollowedZone> group : byCheckout(unjudged, Offer.MAX_ZONES)) {
       Iterator<Standing> standings = store.judge(offer(group, _ -> Optional.empty())).iterator();
       for (FollowedZone zone : group) {
         Standing judged = standings.next();
@@ -327,7 +327,7 @@ public final class FollowedHeads {
                         ? refused.isEmpty() && !files.folder().zones().isEmpty()
                         : !(zone.mayPlan() && zone.hasUnsettled(needy::has))))
             .toList();
-    attempt(() -> byCheckout(due, Offer.MOST_ZONES).forEach(this::send));
+    attempt(() -> byCheckout(due, Offer.MAX_ZONES).forEach(this::send));
     return !due.isEmpty();
   }
 
@@ -364,7 +364,7 @@ public final class FollowedHeads {
                         .isPresent())
             .sorted(Comparator.comparing(FollowedZone::name))
             .toList();
-    for (List<FollowedZone> group : byCheckout(lacking, Offer.MOST_ZONES)) {
+    for (List<FollowedZone> group : byCheckout(lacking, Offer.MAX_ZONES)) {
       var _ = store.offer(offer(checkout, group, _ -> Optional.of(Set.of())));
     }
     if (!lacking.isEmpty()) {
@@ -409,7 +409,7 @@ public final class FollowedHeads {
     unplannable.accept(parts.get(false));
     SortedMap<FollowedZone, Set<DomainName>> byZone = byZone(parts.get(true));
     // The other half of an offer is left for zones whose waiting names a plan has to repeat.
-    return byCheckout(byZone.keySet(), Offer.MOST_ZONES / 2).stream()
+    return byCheckout(byZone.keySet(), Offer.MAX_ZONES / 2).stream()
         .map(group ->
             new Batch(
                 new SourceFiles(
@@ -482,7 +482,7 @@ public final class FollowedHeads {
       Function<FollowedZone, Optional<Set<DomainName>>> moving) {
     Map<Commit, Checkout.Ancestry> known = new HashMap<>();
     List<Offer.OfZone> parts = new ArrayList<>();
-    int room = Offer.MOST_NAMES;
+    int room = Offer.MAX_NAMES;
     boolean isNewHead = false;
     for (FollowedZone zone : group) {
       Checkout.Ancestry ancestry =

@@ -54,7 +54,7 @@ public final class Planner {
 
   /// Edits in a frozen zone make one waiting plan each. They must not use up the store's limit of
   /// sealed plans, which all zones share.
-  static final int MOST_WAITING_PLANS = 100;
+  static final int MAX_WAITING_PLANS = 100;
 
   /// How many versions of the files are recognised in the plans of earlier releases.
   private static final int EARLIER_VERSIONS = 1_000;
@@ -358,7 +358,7 @@ public final class Planner {
   private void combineWaitingPlans() {
     List<Long> waiting =
         findings.ownPlans().stream().filter(plan -> !known.irrevocable().contains(plan)).toList();
-    if (waiting.size() > MOST_WAITING_PLANS) {
+    if (waiting.size() > MAX_WAITING_PLANS) {
       withdraw(waiting, "many plans wait, and one takes their place");
     }
   }

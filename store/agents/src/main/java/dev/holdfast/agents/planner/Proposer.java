@@ -36,7 +36,7 @@ final class Proposer {
   private static final long PLAN_BYTES = Limit.STAGED_OCTETS_OF_CALLER.usual() / 2;
 
   /// Enough to find a few names that the store refuses among a million.
-  private static final int MOST_HALVINGS = 64;
+  private static final int MAX_HALVINGS = 64;
 
   private static final Drift ZONE_FORBIDDEN =
       new Drift(
@@ -176,7 +176,7 @@ final class Proposer {
           });
       if (!needy.isEmpty()) {
         needy.addAll(owners.subList(Math.min(owners.size(), from + BATCH), owners.size()));
-        planOrHalve(needy, files, source, MOST_HALVINGS);
+        planOrHalve(needy, files, source, MAX_HALVINGS);
         return;
       }
     }

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /// the work.
 public final class SourceSubmission {
   /// How often other writers may force a new comparison.
-  private static final int MOST_RETRIES = 50;
+  private static final int MAX_RETRIES = 50;
 
   private static final Drift UNRESOLVED =
       new Drift(
@@ -150,9 +150,9 @@ public final class SourceSubmission {
     // Each round sends one offer, which lists a limited number of names.
     for (int round = 0;
         round
-            <= MOST_RETRIES
+            <= MAX_RETRIES
                 + (files.contents().endpoints().size() + files.contents().kept().size() + left)
-                    / Offer.MOST_NAMES;
+                    / Offer.MAX_NAMES;
         round++) {
       heads.follow();
       List<FollowedZone> zones = folder.zones().keySet().stream().map(heads::zone).toList();
@@ -183,7 +183,7 @@ public final class SourceSubmission {
     }
     throw new PlannerStore.OvertakenException(
         "Other writers have changed the zones of source %s %d times during the submission. Submit the files again."
-            .formatted(request.source(), MOST_RETRIES));
+            .formatted(request.source(), MAX_RETRIES));
   }
 
   private Result result(List<Refused> refused, List<DomainName> lost) {

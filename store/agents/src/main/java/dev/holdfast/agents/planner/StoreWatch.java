@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 final class StoreWatch implements AutoCloseable {
 
   /// Each watch takes a stream at a node and a thread here.
-  static final int MOST_ZONES = 100;
+  static final int MAX_ZONES = 100;
 
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMinutes(1);
 
@@ -118,7 +118,7 @@ final class StoreWatch implements AutoCloseable {
       watchedZones = Optional.empty();
       return one;
     } catch (NotPermittedException refusal) {
-      if (zones.size() > MOST_ZONES) {
+      if (zones.size() > MAX_ZONES) {
         throw refusal;
       }
     }

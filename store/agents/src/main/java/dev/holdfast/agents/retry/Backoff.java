@@ -9,12 +9,12 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class Backoff {
 
   private static final Duration FIRST = Duration.ofMillis(200);
-  private static final Duration LONGEST = Duration.ofSeconds(10);
+  private static final Duration MAX = Duration.ofSeconds(10);
 
   private int failures;
 
   public Duration next() {
-    long ceiling = Math.min(LONGEST.toMillis(), FIRST.toMillis() << Math.min(failures++, 16));
+    long ceiling = Math.min(MAX.toMillis(), FIRST.toMillis() << Math.min(failures++, 16));
     return Duration.ofMillis(ThreadLocalRandom.current().nextLong(ceiling / 2, ceiling + 1));
   }
 

@@ -140,7 +140,7 @@ class GateProbeTest {
     assertThat(ofQuery(200, "[1, \"+Inf\"]")).isEqualTo(GATE_VERDICT_PASSED);
     assertThat(ofQuery(200, "[%s, {\"value\": [1, \"0\"]}]".formatted(one)))
         .isEqualTo(GATE_VERDICT_FAILED);
-    String large = "[" + (one + ",").repeat(GateProbe.MOST_BYTES / one.length()) + one + "]";
+    String large = "[" + (one + ",").repeat(GateProbe.MAX_BYTES / one.length()) + one + "]";
     for (String result : List.of("[]", "[1, \"NaN\"]", "[{\"values\": []}]", "7", "[", large)) {
       assertThat(ofQuery(200, result)).isEqualTo(GATE_VERDICT_UNCLEAR);
     }

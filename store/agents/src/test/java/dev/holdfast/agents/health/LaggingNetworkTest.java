@@ -37,7 +37,7 @@ class LaggingNetworkTest {
   /// After a check that failed, the next one fails this often.
   private static final double FAILS_AGAIN = 0.5;
 
-  private static final FailurePolicy NO_LEAST_SHARE = new FailurePolicy(0, Action.FAIL_OPEN);
+  private static final FailurePolicy NO_MIN_SHARE = new FailurePolicy(0, Action.FAIL_OPEN);
 
   /// @param changes of the answer
   /// @param mostRemoved addresses that were missing at one time
@@ -53,7 +53,7 @@ class LaggingNetworkTest {
   void dampingReducesChangesAndRemovedCapacity() {
     List<Result> results =
         List.of(
-            replay(1, 1, NO_LEAST_SHARE),
+            replay(1, 1, NO_MIN_SHARE),
             replay(Schedule.RISE, Schedule.FALL, FailurePolicy.STANDARD),
             replay(20, 10, new FailurePolicy(80, Action.FAIL_OPEN)));
     assertThat(results)

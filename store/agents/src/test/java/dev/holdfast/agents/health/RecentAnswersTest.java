@@ -11,7 +11,7 @@ class RecentAnswersTest {
 
   private static final Rdata ONE = Rdata.of(new byte[] {127, 0, 0, 1});
   private static final Rdata TWO = Rdata.of(new byte[] {127, 0, 0, 2});
-  private static final Duration LEAST = Duration.ofSeconds(10);
+  private static final Duration MIN = Duration.ofSeconds(10);
 
   private final RecentAnswers recent = new RecentAnswers();
 
@@ -35,7 +35,7 @@ class RecentAnswersTest {
     add(60);
     add(60);
     assertThat(recent.addresses()).isEmpty();
-    assertThat(recent.untilNext(LEAST)).isEqualTo(LEAST);
+    assertThat(recent.untilNext(MIN)).isEqualTo(MIN);
 
     add(60);
     assertThat(recent.addresses()).contains(List.of());
@@ -44,13 +44,13 @@ class RecentAnswersTest {
   @Test
   void waitsForTheTtlWithinLimitsAndRetriesAFailureSoon() {
     add(1, ONE);
-    assertThat(recent.untilNext(LEAST)).isEqualTo(LEAST);
+    assertThat(recent.untilNext(MIN)).isEqualTo(MIN);
     add(60, ONE);
-    assertThat(recent.untilNext(LEAST)).hasSeconds(60);
+    assertThat(recent.untilNext(MIN)).hasSeconds(60);
     add(86_400, ONE);
-    assertThat(recent.untilNext(LEAST)).hasMinutes(5);
+    assertThat(recent.untilNext(MIN)).hasMinutes(5);
     recent.addFailure(false);
-    assertThat(recent.untilNext(LEAST)).isEqualTo(LEAST);
+    assertThat(recent.untilNext(MIN)).isEqualTo(MIN);
   }
 
   private void add(int ttlSeconds, Rdata... addresses) {

@@ -239,7 +239,7 @@ class PlannerTest {
     @Test
     void replacesManyWaitingPlansByOne() throws Exception {
       List<Sealed> waiting = new ArrayList<>();
-      for (int names = 1; names <= Planner.MOST_WAITING_PLANS + 1; names++) {
+      for (int names = 1; names <= Planner.MAX_WAITING_PLANS + 1; names++) {
         planner.write(many(names));
         waiting.addAll(planner.run());
       }

@@ -8,7 +8,7 @@ import java.time.Duration;
 final class Arguments {
 
   /// No load needs more, and much longer times would overflow a count of nanoseconds.
-  private static final Duration LONGEST = Duration.ofDays(7);
+  private static final Duration MAX = Duration.ofDays(7);
 
   private Arguments() {}
 
@@ -20,10 +20,10 @@ final class Arguments {
   }
 
   static void requireTime(String option, Duration value) {
-    if (!value.isPositive() || value.compareTo(LONGEST) > 0) {
+    if (!value.isPositive() || value.compareTo(MAX) > 0) {
       throw CommandException.usage(
           "%s is %s. It must be greater than 0, and at most %dd."
-              .formatted(option, Durations.print(value), LONGEST.toDays()));
+              .formatted(option, Durations.print(value), MAX.toDays()));
     }
   }
 }

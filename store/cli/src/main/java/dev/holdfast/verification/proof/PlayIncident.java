@@ -107,10 +107,10 @@ public final class PlayIncident implements Callable<Integer> {
     if (server.isPresent()) {
       throw CommandException.usage("--target cannot be combined with --wrong-plan.");
     }
-    if (count < WrongPlanRun.FEWEST_NAMES || count > WrongPlanRun.MOST_NAMES) {
+    if (count < WrongPlanRun.MIN_NAMES || count > WrongPlanRun.MAX_NAMES) {
       throw CommandException.usage(
           "--names is %d; give %d to %d."
-              .formatted(count, WrongPlanRun.FEWEST_NAMES, WrongPlanRun.MOST_NAMES));
+              .formatted(count, WrongPlanRun.MIN_NAMES, WrongPlanRun.MAX_NAMES));
     }
     WrongPlanReport report =
         WrongPlanRun.play(ClusterOptions.asDistributed("wrong-plan"), count, out);

@@ -138,10 +138,10 @@ public final class RunPlanner extends ClusterCommand {
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
-    if (checkInterval.compareTo(DefinitionLimits.SHORTEST_INTERVAL) < 0) {
+    if (checkInterval.compareTo(DefinitionLimits.MIN_INTERVAL) < 0) {
       throw CommandException.usage(
           "--check-every must be at least %dms"
-              .formatted(DefinitionLimits.SHORTEST_INTERVAL.toMillis()));
+              .formatted(DefinitionLimits.MIN_INTERVAL.toMillis()));
     }
     List<Network> networks = networks();
     HealthChecks checks =

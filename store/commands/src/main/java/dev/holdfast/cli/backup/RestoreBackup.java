@@ -80,9 +80,9 @@ final class RestoreBackup implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (leap < 1 || leap > Restoration.LONGEST_LEAP) {
+    if (leap < 1 || leap > Restoration.MAX_LEAP) {
       throw CommandException.usage(
-          "--leap is %d. It must be 1 to %d.".formatted(leap, Restoration.LONGEST_LEAP));
+          "--leap is %d. It must be 1 to %d.".formatted(leap, Restoration.MAX_LEAP));
     }
     List<NodeConfig> nodes = configs.stream().map(RestoreBackup::load).toList();
     requireOneCluster(nodes);

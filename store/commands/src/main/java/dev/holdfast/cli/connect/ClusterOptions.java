@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /// Options that select the cluster, the caller and the timeout.
 public final class ClusterOptions {
 
-  private static final Duration LONGEST_TRY = Duration.ofSeconds(3);
+  private static final Duration MAX_TRY = Duration.ofSeconds(3);
 
   @Option(
       names = "--server",
@@ -77,7 +77,7 @@ public final class ClusterOptions {
     try {
       // The client would find an invalid host name only at its first call.
       found.addresses().forEach(HostPort::parse);
-      Duration firstTry = timeout.compareTo(LONGEST_TRY) < 0 ? timeout : LONGEST_TRY;
+      Duration firstTry = timeout.compareTo(MAX_TRY) < 0 ? timeout : MAX_TRY;
       return HoldfastClient.connect(
           found.addresses(),
           changing.apply(

@@ -22,7 +22,7 @@ public final class Durations implements ITypeConverter<Duration> {
           "d", Duration.ofDays(1));
 
   /// Commands count their time in nanoseconds, which overflow after 292 years.
-  private static final Duration LONGEST = Duration.ofDays(36_500);
+  private static final Duration MAX = Duration.ofDays(36_500);
 
   /// Parses an interval or a timeout, which must not be 0.
   public static final class Positive implements ITypeConverter<Duration> {
@@ -50,9 +50,9 @@ public final class Durations implements ITypeConverter<Duration> {
     while (parts.find()) {
       sum = sum.plus(UNITS.get(parts.group(2)).multipliedBy(Long.parseLong(parts.group(1))));
     }
-    if (sum.compareTo(LONGEST) > 0) {
+    if (sum.compareTo(MAX) > 0) {
       throw new TypeConversionException(
-          "'%s' is too long; the most is %dd".formatted(text, LONGEST.toDays()));
+          "'%s' is too long; the most is %dd".formatted(text, MAX.toDays()));
     }
     return sum;
   }

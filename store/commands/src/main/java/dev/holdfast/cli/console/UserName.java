@@ -3,7 +3,7 @@ package dev.holdfast.cli.console;
 /// The user's name on this machine, without characters that a caller's name may not have.
 public final class UserName {
 
-  private static final int LONGEST = 63;
+  private static final int MAX = 63;
   private static final String UNKNOWN = "operator";
 
   private UserName() {}
@@ -13,6 +13,6 @@ public final class UserName {
     String name = System.getProperty("user.name", "").replaceAll("[^!-~]", "");
     return name.isEmpty() || name.equals("?")
         ? UNKNOWN
-        : name.substring(0, Math.min(LONGEST, name.length()));
+        : name.substring(0, Math.min(MAX, name.length()));
   }
 }

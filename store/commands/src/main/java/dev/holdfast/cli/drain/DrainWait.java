@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 /// Waits until the nodes have carried out a drain as far as they can.
 public final class DrainWait {
 
-  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(100);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+  private static final Duration MIN_PAUSE = Duration.ofMillis(100);
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
   /// A pause lasts this many times as long as the call before it, so that surveys of a large store
   /// leave most of a node's time to the drain.
@@ -52,7 +52,7 @@ public final class DrainWait {
   public static void pause(long beganNanos) throws InterruptedException {
     long nanos = PAUSE_FACTOR * (System.nanoTime() - beganNanos);
     Thread.sleep(
-        Duration.ofNanos(Math.clamp(nanos, SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos())));
+        Duration.ofNanos(Math.clamp(nanos, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos())));
   }
 
   /// Waits until every node answers DNS from `revision` or a later one, or until no node that is
@@ -75,7 +75,7 @@ public final class DrainWait {
       if (behind.isEmpty() || System.nanoTime() - changedNanos > stallTimeout.toNanos()) {
         return behind;
       }
-      Thread.sleep(SHORTEST_PAUSE);
+      Thread.sleep(MIN_PAUSE);
     }
   }
 

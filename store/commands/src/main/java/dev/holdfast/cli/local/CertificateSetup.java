@@ -26,7 +26,7 @@ final class CertificateSetup {
   private static final List<String> HOSTS = List.of("127.0.0.1", "::1", "localhost");
   private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
   private static final Duration VALIDITY = Duration.ofDays(365);
-  private static final Duration LEAST_LEFT = Duration.ofDays(30);
+  private static final Duration MIN_REMAINING = Duration.ofDays(30);
 
   private final LocalCertificates certificates;
 
@@ -85,7 +85,7 @@ final class CertificateSetup {
   /// A new authority, made because the old one's files were missing, did not sign old certificates.
   private static boolean lasts(Path file, CertificateAuthority authority) {
     X509Certificate certificate = Pem.certificates(file).getFirst();
-    return certificate.getNotAfter().toInstant().isAfter(Instant.now().plus(LEAST_LEFT))
+    return certificate.getNotAfter().toInstant().isAfter(Instant.now().plus(MIN_REMAINING))
         && authority.hasSigned(certificate);
   }
 }

@@ -17,15 +17,15 @@ final class StallDetector {
   static final Duration WINDOW = Duration.ofSeconds(60);
 
   /// A process that uses this much processor time without reaching a new state is in a loop.
-  static final Duration MOST_WORK = Duration.ofMinutes(5);
+  static final Duration MAX_WORK = Duration.ofMinutes(5);
 
   /// A node that finds no leader uses about a tenth of a processor for its elections.
-  private static final Duration LEAST_WORK = WINDOW.dividedBy(4);
+  private static final Duration MIN_WORK = WINDOW.dividedBy(4);
 
-  private static final double LEAST_RUNNABLE = 0.8;
+  private static final double MIN_RUNNABLE = 0.8;
 
   /// A window with fewer samples is extended, because the whole machine may have been paused.
-  private static final int LEAST_SAMPLES = 5;
+  private static final int MIN_SAMPLES = 5;
 
   private final Set<String> seen = new HashSet<>();
   private final Map<Long, Duration> workAtNewState = new HashMap<>();
@@ -48,7 +48,7 @@ final class StallDetector {
     processes.stream()
         .filter(ProcessActivity::isRunnable)
         .forEach(process -> runnableSamples.merge(process.pid(), 1, Integer::sum));
-    if (now.minus(windowStart).compareTo(WINDOW) < 0 || samples < LEAST_SAMPLES) {
+    if (now.minus(windowStart).compareTo(WINDOW) < 0 || samples < MIN_SAMPLES) {
       return false;
     }
     boolean hasProgress = processes.stream().anyMatch(this::wasBusy);
@@ -57,10 +57,10 @@ final class StallDetector {
   }
 
   private boolean wasBusy(ProcessActivity process) {
-    return workSince(workAtNewState, process).compareTo(MOST_WORK) < 0
-        && (workSince(workAtWindowStart, process).compareTo(LEAST_WORK) >= 0
+    return workSince(workAtNewState, process).compareTo(MAX_WORK) < 0
+        && (workSince(workAtWindowStart, process).compareTo(MIN_WORK) >= 0
             || (workSince(workAtWindowStart, process).isPositive()
-                && runnableSamples.getOrDefault(process.pid(), 0) >= LEAST_RUNNABLE * samples));
+                && runnableSamples.getOrDefault(process.pid(), 0) >= MIN_RUNNABLE * samples));
   }
 
   private static Duration workSince(Map<Long, Duration> earlier, ProcessActivity process) {

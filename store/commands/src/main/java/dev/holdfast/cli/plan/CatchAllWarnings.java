@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// Warns of changed record sets with variants, because other servers get only their catch-all.
 final class CatchAllWarnings {
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_NAMED = 3;
 
   private CatchAllWarnings() {}
 
@@ -26,13 +26,13 @@ final class CatchAllWarnings {
     if (names.isEmpty()) {
       return Optional.empty();
     }
-    String listed = String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())));
+    String listed = String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())));
     return Optional.of(
         "Only the nodes answer by rules. Secondaries, zone exports and outside targets get the catch-all, and one value of a CNAME, at %s%s"
             .formatted(
                 listed,
-                names.size() > MOST_NAMED
-                    ? " and %d more names.".formatted(names.size() - MOST_NAMED)
+                names.size() > MAX_NAMED
+                    ? " and %d more names.".formatted(names.size() - MAX_NAMED)
                     : ""));
   }
 }

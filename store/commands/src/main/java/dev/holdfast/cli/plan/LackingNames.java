@@ -32,10 +32,10 @@ import java.util.stream.Stream;
 /// @param others the first of the remaining names
 record LackingNames(List<OrphanList> lists, List<String> undecided, List<String> others) {
   /// The other names of a zone may be all leases of a DHCP server.
-  private static final int MOST_OTHERS = 1_000;
+  private static final int MAX_OTHERS = 1_000;
 
   /// The rest is only counted, so that the preview of an emptied file fits into a node.
-  private static final int MOST_OF_SOURCE = 20 * Orphans.MOST_LISTED;
+  private static final int MAX_PER_SOURCE = 20 * Orphans.MAX_LISTED;
 
   static LackingNames of(
       PlannedContents files,
@@ -71,16 +71,16 @@ record LackingNames(List<OrphanList> lists, List<String> undecided, List<String>
         Map<Boolean, List<String>> isOwn =
             planned.stream()
                 .collect(Collectors.partitioningBy(it -> own.contains(DomainName.of(it))));
-        all.list(empty, isOwn.get(true), MOST_OF_SOURCE);
+        all.list(empty, isOwn.get(true), MAX_PER_SOURCE);
         fill(all.others, Stream.concat(isOwn.get(false).stream(), submitted.stream()));
       } else if (source.described().isEmpty()) {
-        all.list(empty, planned, Orphans.MOST_LISTED);
+        all.list(empty, planned, Orphans.MAX_LISTED);
         fill(all.undecided, submitted.stream());
       } else {
         all.list(
             empty,
             Stream.concat(planned.stream(), submitted.stream()).toList(),
-            Orphans.MOST_LISTED);
+            Orphans.MAX_LISTED);
       }
     }
     return all;
@@ -112,7 +112,7 @@ record LackingNames(List<OrphanList> lists, List<String> undecided, List<String>
     int listed = Math.min(most, names.size());
     int from = 0;
     do {
-      int to = Math.min(listed, from + Orphans.MOST_LISTED);
+      int to = Math.min(listed, from + Orphans.MAX_LISTED);
       lists.add(
           empty.toBuilder()
               .addAllNames(names.subList(from, to))
@@ -123,6 +123,6 @@ record LackingNames(List<OrphanList> lists, List<String> undecided, List<String>
   }
 
   private static void fill(List<String> list, Stream<String> names) {
-    names.limit(MOST_OTHERS - list.size()).forEach(list::add);
+    names.limit(MAX_OTHERS - list.size()).forEach(list::add);
   }
 }

@@ -37,7 +37,7 @@ final class NameServer {
   private static final int ATTEMPTS = 3;
 
   /// After this many lost questions in a row, the others fail at once.
-  private static final int MOST_LOST = 16;
+  private static final int MAX_LOST = 16;
 
   private final InetSocketAddress address;
   private final AtomicInteger lost = new AtomicInteger();
@@ -191,7 +191,7 @@ final class NameServer {
     SimpleResolver connection = new SimpleResolver(address);
     connection.setTimeout(TIMEOUT);
     IOException last = null;
-    for (int attempt = 0; attempt < ATTEMPTS && lost.get() < MOST_LOST; attempt++) {
+    for (int attempt = 0; attempt < ATTEMPTS && lost.get() < MAX_LOST; attempt++) {
       Message query = Message.newQuery(Record.newRecord(name, type, DClass.IN));
       if (!isRecursive) {
         query.getHeader().unsetFlag(Flags.RD);

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 final class ReviewComment {
 
   /// GitHub accepts comments of up to 65 536 characters.
-  private static final int MOST_CHARACTERS = 60_000;
+  private static final int MAX_CHARACTERS = 60_000;
 
-  private static final int LONGEST_CUT_LINE = 1_000;
+  private static final int MAX_CUT_LINE = 1_000;
   private static final int LINES_AT_EACH_END = 6;
   private static final Pattern LINE_BREAK = Pattern.compile("\\R");
   private static final Pattern TICKS = Pattern.compile("`+");
@@ -53,7 +53,7 @@ final class ReviewComment {
         kept.add(LINES_AT_EACH_END, "... %d more lines".formatted(excess));
       }
       kept.replaceAll(
-          it -> it.length() > LONGEST_CUT_LINE ? it.substring(0, LONGEST_CUT_LINE) + "..." : it);
+          it -> it.length() > MAX_CUT_LINE ? it.substring(0, MAX_CUT_LINE) + "..." : it);
       return new Entry(kind, cause, kept);
     }
   }
@@ -73,11 +73,11 @@ final class ReviewComment {
             .toList();
     String head = "### DNS changes\n\n" + summary;
     String whole = block(all);
-    if (whole.length() <= MOST_CHARACTERS) {
+    if (whole.length() <= MAX_CHARACTERS) {
       return head + whole;
     }
     List<Entry> shown = new ArrayList<>();
-    long free = MOST_CHARACTERS;
+    long free = MAX_CHARACTERS;
     for (Entry entry : byUrgency(all)) {
       Entry cut = entry.shortened();
       free -= cut.length();

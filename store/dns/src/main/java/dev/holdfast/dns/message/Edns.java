@@ -7,7 +7,7 @@ import java.util.Optional;
 public sealed interface Edns {
 
   /// Octets that every client accepts in a datagram (RFC 1035, section 4.2.1).
-  int LEAST_PAYLOAD_OCTETS = 512;
+  int MIN_PAYLOAD_OCTETS = 512;
 
   /// The client does not support EDNS.
   record Absent() implements Edns {}

@@ -38,7 +38,7 @@ public final class ResponseWriter {
 
   /// The response to a message that is rejected: its question and an OPT record, if it had them.
   public static Response write(Request.Rejected request, int payloadOctets) {
-    ResponseWriter writer = new ResponseWriter(Edns.LEAST_PAYLOAD_OCTETS);
+    ResponseWriter writer = new ResponseWriter(Edns.MIN_PAYLOAD_OCTETS);
     writer.header(request.header(), request.header().responseFlags() | request.rcode().code());
     request.question().ifPresent(writer::question);
     if (request.edns() instanceof Edns.Offered offered) {
@@ -55,7 +55,7 @@ public final class ResponseWriter {
   /// The response to a query for a cookie.
   public static Response write(
       Request.CookieQuery query, Rcode rcode, List<EdnsOption> options, int payloadOctets) {
-    ResponseWriter writer = new ResponseWriter(Edns.LEAST_PAYLOAD_OCTETS);
+    ResponseWriter writer = new ResponseWriter(Edns.MIN_PAYLOAD_OCTETS);
     writer.header(query.header(), query.header().responseFlags() | rcode.code() & 0xf);
     opt(writer.message, query.edns(), rcode, payloadOctets);
     writer.count(ADDITIONALS, 1);

@@ -138,7 +138,7 @@ public final class TransferMessage {
     message.u16At(ANSWERS, answers);
     if (first && query.edns() instanceof Edns.Offered offered) {
       message.limit(0xffff);
-      ResponseWriter.opt(message, offered, Rcode.NOERROR, Edns.LEAST_PAYLOAD_OCTETS);
+      ResponseWriter.opt(message, offered, Rcode.NOERROR, Edns.MIN_PAYLOAD_OCTETS);
       message.u16At(ADDITIONALS, 1);
     }
     return message.toBytes();

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 public final class AnswerCache {
 
   private static final int FIRST_SLOTS = 1 << 10;
-  private static final int MOST_SLOTS = 1 << 28;
+  private static final int MAX_SLOTS = 1 << 28;
 
   /// Limits the size of the table by the memory for answers. Half of the slots stay free, and an
   /// answer takes about 128 bytes together with its two slots.
@@ -153,7 +153,7 @@ public final class AnswerCache {
     Zones known = current.zones.get();
     long names = known == null ? 0 : known.all().stream().mapToLong(Zone::answering).sum();
     long wanted = Math.min(2 * names, maxOctets / OCTETS_PER_SLOT);
-    return Math.max(2 * slots, (int) Math.min(MOST_SLOTS, Long.highestOneBit(2 * wanted)));
+    return Math.max(2 * slots, (int) Math.min(MAX_SLOTS, Long.highestOneBit(2 * wanted)));
   }
 
   /// How many bytes of heap the answers take.

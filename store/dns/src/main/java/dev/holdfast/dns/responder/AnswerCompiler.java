@@ -43,7 +43,7 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
 
   /// A signed weighted set needs one message for each address, and all of them are signed at once.
   /// Larger sets are therefore not compiled.
-  private static final int MOST_SIGNED_ADDRESSES = 16;
+  private static final int MAX_SIGNED_ADDRESSES = 16;
 
   /// The answer to `query`, or null if it cannot be compiled. If it depends on the client, the
   /// result only has [CompiledAnswer#variants], which [#compileVariant] fills.
@@ -153,7 +153,7 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
       SignedAnswers.Query query, boolean cacheable, Optional<RecordSet> weighted, Zone zone) {
     if (!cacheable
         || weighted
-            .filter(set -> zone.signing().isEmpty() || set.rdata().size() > MOST_SIGNED_ADDRESSES)
+            .filter(set -> zone.signing().isEmpty() || set.rdata().size() > MAX_SIGNED_ADDRESSES)
             .isPresent()) {
       return List.of();
     }

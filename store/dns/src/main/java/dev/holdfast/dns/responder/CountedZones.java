@@ -10,10 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class CountedZones {
 
   /// This bounds the labels of the metric. A deleted zone keeps its number until the node restarts.
-  public static final int MOST = 1000;
+  public static final int MAX = 1000;
 
   /// The number of all further zones, and of names in no zone.
-  public static final int OTHER = MOST;
+  public static final int OTHER = MAX;
 
   private final Map<DomainName, Integer> numbers = new ConcurrentHashMap<>();
 
@@ -22,11 +22,11 @@ public final class CountedZones {
     if (known != null) {
       return known;
     }
-    return numbers.size() < MOST ? add(apex) : OTHER;
+    return numbers.size() < MAX ? add(apex) : OTHER;
   }
 
   private synchronized int add(DomainName apex) {
-    if (numbers.size() < MOST) {
+    if (numbers.size() < MAX) {
       numbers.putIfAbsent(apex, numbers.size());
     }
     return numbers.getOrDefault(apex, OTHER);

@@ -8,9 +8,9 @@ public enum Transport {
     @Override
     public int limit(Edns edns) {
       return switch (edns) {
-        case Edns.Absent _ -> Edns.LEAST_PAYLOAD_OCTETS;
+        case Edns.Absent _ -> Edns.MIN_PAYLOAD_OCTETS;
         case Edns.Offered offered ->
-            Math.clamp(offered.payloadOctets(), Edns.LEAST_PAYLOAD_OCTETS, UDP_PAYLOAD_OCTETS);
+            Math.clamp(offered.payloadOctets(), Edns.MIN_PAYLOAD_OCTETS, UDP_PAYLOAD_OCTETS);
       };
     }
   },

@@ -124,7 +124,7 @@ final class UsualQuery {
       return false;
     }
     limit =
-        Math.clamp(u16(request, at + 3), Edns.LEAST_PAYLOAD_OCTETS, Transport.UDP_PAYLOAD_OCTETS);
+        Math.clamp(u16(request, at + 3), Edns.MIN_PAYLOAD_OCTETS, Transport.UDP_PAYLOAD_OCTETS);
     flags = (byte) (request[at + 7] < 0 ? request[at + 7] & DO_AND_CO : 0);
     hash = dnssecOk() ? withDnssec(hash) : hash;
     return readOptions(request, at + OptRecord.OCTETS, length);
@@ -156,7 +156,7 @@ final class UsualQuery {
   }
 
   private boolean readNoOpt(int at, int length) {
-    limit = Edns.LEAST_PAYLOAD_OCTETS;
+    limit = Edns.MIN_PAYLOAD_OCTETS;
     flags = 0;
     return at == length;
   }

@@ -31,9 +31,9 @@ public record ParentQuery(DomainName zone) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /// The DS records are kept in the store, so their number is limited. No zone needs this many.
-  private static final int MOST_RECORDS = 32;
+  private static final int MAX_RECORDS = 32;
 
-  private static final int LONGEST_DS = 128;
+  private static final int MAX_DS = 128;
 
   /// One name server of the parent. This machine may be unable to reach some of its addresses.
   ///
@@ -99,9 +99,9 @@ public record ParentQuery(DomainName zone) {
       }
     }
     List<Rdata> atSome = values(answers.stream().flatMap(List::stream).toList());
-    if (atSome.size() > MOST_RECORDS || atSome.stream().anyMatch(it -> it.length() > LONGEST_DS)) {
+    if (atSome.size() > MAX_RECORDS || atSome.stream().anyMatch(it -> it.length() > MAX_DS)) {
       throw new IOException(
-          "the parent has more than %d DS records, or malformed ones".formatted(MOST_RECORDS));
+          "the parent has more than %d DS records, or malformed ones".formatted(MAX_RECORDS));
     }
     long ttl = answers.stream().flatMap(List::stream).mapToLong(Record::getTTL).max().orElse(0);
     return new ParentView(

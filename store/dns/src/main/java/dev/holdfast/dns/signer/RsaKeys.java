@@ -15,9 +15,9 @@ import org.bouncycastle.util.BigIntegers;
 final class RsaKeys {
 
   private static final int NEW_BITS = 2048;
-  private static final int FEWEST_BITS = 1024;
-  private static final int MOST_BITS = 4096;
-  private static final int LONGEST_EXPONENT_BITS = 64;
+  private static final int MIN_BITS = 1024;
+  private static final int MAX_BITS = 4096;
+  private static final int MAX_EXPONENT_BITS = 64;
 
   private RsaKeys() {}
 
@@ -43,12 +43,12 @@ final class RsaKeys {
     try {
       if (KeyFactory.getInstance("RSA").generatePrivate(spec) instanceof RSAPrivateCrtKey key) {
         int bits = key.getModulus().bitLength();
-        if (bits < FEWEST_BITS
-            || bits > MOST_BITS
-            || key.getPublicExponent().bitLength() > LONGEST_EXPONENT_BITS) {
+        if (bits < MIN_BITS
+            || bits > MAX_BITS
+            || key.getPublicExponent().bitLength() > MAX_EXPONENT_BITS) {
           throw new IllegalArgumentException(
               "an RSA key must have %d to %d bits, and an exponent of at most %d bits"
-                  .formatted(FEWEST_BITS, MOST_BITS, LONGEST_EXPONENT_BITS));
+                  .formatted(MIN_BITS, MAX_BITS, MAX_EXPONENT_BITS));
         }
         signature(key, new byte[0]);
         return key;

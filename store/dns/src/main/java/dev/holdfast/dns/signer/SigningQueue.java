@@ -19,11 +19,11 @@ import java.util.function.Supplier;
 /// query of the zone that has the most.
 public final class SigningQueue {
   /// The capacity of each queue. That many queries take about a tenth of a second to sign.
-  static final int MOST_WAITING = 1024;
+  static final int MAX_WAITING = 1024;
 
   /// After this many existing names, another name gets a turn. A scan of one large zone would
   /// otherwise stop the negative answers of all zones.
-  static final int MOST_IN_A_ROW = 7;
+  static final int MAX_IN_A_ROW = 7;
 
   private final Executor threads;
   private final ZoneTurns existing = new ZoneTurns();
@@ -58,7 +58,7 @@ public final class SigningQueue {
   }
 
   private synchronized CompletableFuture<Boolean> next() {
-    boolean isExisting = others.size == 0 || (existing.size > 0 && inARow < MOST_IN_A_ROW);
+    boolean isExisting = others.size == 0 || (existing.size > 0 && inARow < MAX_IN_A_ROW);
     inARow = isExisting && others.size > 0 ? inARow + 1 : 0;
     return (isExisting ? existing : others).next();
   }
@@ -74,7 +74,7 @@ public final class SigningQueue {
     /// Returns the query to drop if the queue is full.
     Optional<CompletableFuture<Boolean>> add(DomainName zone, CompletableFuture<Boolean> turn) {
       zones.computeIfAbsent(zone, _ -> new ArrayDeque<>()).add(turn);
-      if (size < MOST_WAITING) {
+      if (size < MAX_WAITING) {
         size++;
         return Optional.empty();
       }

@@ -14,7 +14,7 @@ final class MaxMindFile {
   private static final long ABSENT = -1;
 
   private static final String METADATA_MARK = "\u00ab\u00cd\u00efMaxMind.com";
-  private static final int MOST_METADATA_BYTES = 128 << 10;
+  private static final int MAX_METADATA_BYTES = 128 << 10;
   private static final int SEPARATOR_BYTES = 16;
 
   private static final int POINTER = 1;
@@ -53,7 +53,7 @@ final class MaxMindFile {
   }
 
   private long findMetadata() {
-    long first = Math.max(0, bytes.limit() - MOST_METADATA_BYTES);
+    long first = Math.max(0, bytes.limit() - MAX_METADATA_BYTES);
     for (long at = bytes.limit() - METADATA_MARK.length(); at >= first; at--) {
       if (hasText(at, METADATA_MARK)) {
         return at + METADATA_MARK.length();

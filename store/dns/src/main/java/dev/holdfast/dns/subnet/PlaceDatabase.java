@@ -19,8 +19,8 @@ final class PlaceDatabase {
   /// may be as large as this part of it.
   private static final int HEAP_PARTS = 4;
 
-  private static final int MOST_DECODED = 1 << 20;
-  private static final int LONGEST_CODE = 3;
+  private static final int MAX_DECODED = 1 << 20;
+  private static final int MAX_CODE = 3;
   private static final int IPV6_BITS = 128;
 
   private final MaxMindFile file;
@@ -37,7 +37,7 @@ final class PlaceDatabase {
     this.places = new Places.Builder(file.nodes(), scratch);
     this.decoded =
         scratch
-            .allocate(ValueLayout.JAVA_LONG, Math.min(MOST_DECODED, file.nodes()))
+            .allocate(ValueLayout.JAVA_LONG, Math.min(MAX_DECODED, file.nodes()))
             .asByteBuffer()
             .asLongBuffer();
   }
@@ -150,6 +150,6 @@ final class PlaceDatabase {
   }
 
   private String code(long region, String key) {
-    return file.text(file.field(region, key), LONGEST_CODE);
+    return file.text(file.field(region, key), MAX_CODE);
   }
 }

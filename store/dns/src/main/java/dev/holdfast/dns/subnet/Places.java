@@ -212,7 +212,7 @@ public final class Places {
 
   /// Builds the tree from its leaves upwards, and joins neighbours that have the same place.
   static final class Builder {
-    private static final int MOST_PLACES = 65_535;
+    private static final int MAX_PLACES = 65_535;
 
     private final MemorySegment tree;
     private final IntBuffer words;
@@ -228,9 +228,9 @@ public final class Places {
       return leaves.computeIfAbsent(
           code,
           _ -> {
-            if (codes.size() > MOST_PLACES) {
+            if (codes.size() > MAX_PLACES) {
               throw new IllegalArgumentException(
-                  "it has more than %d different places".formatted(MOST_PLACES));
+                  "it has more than %d different places".formatted(MAX_PLACES));
             }
             codes.add(code);
             return (codes.size() - 1) << LEVEL_BITS | LEAF;

@@ -45,14 +45,14 @@ public record FileEncoding(Charset charset, int markOctets) {
           new Beginning(StandardCharsets.UTF_16LE, false, ANY, 0, ANY, 0),
           new Beginning(StandardCharsets.UTF_16BE, false, 0, ANY, 0, ANY));
 
-  private static final int MOST_OCTETS = 4;
+  private static final int MAX_OCTETS = 4;
 
   /// Detects the encoding, and skips the byte-order mark if there is one.
   ///
   /// @param in must support [InputStream#mark]
   public static FileEncoding detect(InputStream in) throws IOException {
-    in.mark(MOST_OCTETS);
-    byte[] first = in.readNBytes(MOST_OCTETS);
+    in.mark(MAX_OCTETS);
+    byte[] first = in.readNBytes(MAX_OCTETS);
     in.reset();
     FileEncoding encoding = of(first);
     in.skipNBytes(encoding.markOctets());

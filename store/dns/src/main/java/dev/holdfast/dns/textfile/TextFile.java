@@ -12,7 +12,7 @@ import java.util.List;
 /// Reads small files: configurations, keys and secrets.
 public final class TextFile {
 
-  private static final int MOST_OCTETS = 1 << 20;
+  private static final int MAX_OCTETS = 1 << 20;
 
   private TextFile() {}
 
@@ -22,10 +22,10 @@ public final class TextFile {
   public static String read(Path file) throws IOException {
     byte[] octets;
     try (InputStream in = Files.newInputStream(file)) {
-      octets = in.readNBytes(MOST_OCTETS + 1);
+      octets = in.readNBytes(MAX_OCTETS + 1);
     }
-    if (octets.length > MOST_OCTETS) {
-      throw new NotTextException("%s is larger than %d octets".formatted(file, MOST_OCTETS));
+    if (octets.length > MAX_OCTETS) {
+      throw new NotTextException("%s is larger than %d octets".formatted(file, MAX_OCTETS));
     }
     InputStream in = new ByteArrayInputStream(octets);
     try (Reader text = FileEncoding.detect(in).reader(in)) {

@@ -37,7 +37,7 @@ public final class SecondaryNotifier implements AutoCloseable {
 
   private static final long BETWEEN_NOTIFIES_NANOS = TimeUnit.SECONDS.toNanos(1) / 20;
   private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   /// Secondaries that are up to date are polled at most ten times a second in total.
   private static final long IDLE_NANOS_PER_ENTRY = TimeUnit.MILLISECONDS.toNanos(100);
@@ -198,7 +198,7 @@ public final class SecondaryNotifier implements AutoCloseable {
 
   private long pause(Entry entry) {
     entry.attempts = Math.min(entry.attempts + 1, 20);
-    return Math.min(LONGEST_PAUSE_NANOS, FIRST_PAUSE_NANOS << entry.attempts);
+    return Math.min(MAX_PAUSE_NANOS, FIRST_PAUSE_NANOS << entry.attempts);
   }
 
   private synchronized void notified(Entry entry, Throwable failure) {
@@ -229,7 +229,7 @@ public final class SecondaryNotifier implements AutoCloseable {
       entry.notify = true;
     } else if (!entry.notify) {
       entry.attempts = 0;
-      long idle = Math.max(LONGEST_PAUSE_NANOS, IDLE_NANOS_PER_ENTRY * entries.size());
+      long idle = Math.max(MAX_PAUSE_NANOS, IDLE_NANOS_PER_ENTRY * entries.size());
       schedule(entry, System.nanoTime() + idle);
     }
   }

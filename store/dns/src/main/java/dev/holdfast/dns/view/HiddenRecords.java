@@ -80,7 +80,7 @@ record HiddenRecords(NavigableSet<DomainName> apexes, Optional<DomainName> catal
   /// Follows CNAMEs, wildcards and further ALIAS records, as the store does to find the addresses.
   private boolean leadsToHiddenZone(Zones store, Alias alias) {
     Set<DomainName> targets = Set.of(alias.target());
-    for (int hop = 0; hop < Aliases.LONGEST_CHAIN && !targets.isEmpty(); hop++) {
+    for (int hop = 0; hop < Aliases.MAX_CHAIN && !targets.isEmpty(); hop++) {
       Set<DomainName> further = new HashSet<>();
       for (DomainName target : targets) {
         if (covers(target, store.enclosing(target).map(Zone::name).orElse(DomainName.ROOT))) {

@@ -32,10 +32,10 @@ public final class FileSignatures {
   private static final RecordType DNSKEY = new RecordType(Type.DNSKEY);
 
   /// How many signatures are verified. In a larger zone, the sample is spread evenly.
-  private static final int MOST_COMPARED = 20_000;
+  private static final int MAX_COMPARED = 20_000;
 
   /// The sample is smaller at a node, which has other work and a caller that waits.
-  private static final int MOST_COMPARED_BY_NODE = 2_000;
+  private static final int MAX_COMPARED_BY_NODE = 2_000;
 
   private final List<DNSKEYRecord> keys;
 
@@ -48,12 +48,12 @@ public final class FileSignatures {
 
   /// Why resolvers would reject the zone; empty if it is valid or has no signatures.
   public static Optional<String> problem(ZoneFile zone) {
-    return problem(zone, MOST_COMPARED, true);
+    return problem(zone, MAX_COMPARED, true);
   }
 
   /// Like [#problem(ZoneFile)], but with one thread and a smaller sample.
   public static Optional<String> problemForNode(ZoneFile zone) {
-    return problem(zone, MOST_COMPARED_BY_NODE, false);
+    return problem(zone, MAX_COMPARED_BY_NODE, false);
   }
 
   private static Optional<String> problem(ZoneFile zone, int mostCompared, boolean parallel) {

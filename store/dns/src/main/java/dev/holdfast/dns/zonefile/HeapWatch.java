@@ -9,7 +9,7 @@ import java.io.InputStream;
 /// garbage for minutes before it fails.
 public final class HeapWatch extends FilterInputStream {
 
-  private static final double MOST_USED = 0.85;
+  private static final double MAX_USED = 0.85;
 
   public HeapWatch(InputStream in) {
     super(in);
@@ -28,7 +28,7 @@ public final class HeapWatch extends FilterInputStream {
   }
 
   private static void check() {
-    if (Heap.now().isFilledTo(MOST_USED)) {
+    if (Heap.now().isFilledTo(MAX_USED)) {
       throw new OutOfHeapException();
     }
   }

@@ -18,7 +18,7 @@ final class SampleZone {
   static final String APEX = "example.";
 
   /// Has no room for a label below it, nor for a longer first one.
-  static final String LONGEST = ("z".repeat(63) + ".").repeat(3) + "y".repeat(53) + "." + APEX;
+  static final String LONGEST_NAME = ("z".repeat(63) + ".").repeat(3) + "y".repeat(53) + "." + APEX;
 
   static final List<String> QUESTIONS =
       List.of(
@@ -55,7 +55,7 @@ final class SampleZone {
           "moved.example. DNAME",
           "moved.example. A",
           "x.wild.moved.example. A",
-          LONGEST + " A");
+          LONGEST_NAME + " A");
 
   /// Names that do not exist, and whose neighbours are hard to compute.
   static final List<String> MISSING =
@@ -75,7 +75,7 @@ final class SampleZone {
           "moved\\000.example.",
           "wv[.example.",
           "\\255".repeat(63) + ".example.",
-          LONGEST);
+          LONGEST_NAME);
 
   private SampleZone() {}
 

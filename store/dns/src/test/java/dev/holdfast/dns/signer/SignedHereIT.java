@@ -180,7 +180,7 @@ class SignedHereIT {
         List<Rdata> ds = List.of(signing.ksk().active().dnskey().ds(apex));
         var seen = new KeySteps.Observation(true, Optional.of(new ParentView(ds, ds, 60)));
         KeySteps noted = new KeySteps(apex, signing).noting(seen, now);
-        now = now.plus(SigningPolicy.LONGEST_CACHED);
+        now = now.plus(SigningPolicy.MAX_CACHED);
         signing = noted.advance(seen, now).orElseThrow();
       }
     }

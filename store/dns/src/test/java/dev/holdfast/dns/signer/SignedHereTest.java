@@ -172,7 +172,7 @@ class SignedHereTest {
         queue.submit(zone.name(), false, blocking, () -> false);
       }
       await().atMost(TestTimeouts.WAIT).until(() -> threads.getQueueLength() == processors);
-      for (int i = 0; i < SigningQueue.MOST_WAITING; i++) {
+      for (int i = 0; i < SigningQueue.MAX_WAITING; i++) {
         queue.submit(zone.name(), false, () -> true, () -> false);
       }
       try (DatagramSocket socket = new DatagramSocket(0, server.address().getAddress())) {

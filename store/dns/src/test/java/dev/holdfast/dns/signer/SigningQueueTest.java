@@ -22,13 +22,13 @@ class SigningQueueTest {
 
   @Test
   void zonesTakeTurnsAndTheBusiestLosesQueries() {
-    ask("busy.", false, SigningQueue.MOST_WAITING + 1);
+    ask("busy.", false, SigningQueue.MAX_WAITING + 1);
     ask("calm.", false, 2);
     tasks.forEach(Runnable::run);
 
     assertThat(signed)
         .startsWith("busy.", "calm.", "busy.", "calm.")
-        .hasSize(SigningQueue.MOST_WAITING);
+        .hasSize(SigningQueue.MAX_WAITING);
     assertThat(dropped).containsExactly("busy.", "busy.", "busy.");
     assertThat(queue.dropped(false)).isEqualTo(3);
     assertThat(queue.dropped(true)).isZero();
@@ -36,11 +36,11 @@ class SigningQueueTest {
 
   @Test
   void existingNamesComeFirstWithoutStoppingTheOthers() {
-    ask("random.", false, SigningQueue.MOST_WAITING);
+    ask("random.", false, SigningQueue.MAX_WAITING);
     ask("real.", true, 100);
     tasks.forEach(Runnable::run);
 
     assertThat(dropped).isEmpty();
-    assertThat(signed.indexOf("random.")).isEqualTo(SigningQueue.MOST_IN_A_ROW);
+    assertThat(signed.indexOf("random.")).isEqualTo(SigningQueue.MAX_IN_A_ROW);
   }
 }

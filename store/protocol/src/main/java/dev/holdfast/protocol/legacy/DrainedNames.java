@@ -47,7 +47,7 @@ public final class DrainedNames {
     this.state = state;
     this.drain = drain;
 
-    this.sealed = new Coverage(state.plans(), Drain.MOST_NAMES_AT_ONCE);
+    this.sealed = new Coverage(state.plans(), Drain.MAX_NAMES_AT_ONCE);
     this.writer =
         new LiveWriter(
             drawn,
@@ -86,7 +86,7 @@ public final class DrainedNames {
                     && Drain.reaches(drain.scopes(), zone.name()))
             .mapToLong(Zone::answering)
             .sum();
-    return Math.min(endpoints, Drain.MOST_NAMES_AT_ONCE);
+    return Math.min(endpoints, Drain.MAX_NAMES_AT_ONCE);
   }
 
   private void proposeIn(Zone zone) {
@@ -99,7 +99,7 @@ public final class DrainedNames {
       return;
     }
     for (Map.Entry<DomainName, Endpoint> entry : zone.endpoints().entrySet()) {
-      if (proposed == Drain.MOST_NAMES_AT_ONCE) {
+      if (proposed == Drain.MAX_NAMES_AT_ONCE) {
         return;
       }
       Endpoint endpoint = entry.getValue();

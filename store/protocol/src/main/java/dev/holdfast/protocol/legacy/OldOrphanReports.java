@@ -33,7 +33,7 @@ public final class OldOrphanReports {
 
   /// The most orphans that are stored by name for one planner. Further lists are only counted, and
   /// retire nothing.
-  private static final int MOST_OF_PLANNER = 100_000;
+  private static final int MAX_PER_PLANNER = 100_000;
 
   private OldOrphanReports() {}
 
@@ -51,7 +51,7 @@ public final class OldOrphanReports {
     settled.removeAll(list.names().stream().map(Orphans.Name::owner).collect(Collectors.toSet()));
     if (list.names().size() > before.names().size()
         && planner.zones().values().stream().mapToInt(it -> it.listed().names().size()).sum()
-            >= MOST_OF_PLANNER) {
+            >= MAX_PER_PLANNER) {
       list = new Orphans(List.of(), list.names().size() + list.unlisted(), list.areFilesEmpty());
     }
     State reported =

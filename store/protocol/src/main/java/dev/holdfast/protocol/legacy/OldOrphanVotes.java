@@ -75,7 +75,7 @@ public final class OldOrphanVotes {
     List<DomainName> planned =
         list.names().stream().filter(it -> isPlanned.test(state.zones().at(it))).toList();
     return preview(
-        state, list.report(planned, list.unlisted() > 0 && planned.size() >= Orphans.MOST_LISTED));
+        state, list.report(planned, list.unlisted() > 0 && planned.size() >= Orphans.MAX_LISTED));
   }
 
   /// A planner of a source lists no orphans, and so prevents every retirement by votes.

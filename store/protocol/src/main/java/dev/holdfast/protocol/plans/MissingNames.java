@@ -45,7 +45,7 @@ public final class MissingNames {
       DomainName zone, SortedSet<DomainName> names, long unlisted, boolean areFilesEmpty) {
     public Orphans.Report report(List<DomainName> some, boolean hasMore) {
       return new Orphans.Report(
-          zone, some.stream().limit(Orphans.MOST_LISTED).toList(), hasMore ? 1 : 0, areFilesEmpty);
+          zone, some.stream().limit(Orphans.MAX_LISTED).toList(), hasMore ? 1 : 0, areFilesEmpty);
     }
   }
 
@@ -74,7 +74,7 @@ public final class MissingNames {
     State state = forced(preview.after(), waiting);
     Collection<OfZone> open = lists;
     // A record that points to a name may itself be retired, later or in another zone.
-    for (int round = 0; round <= Aliases.LONGEST_CHAIN && !open.isEmpty(); round++) {
+    for (int round = 0; round <= Aliases.MAX_CHAIN && !open.isEmpty(); round++) {
       SortedMap<DomainName, Wanted> retired = new TreeMap<>();
       for (OfZone list : open) {
         judge(state, list)
@@ -177,7 +177,7 @@ public final class MissingNames {
                     state.sources().over(state.zones().at(owner)).stream()
                         .anyMatch(it -> it != stored && it.names().containsKey(owner))));
     boolean hasMore =
-        shared.get(false).size() > Orphans.MOST_LISTED || (isSourceStated && list.unlisted() > 0);
+        shared.get(false).size() > Orphans.MAX_LISTED || (isSourceStated && list.unlisted() > 0);
     SortedMap<DomainName, Fate> found =
         new TreeMap<>(
             OrphanSurvey.preview(

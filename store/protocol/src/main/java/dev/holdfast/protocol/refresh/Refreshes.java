@@ -97,7 +97,7 @@ public final class Refreshes {
             .limit(before.has(Feature.FAIL_OVER_ROOM) ? ALIASES_AT_ONCE : Long.MAX_VALUE)
             .toList();
     Transition all = done;
-    for (int link = 0; link < Aliases.LONGEST_CHAIN && !followers.isEmpty(); link++) {
+    for (int link = 0; link < Aliases.MAX_CHAIN && !followers.isEmpty(); link++) {
       LiveWriter.Result written = write(all.state(), followers);
       if (written.enacted() == 0) {
         break;

@@ -83,7 +83,7 @@ final class AliasLookup {
   }
 
   private Found once(DomainName name, RecordType type, int hop) {
-    if (hop > Aliases.LONGEST_CHAIN) {
+    if (hop > Aliases.MAX_CHAIN) {
       return Found.nothing(Where.LOOP);
     }
     Visit visit = new Visit(name, type, hop);

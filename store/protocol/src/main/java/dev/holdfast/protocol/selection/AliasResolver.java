@@ -61,7 +61,7 @@ public final class AliasResolver {
 
   /// @param hop how many CNAMEs have led to `contents`
   private ReachableAddresses from(RecordSets contents, int hop) {
-    if (hop > Aliases.LONGEST_CHAIN) {
+    if (hop > Aliases.MAX_CHAIN) {
       return ReachableAddresses.NOTHING;
     }
     Optional<RecordSet> alias = contents.find(RecordType.CNAME);

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /// Selects the answers of names from the facts of one state.
 public final class Answers {
-  public static final int MOST_REMEMBERED = 10_000;
+  public static final int MAX_REMEMBERED = 10_000;
 
   private record Question(
       Wanted live, List<List<String>> letters, List<Rdata> drained, Facts.Viewpoint viewpoint) {
@@ -60,7 +60,7 @@ public final class Answers {
   public Answer refreshed(NameState name) {
     Wanted live = name.wanted();
 
-    if (remembered.size() == MOST_REMEMBERED) {
+    if (remembered.size() == MAX_REMEMBERED) {
       remembered.clear();
     }
     return remembered.computeIfAbsent(

@@ -125,7 +125,7 @@ public final class Facts {
   }
 
   Agreed agreed(DomainName owner, HealthCheck check) {
-    if (agreed.size() == Answers.MOST_REMEMBERED) {
+    if (agreed.size() == Answers.MAX_REMEMBERED) {
       agreed.clear();
     }
     return agreed.computeIfAbsent(

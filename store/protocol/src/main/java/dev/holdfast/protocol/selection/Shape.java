@@ -23,7 +23,7 @@ import java.util.Optional;
 public final class Shape {
 
   /// Addresses are found by a linear search.
-  private static final int MOST_ADDRESSES = Long.SIZE;
+  private static final int MAX_ADDRESSES = Long.SIZE;
 
   private enum Mark {
     SET,
@@ -60,7 +60,7 @@ public final class Shape {
       Optional<RecordSet> answer = contents.find(set.type());
       shape.addPools(set);
       answer.ifPresent(shape::addAnswer);
-      if (answer.isEmpty() || shape.addresses.size() > MOST_ADDRESSES) {
+      if (answer.isEmpty() || shape.addresses.size() > MAX_ADDRESSES) {
         return Optional.empty();
       }
       shape.addFacts(name, set, first, facts);
@@ -120,7 +120,7 @@ public final class Shape {
 
   private int add(Rdata address) {
     int place = addresses.indexOf(address);
-    if (place < 0 && addresses.size() <= MOST_ADDRESSES) {
+    if (place < 0 && addresses.size() <= MAX_ADDRESSES) {
       place = addresses.size();
       addresses.add(address);
     }

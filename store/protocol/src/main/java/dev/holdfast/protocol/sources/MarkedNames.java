@@ -43,10 +43,10 @@ final class MarkedNames {
     this.state = state;
     this.stored = stored;
     this.isLive = isLive;
-    this.mayBeTruncated = areFilesEmpty || stored.marks().size() > Orphans.MOST_LISTED;
+    this.mayBeTruncated = areFilesEmpty || stored.marks().size() > Orphans.MAX_LISTED;
     this.orphans =
         stored.marks().keySet().stream()
-            .limit(Orphans.MOST_LISTED)
+            .limit(Orphans.MAX_LISTED)
             .map(state.zones()::at)
             .filter(name -> isOrphan(stored, name))
             .toList();

@@ -84,7 +84,7 @@ public final class OrphanSurvey {
     this.fates = fates;
   }
 
-  /// Surveys the first [Orphans#MOST_LISTED] marks of a head.
+  /// Surveys the first [Orphans#MAX_LISTED] marks of a head.
   public static OrphanSurvey of(State state, SourceZone stored, Change change) {
     boolean areFilesEmpty =
         stored.names().tailMap(stored.zone(), false).keySet().stream().findAny().isEmpty();
@@ -186,7 +186,7 @@ public final class OrphanSurvey {
             .filter(due::remove)
             .ifPresent(owner -> fates.put(owner, new Fate.Refused(refusal)));
       }
-      if (due.size() == tried || round > Aliases.LONGEST_CHAIN) {
+      if (due.size() == tried || round > Aliases.MAX_CHAIN) {
         due.forEach(owner -> fates.put(owner, new Fate.Refused(written.refusals().getFirst())));
         return this;
       }

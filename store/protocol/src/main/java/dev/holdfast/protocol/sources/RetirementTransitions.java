@@ -44,9 +44,9 @@ public final class RetirementTransitions {
         zone.settings()
             .withRetirement(
                 suffix, command.terms().map(terms -> new Retirement(suffix, terms, change, spent)));
-    return after.retirements().size() > Retirement.MOST_IN_ZONE
+    return after.retirements().size() > Retirement.MAX_IN_ZONE
         ? Transition.refused(
-            state, new Refusal.TooManyRetirements(zone.name(), Retirement.MOST_IN_ZONE))
+            state, new Refusal.TooManyRetirements(zone.name(), Retirement.MAX_IN_ZONE))
         : Transition.of(state.with(state.zones().with(zone.with(after))), set);
   }
 
@@ -118,7 +118,7 @@ public final class RetirementTransitions {
       NameState name = state.zones().at(owner);
       if (!MarkedNames.isOrphan(stored, name) || state.sources().have(name)) {
         marks = marks.minus(owner);
-      } else if (++kept > Orphans.MOST_LISTED) {
+      } else if (++kept > Orphans.MAX_LISTED) {
         break;
       }
     }

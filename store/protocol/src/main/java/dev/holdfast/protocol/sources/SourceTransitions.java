@@ -29,11 +29,11 @@ import java.util.function.Predicate;
 /// JoinSource, AcceptVersions and ForgetSource.
 public final class SourceTransitions {
 
-  public static final int MOST_OF_CALLER = 1_000;
+  public static final int MAX_PER_CALLER = 1_000;
 
   /// Planners in containers get a new name at each start, so a source forgets its oldest silent
   /// ones beyond this number.
-  public static final int MOST_PLANNERS = 100;
+  public static final int MAX_PLANNERS = 100;
 
   /// The room that the name of a new source leaves for a number.
   private static final int SUFFIX_CHARACTERS = 8;
@@ -64,8 +64,8 @@ public final class SourceTransitions {
     }
     if (!sources.byName().containsKey(membership.source())) {
       if (sources.byName().values().stream().filter(it -> it.founder().equals(caller)).count()
-          >= MOST_OF_CALLER) {
-        return Transition.refused(state, new Refusal.TooManySources(MOST_OF_CALLER));
+          >= MAX_PER_CALLER) {
+        return Transition.refused(state, new Refusal.TooManySources(MAX_PER_CALLER));
       }
       sources =
           sources.with(
@@ -98,7 +98,7 @@ public final class SourceTransitions {
     SortedTable<String, Sources.Member> members = state.sources().members();
     List<String> own =
         members.keySet().stream().filter(it -> state.sources().isMember(it, source)).toList();
-    return own.size() < MOST_PLANNERS
+    return own.size() < MAX_PLANNERS
         ? members
         : members.minus(
             Collections.min(

@@ -204,7 +204,7 @@ public sealed interface Command {
 
   /// Keeps a plan from clean-up while an enactor pushes it to an outside target.
   ///
-  /// @param validFor how long the claim lasts, from 1 second to [Limits#LONGEST_CLAIM]. A second
+  /// @param validFor how long the claim lasts, from 1 second to [Limits#MAX_CLAIM]. A second
   ///   claim of the same plan renews it
   @Stored(14)
   record ClaimEnactment(String target, long generation, Duration validFor) implements Command {

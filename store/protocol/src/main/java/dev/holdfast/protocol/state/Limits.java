@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class Limits {
 
   /// The longest time a claim may last.
-  public static final Duration LONGEST_CLAIM = Duration.ofDays(7);
+  public static final Duration MAX_CLAIM = Duration.ofDays(7);
 
   /// An open plan is idle if nothing was added to it for this long. Idle plans are abandoned when a
   /// limit is reached.
@@ -30,7 +30,7 @@ public final class Limits {
 
   /// The longest time a command may name. Stamps plus durations must stay within what an instant
   /// can hold, or one command could stop every node that applies it.
-  public static final Duration LONGEST = Duration.ofDays(366);
+  public static final Duration MAX_DURATION = Duration.ofDays(366);
 
   /// The backends in a whole report of a planner, or in one part of a report.
   public static final int REPORTED_BACKENDS = 10_000;
@@ -44,7 +44,7 @@ public final class Limits {
   /// The characters of texts in a report.
   public static final int PLANNER_NAME = 255;
 
-  public static final int CHECK = HealthCheck.LONGEST_KEY;
+  public static final int CHECK = HealthCheck.MAX_KEY;
 
   /// The most addresses that a planner reports for one name.
   public static final int FOUND_ADDRESSES = 1_000;
@@ -72,17 +72,17 @@ public final class Limits {
   }
 
   static void checkDuration(String what, Duration duration) {
-    if (duration.isNegative() || duration.compareTo(LONGEST) > 0) {
+    if (duration.isNegative() || duration.compareTo(MAX_DURATION) > 0) {
       throw new IllegalArgumentException(
-          "%s is %s; it must be from 0 to %d days".formatted(what, duration, LONGEST.toDays()));
+          "%s is %s; it must be from 0 to %d days".formatted(what, duration, MAX_DURATION.toDays()));
     }
   }
 
   static void checkClaim(Duration validFor) {
-    if (validFor.compareTo(Duration.ofSeconds(1)) < 0 || validFor.compareTo(LONGEST_CLAIM) > 0) {
+    if (validFor.compareTo(Duration.ofSeconds(1)) < 0 || validFor.compareTo(MAX_CLAIM) > 0) {
       throw new IllegalArgumentException(
           "a claim is valid for %s; it must be from 1 second to %d days"
-              .formatted(validFor, LONGEST_CLAIM.toDays()));
+              .formatted(validFor, MAX_CLAIM.toDays()));
     }
   }
 

@@ -433,7 +433,7 @@ public record Traits(
     return state
         .sources()
         .find(retire.source(), retire.zone())
-        .map(it -> Math.min(Orphans.MOST_LISTED, it.marks().size()))
+        .map(it -> Math.min(Orphans.MAX_LISTED, it.marks().size()))
         .orElse(0);
   }
 }

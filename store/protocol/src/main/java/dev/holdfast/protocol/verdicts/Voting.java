@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
 public final class Voting {
 
   /// Room for as many planners as may report, and for as many that they have replaced.
-  public static final long MOST_VOTERS = 2 * Limit.PLANNERS.usual();
+  public static final long MAX_VOTERS = 2 * Limit.PLANNERS.usual();
 
   /// @param turned how many verdicts have gone up or down because votes were lost
   public record Result(State state, int turned) {}
@@ -101,7 +101,7 @@ public final class Voting {
       removeSilentVotes(planner, outlasted);
     }
     dismissReplacedBy(planner);
-    if (voters.size() > MOST_VOTERS) {
+    if (voters.size() > MAX_VOTERS) {
       makeRoom();
     }
   }

@@ -45,7 +45,7 @@ public final class AffectedAliases {
       return found;
     }
     List<DomainName> last = nearest(changes);
-    for (int hop = 1; hop <= Aliases.LONGEST_CHAIN && !last.isEmpty(); hop++) {
+    for (int hop = 1; hop <= Aliases.MAX_CHAIN && !last.isEmpty(); hop++) {
       List<DomainName> next = new ArrayList<>();
       for (DomainName alias : last) {
         if (found.add(alias)) {

@@ -189,7 +189,7 @@ public final class AnswerWriter {
   /// Takes the judgement of an earlier name of the same [Shape], if there is one. Names with the
   /// same definition share their answer instead, which saves memory too.
   private Judgement judge(NameState name, OverrideUse needed) {
-    if (seen.size() == Answers.MOST_REMEMBERED) {
+    if (seen.size() == Answers.MAX_REMEMBERED) {
       seen.clear();
       models.clear();
     }

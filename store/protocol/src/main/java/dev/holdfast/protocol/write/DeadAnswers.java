@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// Finds the edits that would turn a working answer into one that is known to be dead.
 final class DeadAnswers {
 
-  private static final int MOST_LISTED = 3;
+  private static final int MAX_LISTED = 3;
 
   /// The name itself, or the wildcard that answers for it until the edit.
   private final NameState before;
@@ -56,7 +56,7 @@ final class DeadAnswers {
         return Optional.of(
             new Refusal.DeadAnswer(
                 name.owner(),
-                dead.stream().limit(MOST_LISTED).map(it -> Answer.text(type, it)).toList()));
+                dead.stream().limit(MAX_LISTED).map(it -> Answer.text(type, it)).toList()));
       }
     }
     return Optional.empty();

@@ -199,7 +199,7 @@ final class GuardCheck {
     if (Occlusion.begins(change)) {
       Occlusion.hidden(change, live, after)
           .filter(hidden -> !overrides.lift(NeverEmpty.RULE, hidden))
-          .limit(Occlusion.MOST_LISTED)
+          .limit(Occlusion.MAX_LISTED)
           .map(hidden -> Occlusion.refusal(hidden, change.owner()))
           .forEach(refusals::add);
     }
@@ -345,7 +345,7 @@ final class GuardCheck {
 
     /// How many hidden names a refusal lists: a small command may hide a million, and its reply is
     /// stored.
-    static final int MOST_LISTED = 100;
+    static final int MAX_LISTED = 100;
 
     private Occlusion() {}
 

@@ -24,7 +24,7 @@ import java.util.Optional;
 final class SignedImport {
 
   /// Names that one refusal lists.
-  private static final int MOST_LISTED = 100;
+  private static final int MAX_LISTED = 100;
 
   private final State state;
   private final DomainName apex;
@@ -81,7 +81,7 @@ final class SignedImport {
       if (!contents.isEmpty()
           && Signatures.areAllOf(contents) == onlySignatures
           && !isInFile(entry.getKey())
-          && (onlySignatures || left.size() < MOST_LISTED)) {
+          && (onlySignatures || left.size() < MAX_LISTED)) {
         left.add(entry.getKey());
       }
     }

@@ -110,7 +110,7 @@ final class SigningStart {
   static Optional<Refusal> unusable(DomainName apex, Signing signing) {
     List<Dnskey> others = signing.stage().otherKeys();
     int algorithm = signing.ksk().key().dnskey().algorithm();
-    int most = Stage.MOST_OTHER_KEYS;
+    int most = Stage.MAX_OTHER_KEYS;
     if (others.size() > most) {
       return Optional.of(new Refusal.TooManyOtherKeys(apex, most, algorithm, others.size()));
     }
@@ -134,7 +134,7 @@ final class SigningStart {
     for (Endpoint endpoint : zone.endpoints().values()) {
       seconds = Math.max(seconds, cachedSeconds(endpoint));
     }
-    return Duration.ofSeconds(Math.min(seconds, SigningPolicy.LONGEST_CACHED.toSeconds()));
+    return Duration.ofSeconds(Math.min(seconds, SigningPolicy.MAX_CACHED.toSeconds()));
   }
 
   /// PastTtlsCount: a server that is behind may still answer with a TTL that was lowered.

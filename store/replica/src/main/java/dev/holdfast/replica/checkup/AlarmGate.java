@@ -16,11 +16,11 @@ import org.slf4j.LoggerFactory;
 /// Only the alarms of voters count, because the cluster commits entries without its learners. An
 /// alarm refuses the commands that add data, except those of a fail-over and the reports of outside
 /// targets. Any planner can call its plan a fail-over, so these exceptions share a reserve: the
-/// store may grow by a tenth while alarms last, and at least by [#LEAST_RESERVE].
+/// store may grow by a tenth while alarms last, and at least by [#MIN_RESERVE].
 public final class AlarmGate {
 
   /// Bytes: enough to fail over about 50 000 pools at once.
-  static final long LEAST_RESERVE = 16L << 20;
+  static final long MIN_RESERVE = 16L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(AlarmGate.class);
   private static final int RESERVE_PART = 10;
@@ -75,7 +75,7 @@ public final class AlarmGate {
   }
 
   private boolean takeFromReserve(int octets) {
-    long reserve = Math.max(LEAST_RESERVE, firstOctets / RESERVE_PART);
+    long reserve = Math.max(MIN_RESERVE, firstOctets / RESERVE_PART);
     if (grownOctets + octets <= reserve) {
       grownOctets += octets;
       return true;

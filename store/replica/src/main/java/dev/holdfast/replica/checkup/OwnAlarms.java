@@ -15,7 +15,7 @@ public final class OwnAlarms {
 
   /// The share of the heap up to which the store may grow. The rest is for enacting plans, for
   /// snapshots, and for calls.
-  private static final double MEMORY_MOST_USED = 0.75;
+  private static final double MAX_MEMORY_SHARE = 0.75;
 
   private static final double MEMORY_BACK_AT = 0.70;
   private static final double STATE_BACK_AT = 0.95;
@@ -44,7 +44,7 @@ public final class OwnAlarms {
         new Alarm(node, Alarm.Kind.DISK_SPACE, freeSpaceAlarm, freeOctets),
         freeOctets < freeSpaceAlarm,
         freeOctets >= freeSpaceAlarm + freeSpaceAlarm / DISK_BACK_PART);
-    long most = (long) (MEMORY_MOST_USED * memory.maxOctets());
+    long most = (long) (MAX_MEMORY_SHARE * memory.maxOctets());
     boolean full = memory.usedOctets() > most;
     judge(
         new Alarm(node, Alarm.Kind.MEMORY, most, memory.usedOctets()),

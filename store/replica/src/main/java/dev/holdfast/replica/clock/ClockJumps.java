@@ -9,7 +9,7 @@ final class ClockJumps {
 
   /// A smaller step counts as time that has passed. A virtual machine makes such a step after it
   /// has moved to another host.
-  static final Duration LEAST = Duration.ofMinutes(1);
+  static final Duration MIN = Duration.ofMinutes(1);
 
   private final LongSupplier nanos;
 
@@ -26,7 +26,7 @@ final class ClockJumps {
   Duration in(Instant wall) {
     Instant implied = wall.minusNanos(nanos.getAsLong());
     Duration step = Duration.between(origin, implied);
-    if (step.compareTo(LEAST) >= 0) {
+    if (step.compareTo(MIN) >= 0) {
       return step;
     }
     if (step.isPositive()) {

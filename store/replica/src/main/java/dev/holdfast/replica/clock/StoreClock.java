@@ -81,7 +81,7 @@ public final class StoreClock {
 
     WallTime own = members.own();
     if (own.jump().isPositive()
-        && own.steady().plus(ClockJumps.LEAST.dividedBy(2)).isBefore(later(now(), FIRST_STAMP))) {
+        && own.steady().plus(ClockJumps.MIN.dividedBy(2)).isBefore(later(now(), FIRST_STAMP))) {
       members.accept(own);
     }
   }

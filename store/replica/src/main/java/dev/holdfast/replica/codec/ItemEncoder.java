@@ -23,7 +23,7 @@ import java.util.Map;
 final class ItemEncoder {
 
   private static final int FIRST_OCTETS = 1024;
-  private static final int MOST_REMEMBERED = 1_000;
+  private static final int MAX_REMEMBERED = 1_000;
 
   private byte[] octets = new byte[FIRST_OCTETS];
   private ByteBuffer fixed = ByteBuffer.wrap(octets);
@@ -99,7 +99,7 @@ final class ItemEncoder {
     if (known != null) {
       return octets(known);
     }
-    if (encoded.size() == MOST_REMEMBERED) {
+    if (encoded.size() == MAX_REMEMBERED) {
       encoded.clear();
     }
     int start = length + Integer.BYTES;

@@ -57,7 +57,7 @@ final class OwnerReader {
   private static final Form IN_DOUBT = Forms.message(Provenance.InDoubt.class);
   private static final MessageForm BASIS = Forms.message(Basis.class);
   private static final MessageForm INTENT = Forms.message(Intent.class);
-  private static final int MOST_REMEMBERED = 10_000;
+  private static final int MAX_REMEMBERED = 10_000;
   private static final Form REMOVAL = Forms.message(Removals.Removal.class);
 
   private final ChangeTable changes;
@@ -255,7 +255,7 @@ final class OwnerReader {
       throws IOException {
     ByteString stored = in.readBytes();
     if (!known.containsKey(stored)) {
-      if (known.size() == MOST_REMEMBERED) {
+      if (known.size() == MAX_REMEMBERED) {
         known.clear();
       }
       known.put(stored, form.readFields(new WireInput(stored.newCodedInput(), changes)));

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 final class ValueInterner {
 
   /// A table begins anew at this size, so that it does not grow with the store.
-  private static final int MOST_REMEMBERED = 16_384;
+  private static final int MAX_REMEMBERED = 16_384;
 
   private final Map<String, String> texts = new HashMap<>();
 
@@ -97,7 +97,7 @@ final class ValueInterner {
   private static <T> T shared(Map<T, T> known, T read, UnaryOperator<T> rebuild) {
     T found = known.get(read);
     if (found == null) {
-      if (known.size() >= MOST_REMEMBERED) {
+      if (known.size() >= MAX_REMEMBERED) {
         known.clear();
       }
       found = rebuild.apply(read);

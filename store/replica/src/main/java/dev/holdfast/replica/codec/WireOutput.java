@@ -11,7 +11,7 @@ import java.util.Arrays;
 final class WireOutput {
 
   private static final int FIRST_OCTETS = 512;
-  private static final int LONGEST_VARINT = 10;
+  private static final int MAX_VARINT = 10;
   private static final int RECENT_VALUES = 16;
   private static final Object[] NO_VALUES = {};
   private static final byte[][] NO_OCTETS = {};
@@ -52,7 +52,7 @@ final class WireOutput {
   }
 
   void varint(long value) {
-    need(LONGEST_VARINT);
+    need(MAX_VARINT);
     long rest = value;
     for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
       octets[length++] = (byte) (rest | 0x80);

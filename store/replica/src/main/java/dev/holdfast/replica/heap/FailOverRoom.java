@@ -41,7 +41,7 @@ final class FailOverRoom {
   private static final int VALUE_IN_CONDITION = 48;
 
   /// The layout of packed [RecordSets].
-  private static final int MOST_PACKED = 512;
+  private static final int MAX_PACKED = 512;
 
   private static final int PACKED_SET = 20;
   private static final int V6_OCTETS = 16;
@@ -171,16 +171,16 @@ final class FailOverRoom {
     void addStatic(RecordSet set) {
       RecordSets alone = RecordSets.of(set);
       hasCapitals |= set.hasCapitals();
-      packedLength += alone.isPacked() ? alone.packedLength() : MOST_PACKED;
+      packedLength += alone.isPacked() ? alone.packedLength() : MAX_PACKED;
       objects += alone.isPacked() ? HeapSizes.of(set) : Integer.BYTES;
     }
 
     long answer() {
-      long packed = HeapSizes.packed(Math.min(packedLength, MOST_PACKED));
+      long packed = HeapSizes.packed(Math.min(packedLength, MAX_PACKED));
       if (hasCapitals) {
         return packed + objects;
       }
-      return hasVariants || packedLength > MOST_PACKED ? Math.max(packed, objects) : packed;
+      return hasVariants || packedLength > MAX_PACKED ? Math.max(packed, objects) : packed;
     }
 
     long room() {

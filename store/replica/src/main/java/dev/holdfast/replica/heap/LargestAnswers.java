@@ -37,7 +37,7 @@ final class LargestAnswers {
         new Bound(1, Limits.ADDRESSES_OF_OUTSIDE_TARGET, Limits.ADDRESSES_OF_OUTSIDE_TARGET, false);
 
     /// No endpoint may be large enough for more values.
-    private static final int MOST_VALUES = 100_000;
+    private static final int MAX_VALUES = 100_000;
 
     static Bound of(RecordSet set) {
       return set.split().stream()
@@ -73,18 +73,18 @@ final class LargestAnswers {
 
     /// The bound of an answer that has the two in different parts.
     private Bound beside(Bound other) {
-      return or(other).or(new Bound(0, 0, Math.min(values + other.values, MOST_VALUES), false));
+      return or(other).or(new Bound(0, 0, Math.min(values + other.values, MAX_VALUES), false));
     }
 
     /// The bound of an answer that has the two in the same part.
     private Bound joined(Bound other) {
-      return beside(other).or(new Bound(0, Math.min(width + other.width, MOST_VALUES), 0, false));
+      return beside(other).or(new Bound(0, Math.min(width + other.width, MAX_VALUES), 0, false));
     }
   }
 
   private record Visit(DomainName name, RecordType type, int hop) {}
 
-  private static final int MOST_REMEMBERED = 10_000;
+  private static final int MAX_REMEMBERED = 10_000;
 
   private final Zones zones;
   private final Edits edits;
@@ -98,14 +98,14 @@ final class LargestAnswers {
 
   /// The bound of an ALIAS of `target`.
   Bound behind(DomainName target, RecordType type) {
-    if (visited.size() >= MOST_REMEMBERED) {
+    if (visited.size() >= MAX_REMEMBERED) {
       visited.clear();
     }
     return once(new Visit(target, type, 1));
   }
 
   private Bound once(Visit visit) {
-    if (visit.hop() > Aliases.LONGEST_CHAIN) {
+    if (visit.hop() > Aliases.MAX_CHAIN) {
       return Bound.NOTHING;
     }
     Bound bound = visited.get(visit);

@@ -47,7 +47,7 @@ public final class StateHeap {
 
   /// A shorter answer counts for each name, because finding its other users would take as much
   /// heap.
-  private static final int LEAST_SHARED = 64;
+  private static final int MIN_SHARED = 64;
 
   private State state = State.EMPTY;
   private long endpointsAndPlans;
@@ -415,7 +415,7 @@ public final class StateHeap {
     void refreshed(Live live, int sign) {
       RecordSets contents = live.contents();
       own += (long) sign * (HeapSizes.LIVE + HeapSizes.BASIS);
-      if (contents.isPacked() && contents.packedLength() < LEAST_SHARED) {
+      if (contents.isPacked() && contents.packedLength() < MIN_SHARED) {
         own += sign * HeapSizes.shell(contents);
       } else {
         shared.use(contents, sign, HeapSizes::shell);

@@ -168,7 +168,7 @@ public final class LogCheck {
       return Optional.of("this node had already synced it");
     }
     OptionalLong highest = frames.highestIndexBehind(at);
-    if (highest.orElse(index) - index >= RaftSettings.MOST_ENTRIES_PER_SYNC) {
+    if (highest.orElse(index) - index >= RaftSettings.MAX_ENTRIES_PER_SYNC) {
       return Optional.of("entries of a later sync follow it");
     }
     boolean unwritten = frames.hasUnwrittenSector(at);

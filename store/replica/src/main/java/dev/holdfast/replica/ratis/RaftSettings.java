@@ -26,10 +26,10 @@ import org.apache.ratis.util.TimeDuration;
 public final class RaftSettings {
 
   /// An entry above this would make the leader step down; requests are capped well below.
-  private static final SizeInBytes LARGEST_ENTRY = SizeInBytes.valueOf("4MB");
+  private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("4MB");
 
   /// [LogCheck] relies on this limit for logs of the last run, which may be of an older release.
-  static final int MOST_ENTRIES_PER_SYNC = 128;
+  static final int MAX_ENTRIES_PER_SYNC = 128;
 
   private RaftSettings() {}
 
@@ -91,7 +91,7 @@ public final class RaftSettings {
     RaftServerConfigKeys.Log.setUseMemory(properties, false);
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
-    RaftServerConfigKeys.Log.setForceSyncNum(properties, MOST_ENTRIES_PER_SYNC);
+    RaftServerConfigKeys.Log.setForceSyncNum(properties, MAX_ENTRIES_PER_SYNC);
     // Ratis then asks for the result of the hook `flush` after the sync, which LogSync relies on.
     RaftServerConfigKeys.Log.StateMachineData.setSync(properties, false);
     SizeInBytes segment = SizeInBytes.valueOf(retention.segmentBytes());
@@ -103,11 +103,11 @@ public final class RaftSettings {
     // enough for a follower that lags a little.
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("64MB"));
-    RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, LARGEST_ENTRY);
+    RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, MAX_ENTRY);
     // This buffer is always resident. It must hold one entry with its length and its checksum, and
     // the default is twice as large.
     RaftServerConfigKeys.Log.setWriteBufferSize(
-        properties, SizeInBytes.valueOf(LARGEST_ENTRY.getSize() + 2 * Integer.BYTES));
+        properties, SizeInBytes.valueOf(MAX_ENTRY.getSize() + 2 * Integer.BYTES));
     // Ratis holds an entry back until a millisecond has passed since anything was sent, a heartbeat
     // included. LogBatcher gathers requests already, so an entry need not wait.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);

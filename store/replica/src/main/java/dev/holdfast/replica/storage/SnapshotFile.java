@@ -35,7 +35,7 @@ final class SnapshotFile {
 
   /// How much of the heap a state may take while it is read: beyond that a JVM only collects
   /// garbage.
-  private static final double MOST_OF_HEAP = 0.95;
+  private static final double MAX_HEAP_SHARE = 0.95;
 
   private SnapshotFile() {}
 
@@ -95,7 +95,7 @@ final class SnapshotFile {
           StateReader.read(
               in,
               heap -> {
-                if (heap > MOST_OF_HEAP * maxHeap) {
+                if (heap > MAX_HEAP_SHARE * maxHeap) {
                   throw tooLarge(file, heap, octets, maxHeap);
                 }
               });

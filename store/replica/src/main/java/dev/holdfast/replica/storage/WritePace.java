@@ -15,7 +15,7 @@ public final class WritePace {
   private static final int RESTS = 2;
 
   /// On a busy machine a piece takes long by itself, so long pauses are not needed.
-  private static final Duration LONGEST_REST = Duration.ofMillis(10);
+  private static final Duration MAX_REST = Duration.ofMillis(10);
 
   private final boolean hurried;
   private volatile boolean cancelled;
@@ -61,7 +61,7 @@ public final class WritePace {
       return;
     }
     try {
-      Thread.sleep(Duration.ofNanos(Math.min(RESTS * workedNanos, LONGEST_REST.toNanos())));
+      Thread.sleep(Duration.ofNanos(Math.min(RESTS * workedNanos, MAX_REST.toNanos())));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while it was written");

@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 /// left half written is taken away when the next run opens the file.
 final class TraceFile implements AutoCloseable {
 
-  private static final int LONGEST_END = 256;
+  private static final int MAX_END = 256;
 
   private final FileChannel channel;
   private final long maxOctets;
@@ -57,7 +57,7 @@ final class TraceFile implements AutoCloseable {
 
   /// Whether another line of so many octets fits, and an end after it.
   boolean hasRoomFor(long more) {
-    return octets + more + LONGEST_END <= maxOctets;
+    return octets + more + MAX_END <= maxOctets;
   }
 
   /// Writes the last line, unless the file ends with an equal one already.

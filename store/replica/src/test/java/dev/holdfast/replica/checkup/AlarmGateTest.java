@@ -19,7 +19,7 @@ class AlarmGateTest {
 
   private static final List<Alarm> ALARMS = List.of(new Alarm("a", Alarm.Kind.DISK_SPACE, 2, 1));
   private static final long SIZE = 1 << 20;
-  private static final int HALF = (int) AlarmGate.LEAST_RESERVE / 2;
+  private static final int HALF = (int) AlarmGate.MIN_RESERVE / 2;
 
   /// As a planner of the last release sends it.
   private static final Request OPEN =
@@ -53,7 +53,7 @@ class AlarmGateTest {
   @Test
   void admitsOnlyWhatIsStagedOnceTheStoreHasGrownByTheReserve() {
     measure(SIZE);
-    measure(SIZE + AlarmGate.LEAST_RESERVE);
+    measure(SIZE + AlarmGate.MIN_RESERVE);
 
     assertThat(admits(OPEN, 1)).isFalse();
     assertThat(admits(Request.of("enactor", Story.enact(1)), 1)).isTrue();

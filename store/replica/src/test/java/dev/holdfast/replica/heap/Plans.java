@@ -84,11 +84,11 @@ final class Plans {
   /// Adds names to a head without a plan, as the first planner of a zone that has its records does.
   void addToHead(int from, int to) {
     apply(new Command.JoinSource("", "team", new FilesSample("", "", List.of(), 0)));
-    for (int at = from; at < to; at += Offer.MOST_NAMES) {
+    for (int at = from; at < to; at += Offer.MAX_NAMES) {
       apply(
           new Command.OfferVersions(
               offer(
-                  chunk(1, 0, at, Math.min(at + Offer.MOST_NAMES, to)).endpoints().stream()
+                  chunk(1, 0, at, Math.min(at + Offer.MAX_NAMES, to)).endpoints().stream()
                       .map(Command.Desired::owner)
                       .toList())));
     }

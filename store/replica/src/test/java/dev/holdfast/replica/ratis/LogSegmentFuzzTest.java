@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// entries are never cut off, and a copy of the original file is kept.
 class LogSegmentFuzzTest {
 
-  private static final SizeInBytes LARGEST = SizeInBytes.valueOf("1MB");
+  private static final SizeInBytes MAX = SizeInBytes.valueOf("1MB");
 
   @TempDir Path folder;
 
@@ -98,7 +98,7 @@ class LogSegmentFuzzTest {
     LogSegment.readSegmentFile(
         file.toFile(),
         LogSegmentPath.matchLogSegment(file).getStartEnd(),
-        LARGEST,
+        MAX,
         CorruptionPolicy.EXCEPTION,
         null,
         entry -> indices.add(entry.getIndex()));

@@ -108,14 +108,14 @@ class ConsensusTraceTest {
 
   @Test
   void aFullFileStaysWithinItsLimitAndEndsWithTheReason() throws Exception {
-    try (ConsensusRecorder recorder = open(TraceOptions.LEAST_OCTETS)) {
+    try (ConsensusRecorder recorder = open(TraceOptions.MIN_OCTETS)) {
       for (int term = 4; term < 2_000; term++) {
         recorder.voted(term, "n2");
       }
     }
 
     assertThat(Files.size(folder.resolve("trace.consensus.jsonl")))
-        .isBetween(TraceOptions.LEAST_OCTETS / 2, TraceOptions.LEAST_OCTETS);
+        .isBetween(TraceOptions.MIN_OCTETS / 2, TraceOptions.MIN_OCTETS);
     assertThat(lines().getLast()).contains("\"reason\":\"full\"");
   }
 
@@ -127,7 +127,7 @@ class ConsensusTraceTest {
         ConsensusTrace.open(
             NODE,
             Optional.of(
-                new TraceOptions(folder.resolve("trace.jsonl"), TraceOptions.LEAST_OCTETS)))) {
+                new TraceOptions(folder.resolve("trace.jsonl"), TraceOptions.MIN_OCTETS)))) {
       assertThat(recorder.isOn()).isFalse();
     }
   }

@@ -21,7 +21,7 @@ public final class RateLimiter implements ServerInterceptor {
 
   /// How many callers are tracked at a time. Further callers share one rate until others become
   /// idle.
-  static final int MOST_CALLERS = 10_000;
+  static final int MAX_CALLERS = 10_000;
 
   private static final String FURTHER_CALLERS = "";
 
@@ -74,10 +74,10 @@ public final class RateLimiter implements ServerInterceptor {
     if (buckets.containsKey(name)) {
       return name;
     }
-    if (buckets.size() >= MOST_CALLERS) {
+    if (buckets.size() >= MAX_CALLERS) {
       buckets.values().removeIf(bucket -> bucket.isFull(clock.getAsLong()));
     }
-    return buckets.size() < MOST_CALLERS ? name : FURTHER_CALLERS;
+    return buckets.size() < MAX_CALLERS ? name : FURTHER_CALLERS;
   }
 
   int remembered() {

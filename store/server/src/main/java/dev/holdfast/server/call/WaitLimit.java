@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 /// @param ofCaller whether the limit is the caller's deadline
 public record WaitLimit(Deadline deadline, boolean ofCaller) {
 
-  private static final Duration LONGEST = Duration.ofSeconds(30);
+  private static final Duration MAX = Duration.ofSeconds(30);
 
   /// Marks a timeout of this limit, as opposed to one that the future itself failed with.
   private static final class Late extends TimeoutException {
@@ -26,7 +26,7 @@ public record WaitLimit(Deadline deadline, boolean ofCaller) {
   }
 
   public static WaitLimit ofThisCall() {
-    Deadline own = Deadline.after(LONGEST.toNanos(), TimeUnit.NANOSECONDS);
+    Deadline own = Deadline.after(MAX.toNanos(), TimeUnit.NANOSECONDS);
     return CallDeadline.ofThisCall()
         .filter(caller -> caller.isBefore(own))
         .map(caller -> new WaitLimit(caller, true))

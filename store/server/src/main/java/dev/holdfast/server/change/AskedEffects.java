@@ -36,7 +36,7 @@ final class AskedEffects {
   /// Effects are kept for requests that are repeated because their response was lost.
   private static final int KEPT = 32;
 
-  private static final int LARGEST_KEPT_BYTES = 64 << 10;
+  private static final int MAX_KEPT_BYTES = 64 << 10;
 
   /// @param access the roles under which the effect was computed
   private record Kept(Request.Key key, long revision, Access access, Effect effect) {}
@@ -46,7 +46,7 @@ final class AskedEffects {
   private static final Duration RETRY_WAIT = Duration.ofMinutes(1);
 
   /// Each request that waits for its next attempt may keep two states in memory.
-  private static final int MOST_AWAITING_RETRY = 8;
+  private static final int MAX_AWAITING_RETRY = 8;
 
   private final Replica replica;
   private final Set<Pending> underWay = ConcurrentHashMap.newKeySet();
@@ -71,7 +71,7 @@ final class AskedEffects {
       awaitsRetry =
           Failure.of(failed) instanceof Failure.OutcomeUnknown
               && request.key().isPresent()
-              && underWay.size() <= MOST_AWAITING_RETRY;
+              && underWay.size() <= MAX_AWAITING_RETRY;
       throw failed;
     } finally {
       if (awaitsRetry) {
@@ -158,7 +158,7 @@ final class AskedEffects {
   }
 
   private synchronized void keep(Kept one) {
-    if (one.effect().getSerializedSize() <= LARGEST_KEPT_BYTES) {
+    if (one.effect().getSerializedSize() <= MAX_KEPT_BYTES) {
       kept.addFirst(one);
     }
     if (kept.size() > KEPT) {

@@ -19,7 +19,7 @@ public record SecondaryLimits(Supplier<List<Secondary>> secondaries) {
   private static final int RECORDS_PER_TYPE = 100;
 
   /// Warnings that one response lists.
-  private static final int MOST_LISTED = 10;
+  private static final int MAX_LISTED = 10;
 
   private static String text(WrittenSet large) {
     return "%s has %d %s records. BIND refuses the whole zone above %d; raise max-records-per-type there, or use several names."
@@ -51,7 +51,7 @@ public record SecondaryLimits(Supplier<List<Secondary>> secondaries) {
                 .filter(copied::contains)
                 .isPresent())
         .map(SecondaryLimits::text)
-        .limit(MOST_LISTED)
+        .limit(MAX_LISTED)
         .toList();
   }
 

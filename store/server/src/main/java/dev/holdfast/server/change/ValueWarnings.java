@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /// Warns of values in an accepted request that probably do not mean what the caller wants.
 public final class ValueWarnings {
 
-  private static final int MOST_LISTED = 10;
+  private static final int MAX_LISTED = 10;
 
   private ValueWarnings() {}
 
@@ -35,8 +35,8 @@ public final class ValueWarnings {
           value -> ValueReview.warning(type, value).ifPresent(it -> warnings.add(at(set, it)));
       set.getValuesList().forEach(review);
       set.getVariantsList().forEach(variant -> variant.getValuesList().forEach(review));
-      if (warnings.size() > MOST_LISTED) {
-        return warnings.subList(0, MOST_LISTED);
+      if (warnings.size() > MAX_LISTED) {
+        return warnings.subList(0, MAX_LISTED);
       }
     }
     return warnings;
@@ -65,7 +65,7 @@ public final class ValueWarnings {
         .filter(server ->
             Permissions.mayRead(state, caller, new Area.Name(server))
                 && hasNoAddress(server, state))
-        .limit(MOST_LISTED)
+        .limit(MAX_LISTED)
         .map(
             "Warning: the name server %s has no address, so resolvers cannot reach it. Add its A or AAAA record."
                 ::formatted)

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// Warns of the names that a change [shadows][ShadowedName].
 public final class WildcardWarnings {
 
-  private static final int MOST_LISTED = 9;
+  private static final int MAX_LISTED = 9;
 
   private WildcardWarnings() {}
 
@@ -74,9 +74,9 @@ public final class WildcardWarnings {
     Predicate<DomainName> isReadable = it -> Permissions.mayRead(state, caller, new Area.Name(it));
     List<String> texts = new ArrayList<>();
     found.stream()
-        .limit(MOST_LISTED)
+        .limit(MAX_LISTED)
         .forEach(it -> texts.add("Warning: with this change, " + it.text(isReadable) + "."));
-    if (found.size() > MOST_LISTED) {
+    if (found.size() > MAX_LISTED) {
       texts.add(
           "Warning: %d names in all lose the address of a wildcard in this way."
               .formatted(found.size()));

@@ -43,7 +43,7 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
           OverrideServiceGrpc.getGrantOverrideMethod(),
           OverrideServiceGrpc.getRevokeOverrideMethod());
 
-  private static final int MOST_WARNINGS = 10;
+  private static final int MAX_WARNINGS = 10;
 
   private final Changes changes;
   private final Reads reads;
@@ -78,7 +78,7 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
     if (command.rules().contains(Guards.FAIL_CLOSED)) {
       return command.endpoints().stream()
           .filter(owner -> !coversFailClosedName(owner, state))
-          .limit(MOST_WARNINGS)
+          .limit(MAX_WARNINGS)
           .map(
               "No live name at or below %s in the same zone has the policy fail-closed, so the override has no effect there yet."
                   ::formatted)

@@ -330,7 +330,7 @@ public final class DriftSurvey {
                     Key.of(owner), stored.marks().get(owner).at(), fate, "", stored.source()));
           }
         });
-    unlistedOrphans += Math.max(0, stored.marks().size() - Orphans.MOST_LISTED);
+    unlistedOrphans += Math.max(0, stored.marks().size() - Orphans.MAX_LISTED);
   }
 
   /// The name of the planner, if the entry is about files that cannot become the head.

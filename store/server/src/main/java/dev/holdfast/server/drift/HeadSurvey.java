@@ -65,7 +65,7 @@ public final class HeadSurvey {
   }
 
   /// With the longest texts, these take less than 1 MiB.
-  private static final int MOST_SUMMARIES = 1_000;
+  private static final int MAX_SUMMARIES = 1_000;
 
   private final State state;
   private final Optional<DomainName> zone;
@@ -286,7 +286,7 @@ public final class HeadSurvey {
                     LinkedHashMap::new,
                     Collectors.toList()));
     return groups.entrySet().stream()
-        .limit(MOST_SUMMARIES)
+        .limit(MAX_SUMMARIES)
         .map(group ->
             SourceSummary.newBuilder()
                 .setFiles(VersionMessages.message(group.getKey()))

@@ -116,7 +116,7 @@ public final class ActionCommands {
         Optional.of(request.getValidFor())
             .filter(_ -> request.hasValidFor())
             .map(time ->
-                Times.duration(Field.of("valid_for"), time, Duration.ofSeconds(1), Drain.LONGEST));
+                Times.duration(Field.of("valid_for"), time, Duration.ofSeconds(1), Drain.MAX));
     return new Command.Drain(
         networks, requestedScopes(request.getScopesList(), state), validFor, request.getForce());
   }

@@ -31,12 +31,12 @@ import java.util.stream.Stream;
 /// @param onlyCounted the further names whose refresh is due
 record LaterAnswers(State state, List<DomainName> onlyCounted) {
   /// The caller waits for these refreshes, and the leader makes the real ones at the same time.
-  private static final int MOST_REFRESHED = 2 * AnswerIndex.SLICE;
+  private static final int MAX_REFRESHED = 2 * AnswerIndex.SLICE;
 
   static LaterAnswers of(Act act) {
     State after = act.after();
     List<DomainName> due = due(after, candidates(act));
-    int tried = Math.min(due.size(), MOST_REFRESHED);
+    int tried = Math.min(due.size(), MAX_REFRESHED);
     State refreshed = Refreshes.preview(after, due.subList(0, tried), after.clock());
     Set<DomainName> counted = new LinkedHashSet<>(due.subList(tried, due.size()));
     if (after.zones().aliases().followers() > 0) {
@@ -47,7 +47,7 @@ record LaterAnswers(State state, List<DomainName> onlyCounted) {
       refreshed =
           Refreshes.preview(
               refreshed,
-              due(refreshed, aliases).stream().limit(MOST_REFRESHED).toList(),
+              due(refreshed, aliases).stream().limit(MAX_REFRESHED).toList(),
               after.clock());
       counted.addAll(aliases);
       return new LaterAnswers(refreshed, due(refreshed, List.copyOf(counted)));

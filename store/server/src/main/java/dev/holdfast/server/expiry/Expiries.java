@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// Decides what runs out, and from when it needs attention. `docs/tasks/expiry.md` describes these
 /// rules.
 public final class Expiries {
-  static final int MOST_OF_KIND = 100;
+  static final int MAX_PER_KIND = 100;
 
   /// Long enough for a job that runs once a month.
   private static final Duration RECENT = Duration.ofDays(35);
@@ -77,7 +77,7 @@ public final class Expiries {
     List<Expiry> selected = new ArrayList<>();
     for (Expiry expiry : all.stream().filter(isWanted).sorted(MOST_URGENT_FIRST).toList()) {
       Set<String> ofKind = names.computeIfAbsent(expiry.getKind(), _ -> new HashSet<>());
-      if (ofKind.size() < MOST_OF_KIND && ofKind.add(expiry.getName())) {
+      if (ofKind.size() < MAX_PER_KIND && ofKind.add(expiry.getName())) {
         selected.add(expiry);
       }
     }

@@ -12,7 +12,7 @@ record Validity(Instant begin, Instant end) implements Comparable<Validity> {
   /// A week, and some hours by which authorities date certificates back.
   private static final Duration SHORT_LIFE = Duration.ofDays(7).plusHours(12);
 
-  private static final Duration LONGEST_WARNING = Duration.ofDays(30);
+  private static final Duration MAX_WARNING = Duration.ofDays(30);
 
   static Validity of(X509Certificate certificate) {
     return new Validity(
@@ -30,7 +30,7 @@ record Validity(Instant begin, Instant end) implements Comparable<Validity> {
   /// Tools usually renew a certificate when a third of its life is left. With a quarter left, they
   /// have failed.
   Instant warnsAt() {
-    return end.minus(Collections.min(List.of(length().dividedBy(4), LONGEST_WARNING)));
+    return end.minus(Collections.min(List.of(length().dividedBy(4), MAX_WARNING)));
   }
 
   @Override

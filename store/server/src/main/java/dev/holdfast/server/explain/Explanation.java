@@ -28,7 +28,7 @@ import java.util.function.BiConsumer;
 /// Builds the explanation of one query for one caller.
 public final class Explanation {
 
-  private static final int MOST_GAPS = 3;
+  private static final int MAX_GAPS = 3;
 
   private final State state;
   private final String caller;
@@ -100,9 +100,9 @@ public final class Explanation {
 
   private static List<String> warnings(Collection<JournalGap> gaps) {
     List<String> warnings = new ArrayList<>();
-    gaps.stream().limit(MOST_GAPS).forEach(it -> warnings.add(Words.sentence(Words.gap(it))));
-    if (gaps.size() > MOST_GAPS) {
-      warnings.add("These are only the first %d of %d gaps.".formatted(MOST_GAPS, gaps.size()));
+    gaps.stream().limit(MAX_GAPS).forEach(it -> warnings.add(Words.sentence(Words.gap(it))));
+    if (gaps.size() > MAX_GAPS) {
+      warnings.add("These are only the first %d of %d gaps.".formatted(MAX_GAPS, gaps.size()));
     }
     return warnings;
   }

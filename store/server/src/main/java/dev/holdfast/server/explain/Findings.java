@@ -48,7 +48,7 @@ final class Findings {
   }
 
   /// Further facts of one kind are only counted, so that an explanation fits on a screen.
-  private static final int MOST_OF_KIND = 6;
+  private static final int MAX_PER_KIND = 6;
 
   private final ExplainedName.Builder message = ExplainedName.newBuilder();
   private final Map<Kind, Set<ExplainedFact>> facts = new TreeMap<>();
@@ -94,12 +94,12 @@ final class Findings {
   ExplainedName build() {
     ExplainedName.Builder whole = message.clone();
     facts.forEach((kind, all) -> {
-      all.stream().limit(MOST_OF_KIND).forEach(whole::addFacts);
-      if (all.size() > MOST_OF_KIND) {
+      all.stream().limit(MAX_PER_KIND).forEach(whole::addFacts);
+      if (all.size() > MAX_PER_KIND) {
         whole.addFacts(
             fact(
                 kind,
-                "Only the first %d of %d are shown".formatted(MOST_OF_KIND, all.size()),
+                "Only the first %d of %d are shown".formatted(MAX_PER_KIND, all.size()),
                 false));
       }
     });

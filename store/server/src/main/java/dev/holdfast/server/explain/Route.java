@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class Route {
 
   /// Resolvers give up on shorter chains than this.
-  private static final int MOST_HOPS = 32;
+  private static final int MAX_HOPS = 32;
 
   /// Who follows the route to a name.
   enum Leg {
@@ -149,7 +149,7 @@ final class Route {
       return Optional.of(Stop.Cause.HIDDEN);
     }
     boolean isEndless =
-        hops.size() == MOST_HOPS || hops.stream().anyMatch(it -> it.visit().name().equals(name));
+        hops.size() == MAX_HOPS || hops.stream().anyMatch(it -> it.visit().name().equals(name));
     return isEndless ? Optional.of(Stop.Cause.LOOP) : Optional.empty();
   }
 

@@ -18,7 +18,7 @@ import java.util.List;
 /// The phrases that several kinds of facts share.
 final class Words {
 
-  private static final int MOST_LISTED = 8;
+  private static final int MAX_LISTED = 8;
 
   private Words() {}
 
@@ -28,10 +28,10 @@ final class Words {
   }
 
   static String list(List<String> items) {
-    return items.size() <= MOST_LISTED
+    return items.size() <= MAX_LISTED
         ? String.join(", ", items)
         : "%s and %d more"
-            .formatted(list(items.subList(0, MOST_LISTED)), items.size() - MOST_LISTED);
+            .formatted(list(items.subList(0, MAX_LISTED)), items.size() - MAX_LISTED);
   }
 
   /// Long values, such as keys, are cut.

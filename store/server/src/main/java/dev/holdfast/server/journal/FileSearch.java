@@ -23,7 +23,7 @@ final class FileSearch {
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
 
   /// A page ends after the work of scanning this many characters, even if nothing has matched.
-  private static final long MOST_WORK = 64 << 20;
+  private static final long MAX_WORK = 64 << 20;
 
   private static final int PARSING_TIMES_SCANNING = 16;
 
@@ -124,7 +124,7 @@ final class FileSearch {
     } catch (IOException failed) {
       unreadable(segment.data(), block.first(), block.last(), failed);
     }
-    if (work > MOST_WORK) {
+    if (work > MAX_WORK) {
       page.endBehind(block.first().sequence(), block.last().sequence());
     }
   }

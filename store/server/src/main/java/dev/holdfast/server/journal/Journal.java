@@ -37,7 +37,7 @@ public final class Journal implements AutoCloseable {
 
   private static final Duration FLUSH_EVERY = Duration.ofSeconds(1);
   private static final Duration LOSS_REPORTED_FOR = Duration.ofMinutes(10);
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   /// A reader waits for the writer in slices, so that a pause of the process uses up only one.
   private static final Duration READER_SLICE = Duration.ofMillis(3);
@@ -337,7 +337,7 @@ public final class Journal implements AutoCloseable {
         CallDeadline.ofThisCall()
             .map(it -> it.timeRemaining(TimeUnit.NANOSECONDS) / 2)
             .orElse(Long.MAX_VALUE);
-    long slices = Math.min(nanos, LONGEST_WAIT.toNanos()) / READER_SLICE.toNanos();
+    long slices = Math.min(nanos, MAX_WAIT.toNanos()) / READER_SLICE.toNanos();
     for (long i = 0; i < slices && isPending(sequence); i++) {
       LockSupport.unpark(thread);
       LockSupport.parkNanos(READER_SLICE.toNanos());
@@ -389,7 +389,7 @@ public final class Journal implements AutoCloseable {
     isClosed = true;
     LockSupport.unpark(thread);
     try {
-      if (thread.isAlive() && !thread.join(LONGEST_WAIT)) {
+      if (thread.isAlive() && !thread.join(MAX_WAIT)) {
         LOG.warn("The journal has not written its last entries in time; check the disk");
       }
     } catch (InterruptedException _) {

@@ -28,7 +28,7 @@ import java.util.zip.GZIPOutputStream;
 /// log brings the lost entries again.
 final class JournalWriter {
   private static final int BLOCK_BYTES = 128 << 10;
-  private static final long LARGEST_SEGMENT_BYTES = 4 << 20;
+  private static final long MAX_SEGMENT_BYTES = 4 << 20;
 
   /// A segment has at most this part of the size and of the age, because it is deleted as a whole.
   private static final int SEGMENTS = 64;
@@ -164,7 +164,7 @@ final class JournalWriter {
   }
 
   private boolean isFinished(Segment segment) {
-    return segment.bytes() >= Math.min(LARGEST_SEGMENT_BYTES, options.maxBytes() / SEGMENTS)
+    return segment.bytes() >= Math.min(MAX_SEGMENT_BYTES, options.maxBytes() / SEGMENTS)
         || last.millis() - segment.first().millis() > options.maxAge().toMillis() / SEGMENTS
         || !Files.exists(segment.data());
   }

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 final class G1Heap {
 
   private static final String INTERVAL = "G1PeriodicGCInterval";
-  private static final String LEAST_FREE = "MinHeapFreeRatio";
-  private static final String MOST_FREE = "MaxHeapFreeRatio";
+  private static final String MIN_FREE = "MinHeapFreeRatio";
+  private static final String MAX_FREE = "MaxHeapFreeRatio";
 
   /// The time between two pauses of the collector, in which waiting queries are answered.
   private static final Duration BETWEEN_PAUSES = Duration.ofMillis(200);
@@ -33,17 +33,17 @@ final class G1Heap {
   /// this share, up to this number of cycles.
   private static final double PROGRESS = 0.97;
 
-  private static final int MOST_CYCLES = 5;
+  private static final int MAX_CYCLES = 5;
 
   /// How far a resting heap stays below the occupancy at which G1 starts a cycle by itself.
   private static final int MARGIN_PERCENT = 3;
 
-  private static final int MOST_FREE_PERCENT = 60;
+  private static final int MAX_FREE_PERCENT = 60;
 
   private final HotSpotDiagnosticMXBean jvm =
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-  private final int configuredLeastFree = option(LEAST_FREE);
-  private final int configuredMostFree = option(MOST_FREE);
+  private final int configuredLeastFree = option(MIN_FREE);
+  private final int configuredMostFree = option(MAX_FREE);
   private final GarbageCollectorMXBean concurrent;
 
   /// The size before the heap was last shrunk, or 0 once a load has got that size back.
@@ -81,7 +81,7 @@ final class G1Heap {
       setFreePercent(0, 0);
       set(INTERVAL, BETWEEN_PAUSES.toMillis());
       long used = Long.MAX_VALUE;
-      for (int cycle = 0; cycle < MOST_CYCLES && usedBytes() < PROGRESS * used; cycle++) {
+      for (int cycle = 0; cycle < MAX_CYCLES && usedBytes() < PROGRESS * used; cycle++) {
         // The first cycle only finds the garbage, so it shows no progress.
         used = cycle == 0 ? used : usedBytes();
         if (!awaitCycle(isBusy)) {
@@ -125,15 +125,15 @@ final class G1Heap {
   }
 
   private void keepFree(long percent) {
-    long least = Math.max(configuredLeastFree, Math.min(percent, MOST_FREE_PERCENT));
+    long least = Math.max(configuredLeastFree, Math.min(percent, MAX_FREE_PERCENT));
     setFreePercent(least, Math.max(least, configuredMostFree));
   }
 
   /// The JVM refuses a minimum above the maximum, even between two calls.
   private void setFreePercent(long least, long most) {
-    set(MOST_FREE, 100);
-    set(LEAST_FREE, least);
-    set(MOST_FREE, most);
+    set(MAX_FREE, 100);
+    set(MIN_FREE, least);
+    set(MAX_FREE, most);
   }
 
   /// The number of concurrent cycles that have ended.

@@ -24,7 +24,7 @@ import java.util.function.ToDoubleFunction;
 /// answering threads only count.
 public final class DnsMeter implements DnsServerListener {
 
-  private static final long LONGEST_OF_MILLIS = TimeUnit.MINUTES.toMillis(1);
+  private static final long MAX_SHOWN_AS_MILLIS = TimeUnit.MINUTES.toMillis(1);
   private static final int WINDOW_PARTS = 3;
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -63,7 +63,7 @@ public final class DnsMeter implements DnsServerListener {
 
   private void longest(Transport transport, Rcode rcode, MeterRegistry registry) {
     TimeWindowMax nanos =
-        new TimeWindowMax(registry.config().clock(), LONGEST_OF_MILLIS, WINDOW_PARTS);
+        new TimeWindowMax(registry.config().clock(), MAX_SHOWN_AS_MILLIS, WINDOW_PARTS);
     Gauge.builder(
             "holdfast.dns.replies.seconds.max",
             () -> {

@@ -20,7 +20,7 @@ final class Concerns {
 
   static final int EXAMPLES = 3;
 
-  private static final int MOST_OF_KIND = 10;
+  private static final int MAX_PER_KIND = 10;
 
   private static final Comparator<Concern> GRAVEST_FIRST =
       Comparator.comparing(Concern::getSeverity).reversed().thenComparing(Concern::getKind);
@@ -43,18 +43,18 @@ final class Concerns {
   }
 
   private static Stream<Concern> shortened(List<Concern> ofKind) {
-    if (ofKind.size() <= MOST_OF_KIND) {
+    if (ofKind.size() <= MAX_PER_KIND) {
       return ofKind.stream();
     }
-    Concern next = ofKind.get(MOST_OF_KIND);
+    Concern next = ofKind.get(MAX_PER_KIND);
     Concern rest =
         Concern.newBuilder()
             .setKind(next.getKind())
             .setSeverity(next.getSeverity())
-            .setTitle("%d more of this kind".formatted(ofKind.size() - MOST_OF_KIND))
+            .setTitle("%d more of this kind".formatted(ofKind.size() - MAX_PER_KIND))
             .setNextStep("See 'holdfast %s'.".formatted(listingCommand(next.getKind())))
             .build();
-    return Stream.concat(ofKind.stream().limit(MOST_OF_KIND), Stream.of(rest));
+    return Stream.concat(ofKind.stream().limit(MAX_PER_KIND), Stream.of(rest));
   }
 
   private static String listingCommand(ConcernKind kind) {

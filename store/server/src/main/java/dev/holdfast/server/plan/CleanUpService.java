@@ -53,7 +53,7 @@ public final class CleanUpService extends CleanUpServiceGrpc.CleanUpServiceImplB
                 Field.of("open_older_than"),
                 request.getOpenOlderThan(),
                 Duration.ZERO,
-                Limits.LONGEST)
+                Limits.MAX_DURATION)
             : OPEN_OLDER_THAN,
         request.hasDeletedOlderThan()
             ? Optional.of(
@@ -61,7 +61,7 @@ public final class CleanUpService extends CleanUpServiceGrpc.CleanUpServiceImplB
                     Field.of("deleted_older_than"),
                     request.getDeletedOlderThan(),
                     Duration.ZERO,
-                    Limits.LONGEST))
+                    Limits.MAX_DURATION))
             : Optional.empty());
   }
 

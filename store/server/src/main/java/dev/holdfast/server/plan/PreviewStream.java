@@ -49,7 +49,7 @@ import java.util.function.Predicate;
 final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
 
   /// A trial takes many times the bytes of its requests, and readers must not exhaust the heap.
-  private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 64;
+  private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 64;
 
   /// The bytes of all running previews in this process.
   private static final AtomicLong HELD_BYTES = new AtomicLong();
@@ -102,9 +102,9 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
   @Override
   public void onNext(PreviewPlanRequest request) {
     ownBytes.addAndGet(request.getSerializedSize());
-    if (HELD_BYTES.addAndGet(request.getSerializedSize()) > MOST_BYTES || received.isDone()) {
+    if (HELD_BYTES.addAndGet(request.getSerializedSize()) > MAX_BYTES || received.isDone()) {
       release();
-      throw new Failure.OverLimit("previews at this node", MOST_BYTES + " bytes", "more")
+      throw new Failure.OverLimit("previews at this node", MAX_BYTES + " bytes", "more")
           .toException();
     }
     List<Command.Desired> named =

@@ -48,10 +48,10 @@ public final class DefinitionFeed {
   /// A page ends after the name with which it reaches this size in wire form.
   private static final int PAGE_BYTES = 256 << 10;
 
-  private static final int MOST_REPORTED_ZONES = 20_000;
+  private static final int MAX_REPORTED_ZONES = 20_000;
 
   /// Twice the planners that may report at a time.
-  private static final long MOST_CURSORS = 2 * Limit.PLANNERS.usual();
+  private static final long MAX_CURSORS = 2 * Limit.PLANNERS.usual();
 
   /// @param zone the apex of the name's zone; the root if it is in none
   /// @param definitions none if the name no longer needs checks
@@ -117,7 +117,7 @@ public final class DefinitionFeed {
 
   private synchronized void keep(Reporter reporter, Cursor cursor) {
     cursors.put(reporter, new SoftReference<>(cursor));
-    if (cursors.size() > MOST_CURSORS) {
+    if (cursors.size() > MAX_CURSORS) {
       cursors.pollFirstEntry();
     }
   }
@@ -125,7 +125,7 @@ public final class DefinitionFeed {
   private static List<DomainName> reportedZones(State state, Reporter reporter) {
     return Stream.ofNullable(state.planners().byKey().get(reporter.key()))
         .flatMap(status -> status.zones().keySet().stream())
-        .limit(MOST_REPORTED_ZONES)
+        .limit(MAX_REPORTED_ZONES)
         .toList();
   }
 

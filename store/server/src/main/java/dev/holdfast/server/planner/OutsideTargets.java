@@ -84,7 +84,7 @@ final class OutsideTargets {
   private Target resolve(DomainName target, Set<DomainName> owners) {
     Set<DomainName> path = new HashSet<>(Set.of(target));
     List<DomainName> last = List.of(target);
-    for (int hop = 1; hop < Aliases.LONGEST_CHAIN && !last.isEmpty(); hop++) {
+    for (int hop = 1; hop < Aliases.MAX_CHAIN && !last.isEmpty(); hop++) {
       last =
           last.stream()
               .flatMap(name -> AliasResolver.answering(zones, name).stream())

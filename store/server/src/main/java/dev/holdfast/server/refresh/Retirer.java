@@ -28,7 +28,7 @@ public final class Retirer implements AutoCloseable {
   /// many times as long as the search.
   private static final int PAUSE_FACTOR = 50;
 
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
   private final Replica replica;
   private final Thread thread;
@@ -53,7 +53,7 @@ public final class Retirer implements AutoCloseable {
                 Math.clamp(
                     PAUSE_FACTOR * (System.nanoTime() - startNanos),
                     TICK.toNanos(),
-                    LONGEST_PAUSE.toNanos()));
+                    MAX_PAUSE.toNanos()));
         for (Command.Retire retire : due) {
           replica
               .submit(Request.of(AnswerWriter.AUTHOR, retire))

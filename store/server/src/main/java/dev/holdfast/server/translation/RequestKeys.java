@@ -71,7 +71,7 @@ public final class RequestKeys {
                 Field.of("header.tried_for"),
                 header.getTriedFor(),
                 Duration.ZERO,
-                dev.holdfast.protocol.state.Limits.LONGEST))
+                dev.holdfast.protocol.state.Limits.MAX_DURATION))
         : DatedId.madeAt(header.getRequestId())
             .map(made -> made.isBefore(now) ? Duration.between(made, now) : Duration.ZERO);
   }

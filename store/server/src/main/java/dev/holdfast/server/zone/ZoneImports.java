@@ -257,7 +257,7 @@ final class ZoneImports {
   private static final class MissingDelegations {
 
     /// Warnings that one response lists.
-    private static final int MOST_LISTED = 10;
+    private static final int MAX_LISTED = 10;
 
     private MissingDelegations() {}
 
@@ -267,7 +267,7 @@ final class ZoneImports {
       return zones.apexes().tailSet(apex, true).stream()
           .takeWhile(inner -> inner.isWithin(apex))
           .flatMap(inner -> warning(apex, inner, zones).stream())
-          .limit(MOST_LISTED)
+          .limit(MAX_LISTED)
           .toList();
     }
 

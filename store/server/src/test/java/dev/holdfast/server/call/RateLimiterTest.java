@@ -67,14 +67,14 @@ class RateLimiterTest {
 
   @Test
   void callersAboveTheLimitOfTrackedOnesShareOneRate() {
-    for (int i = 0; i < RateLimiter.MOST_CALLERS; i++) {
+    for (int i = 0; i < RateLimiter.MAX_CALLERS; i++) {
       call("caller-" + i);
     }
     assertThat(call("one")).isEmpty();
     assertThat(call("two")).isEmpty();
     assertThat(call("three")).isEmpty();
     assertThat(call("four").orElseThrow().subject()).contains("further callers");
-    assertThat(rates.remembered()).isLessThanOrEqualTo(RateLimiter.MOST_CALLERS + 1);
+    assertThat(rates.remembered()).isLessThanOrEqualTo(RateLimiter.MAX_CALLERS + 1);
 
     now.addAndGet(Duration.ofSeconds(1).toNanos());
     assertThat(call("four")).isEmpty();

@@ -141,6 +141,6 @@ class ExpiriesTest {
       there.add("many-" + i, valid(ofDays(365), ofDays(4)), NOW);
     }
     assertThat(here.all()).hasSize(RecentCallers.CERTIFICATES);
-    assertThat(warnedAfter(Duration.ZERO)).hasSize(Expiries.MOST_OF_KIND).startsWith("job");
+    assertThat(warnedAfter(Duration.ZERO)).hasSize(Expiries.MAX_PER_KIND).startsWith("job");
   }
 }

@@ -20,10 +20,10 @@ import org.xml.sax.SAXException;
 /// The record sets of a zone of a [HostedZoneServer], and the rules for changing them.
 public final class HostedRecordSets {
 
-  private static final int MOST_RECORDS = 1_000;
-  private static final int MOST_CHARACTERS = 32_000;
-  private static final int LONGEST_VALUE = 4_000;
-  private static final int MOST_VALUES = 400;
+  private static final int MAX_RECORDS = 1_000;
+  private static final int MAX_CHARACTERS = 32_000;
+  private static final int MAX_VALUE = 4_000;
+  private static final int MAX_VALUES = 400;
 
   /// An octet in a name, written as an escape or not.
   private static final Pattern OCTET = Pattern.compile("\\\\([0-7]{3})|.", Pattern.DOTALL);
@@ -162,8 +162,8 @@ public final class HostedRecordSets {
           new Key(shown(text(change, "Name")), text(change, "Type"), text(change, "SetIdentifier"));
       Content content =
           new Content(text(change, "TTL"), text(change, "Weight"), texts(change, "Value"));
-      if (content.values().stream().anyMatch(value -> value.length() > LONGEST_VALUE)) {
-        return "Invalid XML ; a Value is longer than its maxLength of " + LONGEST_VALUE;
+      if (content.values().stream().anyMatch(value -> value.length() > MAX_VALUE)) {
+        return "Invalid XML ; a Value is longer than its maxLength of " + MAX_VALUE;
       }
       records += content.values().size();
       characters += content.values().stream().mapToInt(String::length).sum();
@@ -176,7 +176,7 @@ public final class HostedRecordSets {
         return problem;
       }
     }
-    if (records > MOST_RECORDS || characters > MOST_CHARACTERS) {
+    if (records > MAX_RECORDS || characters > MAX_CHARACTERS) {
       return "Number of records or characters limit exceeded";
     }
     if (changed.size() > mostSets) {
@@ -189,8 +189,8 @@ public final class HostedRecordSets {
   private static String change(
       SortedMap<Key, Content> sets, String action, Key key, Content content) {
     String set = "resource record set [name='%s', type='%s']".formatted(key.name(), key.type());
-    if (content.values().size() > MOST_VALUES) {
-      return "Cannot have more than %d records in %s".formatted(MOST_VALUES, set);
+    if (content.values().size() > MAX_VALUES) {
+      return "Cannot have more than %d records in %s".formatted(MAX_VALUES, set);
     }
     if (action.equals("DELETE")) {
       Content held = sets.remove(key);

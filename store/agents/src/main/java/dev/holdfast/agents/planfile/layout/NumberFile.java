@@ -23,7 +23,7 @@ public final class NumberFile {
   public static final String INVALID =
       "it must contain only " + FORM + "; write the number of these plan files into it";
 
-  private static final int MOST_BYTES = 1024;
+  private static final int MAX_BYTES = 1024;
 
   private NumberFile() {}
 
@@ -55,7 +55,7 @@ public final class NumberFile {
   public static OptionalLong read(Path file) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       Charset charset = FileEncoding.detect(in).charset();
-      String text = new String(in.readNBytes(MOST_BYTES), charset);
+      String text = new String(in.readNBytes(MAX_BYTES), charset);
       return in.read() < 0 ? parse(text.strip()) : OptionalLong.empty();
     }
   }

@@ -57,7 +57,7 @@ record CheckUrl(Protocol protocol, Fields parts, String service) {
     return new CheckUrl(
         protocol,
         new Fields(YamlPath.below(record.key(), KEY), new YamlTree.Mapping(tree.line(), parts)),
-        PoolReader.line(record, KEY, path.substring(1), DefinitionLimits.LONGEST_TEXT));
+        PoolReader.line(record, KEY, path.substring(1), DefinitionLimits.MAX_TEXT));
   }
 
   private static Matcher match(Fields record, YamlTree tree) {

@@ -101,7 +101,7 @@ final class HealthCheckReader {
           HOST,
           "'%s' cannot be the host of a health check; write the name of one host".formatted(host));
     }
-    return PoolReader.line(options, HOST, host, DefinitionLimits.LONGEST_TEXT);
+    return PoolReader.line(options, HOST, host, DefinitionLimits.MAX_TEXT);
   }
 
   /// The path goes into the request as it is.
@@ -117,6 +117,6 @@ final class HealthCheckReader {
           "'%s' is not a path; begin it with / and use only ASCII characters without spaces"
               .formatted(path));
     }
-    return PoolReader.line(options, PATH, path, DefinitionLimits.LONGEST_TEXT);
+    return PoolReader.line(options, PATH, path, DefinitionLimits.MAX_TEXT);
   }
 }

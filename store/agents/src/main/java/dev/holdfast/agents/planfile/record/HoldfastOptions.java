@@ -85,15 +85,15 @@ record HoldfastOptions(Fields fields) {
   /// The gRPC service to ask for; empty for the whole server.
   String service() {
     return PoolReader.line(
-        fields, SERVICE, fields.text(SERVICE, ""), DefinitionLimits.LONGEST_TEXT);
+        fields, SERVICE, fields.text(SERVICE, ""), DefinitionLimits.MAX_TEXT);
   }
 
   Schedule schedule() {
     return new Schedule(
         fields.duration(
-            INTERVAL, DefinitionLimits.SHORTEST_INTERVAL, DefinitionLimits.LONGEST_INTERVAL),
-        fields.number(RISE, 1, DefinitionLimits.MOST_RESULTS).orElse(Schedule.RISE),
-        fields.number(FALL, 1, DefinitionLimits.MOST_RESULTS).orElse(Schedule.FALL));
+            INTERVAL, DefinitionLimits.MIN_INTERVAL, DefinitionLimits.MAX_INTERVAL),
+        fields.number(RISE, 1, DefinitionLimits.MAX_RESULTS).orElse(Schedule.RISE),
+        fields.number(FALL, 1, DefinitionLimits.MAX_RESULTS).orElse(Schedule.FALL));
   }
 
   void refuseCapacity() {
@@ -116,7 +116,7 @@ record HoldfastOptions(Fields fields) {
     capacity.allowOnly(List.of(PORT, PATH, POINTER), "'capacity'");
     String pointer =
         PoolReader.line(
-            capacity, POINTER, capacity.text(List.of(POINTER)), DefinitionLimits.LONGEST_TEXT);
+            capacity, POINTER, capacity.text(List.of(POINTER)), DefinitionLimits.MAX_TEXT);
     if (!DefinitionLimits.POINTER.matcher(pointer).matches()) {
       throw capacity.problem(
           POINTER, "'%s' is not a JSON pointer; write it as /free/requests".formatted(pointer));

@@ -112,7 +112,7 @@ final class PoolReader {
       if (chain.contains(all.get(name))) {
         throw from.problem(key, "the fallbacks lead back to pool '%s'".formatted(name));
       }
-      if (chain.size() == DefinitionLimits.MOST_POOLS) {
+      if (chain.size() == DefinitionLimits.MAX_POOLS) {
         throw from.problem(
             key, "a rule can lead to at most %d pools; join some".formatted(chain.size()));
       }
@@ -134,7 +134,7 @@ final class PoolReader {
 
   private Pool pool(String name) {
     Fields pool = pools.child(name);
-    line(pools, name, name, DefinitionLimits.LONGEST_POOL_NAME);
+    line(pools, name, name, DefinitionLimits.MAX_POOL_NAME);
     pool.allowOnly(List.of(VALUES, FALLBACK), "a pool");
     return pool(
         name, pool, VALUES, reader.type(), (tree, path) -> member(Fields.of(tree, path), reader));

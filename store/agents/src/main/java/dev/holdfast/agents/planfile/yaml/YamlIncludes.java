@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record YamlIncludes(
     List<Path> chain, Path root, Consumer<Path> listener, Map<Path, YamlTree> trees) {
 
-  private static final int LONGEST_CHAIN = 8;
+  private static final int MAX_CHAIN = 8;
 
   /// @param listener receives each included file before it is read
   public static YamlIncludes of(Path file, Path root, Consumer<Path> listener) {
@@ -70,12 +70,12 @@ public record YamlIncludes(
   }
 
   private YamlTree parsed(Path file) throws IOException {
-    if (chain.contains(file) || chain.size() > LONGEST_CHAIN) {
+    if (chain.contains(file) || chain.size() > MAX_CHAIN) {
       throw new YamlProblem(
           0,
           "",
           "it includes itself, or the includes are nested more than %d deep"
-              .formatted(LONGEST_CHAIN));
+              .formatted(MAX_CHAIN));
     }
     Path real = file.toRealPath();
     // A service runs in the root folder, which is no repository.

@@ -12,7 +12,7 @@ import java.time.Instant;
 /// Reads the requests for the audit log and the journal.
 public final class AuditRequests {
 
-  private static final int MOST_WORDS = 20;
+  private static final int MAX_WORDS = 20;
 
   private AuditRequests() {}
 
@@ -23,7 +23,7 @@ public final class AuditRequests {
     Field.of("after_sequence").number(request.getAfterSequence(), 0, newest);
     Field.of("before_sequence").number(request.getBeforeSequence(), 0, Long.MAX_VALUE);
     Field.of("limit").number(request.getLimit(), 0, Limits.PAGE_SIZE_MAX);
-    Field.of("words").count(request.getWordsCount(), 0, MOST_WORDS, "words");
+    Field.of("words").count(request.getWordsCount(), 0, MAX_WORDS, "words");
     Instant since = Times.instant(Field.of("since"), request.getSince());
     Instant until = Times.instant(Field.of("until"), request.getUntil());
     if (request.hasSince() && request.hasUntil() && until.isBefore(since)) {

@@ -112,7 +112,7 @@ public final class AccessRequests {
                     Field.of("expires_in"),
                     request.getExpiresIn(),
                     Duration.ofSeconds(1),
-                    dev.holdfast.protocol.state.Limits.LONGEST))
+                    dev.holdfast.protocol.state.Limits.MAX_DURATION))
             : Optional.empty(),
         Optional.empty(),
         secret,

@@ -48,8 +48,8 @@ public final class RollOutMessages {
         Times.duration(
             field.child("wait"),
             message.getWait(),
-            RollOutPolicy.SHORTEST_WAIT,
-            RollOutPolicy.LONGEST_WAIT);
+            RollOutPolicy.MIN_WAIT,
+            RollOutPolicy.MAX_WAIT);
     Gate.Kind kind =
         switch (message.getGate()) {
           case GATE_KIND_APPROVAL -> Gate.Kind.APPROVAL;

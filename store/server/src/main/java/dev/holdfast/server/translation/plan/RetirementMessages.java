@@ -32,14 +32,14 @@ public final class RetirementMessages {
         Times.duration(
             field.child("delay"),
             message.getDelay(),
-            Retirement.Terms.SHORTEST,
-            Retirement.Terms.LONGEST),
-        field.child("budget").number(message.getBudget(), 1, Retirement.Terms.LARGEST_BUDGET),
+            Retirement.Terms.MIN,
+            Retirement.Terms.MAX),
+        field.child("budget").number(message.getBudget(), 1, Retirement.Terms.MAX_BUDGET),
         Times.duration(
             field.child("window"),
             message.getWindow(),
-            Retirement.Terms.SHORTEST,
-            Retirement.Terms.LONGEST));
+            Retirement.Terms.MIN,
+            Retirement.Terms.MAX));
   }
 
   public static RetirementPermission permission(
@@ -66,7 +66,7 @@ public final class RetirementMessages {
         Names.readDistinct(field.child("names"), message.getNamesList(), 0),
         field
             .child("unlisted_count")
-            .number(message.getUnlistedCount(), 0, Integer.MAX_VALUE - Orphans.MOST_LISTED),
+            .number(message.getUnlistedCount(), 0, Integer.MAX_VALUE - Orphans.MAX_LISTED),
         message.getFilesEmpty());
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 final class RefusalFields {
 
   /// Longer lists are left out, because a response can hold a thousand refusals.
-  private static final int LONGEST_LIST = 20;
+  private static final int MAX_LIST = 20;
 
   private RefusalFields() {}
 
@@ -66,7 +66,7 @@ final class RefusalFields {
         add("since", by.at(), fields);
         add("reason", by.reason(), fields);
       }
-      case List<?> values when values.size() > LONGEST_LIST ->
+      case List<?> values when values.size() > MAX_LIST ->
           add(name + "_count", values.size(), fields);
       case List<?> values ->
           fields.put(name, values.stream().map(Object::toString).collect(Collectors.joining(", ")));

@@ -88,7 +88,7 @@ public record SigningRequests(
 
   private static List<Dnskey> otherKeys(List<String> texts) {
     Field field = Field.of("other_keys");
-    field.count(texts.size(), 0, Stage.MOST_OTHER_KEYS, "keys");
+    field.count(texts.size(), 0, Stage.MAX_OTHER_KEYS, "keys");
     List<Dnskey> keys = new ArrayList<>();
     for (String text : texts) {
       keys.add(
@@ -105,8 +105,8 @@ public record SigningRequests(
             ? Times.duration(
                     field.child("validity"),
                     given.getValidity(),
-                    SigningPolicy.SHORTEST_VALIDITY,
-                    SigningPolicy.LONGEST_VALIDITY)
+                    SigningPolicy.MIN_VALIDITY,
+                    SigningPolicy.MAX_VALIDITY)
                 .withNanos(0)
             : before.validity(),
         given.hasPropagation()
@@ -114,7 +114,7 @@ public record SigningRequests(
                 field.child("propagation"),
                 given.getPropagation(),
                 Duration.ZERO,
-                SigningPolicy.LONGEST_PROPAGATION)
+                SigningPolicy.MAX_PROPAGATION)
             : before.propagation(),
         given.hasZskLifetime()
             ? lifetime(field.child("zsk_lifetime"), given.getZskLifetime())
@@ -137,15 +137,15 @@ public record SigningRequests(
       Field field, boolean given, com.google.protobuf.Duration message) {
     return Optional.of(message)
         .filter(_ -> given)
-        .map(it -> Times.duration(field, it, Duration.ofSeconds(1), SigningPolicy.LONGEST_CACHED));
+        .map(it -> Times.duration(field, it, Duration.ofSeconds(1), SigningPolicy.MAX_CACHED));
   }
 
   private static Duration lifetime(Field field, com.google.protobuf.Duration message) {
-    return Times.duration(field, message, Duration.ZERO, SigningPolicy.LONGEST_LIFETIME);
+    return Times.duration(field, message, Duration.ZERO, SigningPolicy.MAX_LIFETIME);
   }
 
   private static List<String> servers(Field field, List<String> given) {
-    field.count(given.size(), 0, SigningPolicy.MOST_PARENT_SERVERS, "addresses");
+    field.count(given.size(), 0, SigningPolicy.MAX_PARENT_SERVERS, "addresses");
     List<String> servers = new ArrayList<>();
     for (String text : given) {
       servers.add(read(field.at(servers.size()), () -> server(text.strip())));
