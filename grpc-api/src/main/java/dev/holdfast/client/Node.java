@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// One node and the channel to it.
 ///
 /// Calls are sent as ordinary gRPC calls until two small reads or writes of record sets overlap.
-/// From then on, such calls share one [Exchange] stream, which is cheaper. Nodes of older releases
+/// From then on, such calls share one [MultiplexedStream] stream, which is cheaper. Nodes of older releases
 /// do not offer that stream, and always get ordinary calls.
 final class Node {
 
@@ -52,7 +52,7 @@ final class Node {
   private final Map<MethodDescriptor<?, ?>, ConcurrencyLimit> concurrencyLimits =
       new ConcurrentHashMap<>();
   private volatile Sharing sharing;
-  private Optional<Exchange> exchange = Optional.empty();
+  private Optional<MultiplexedStream> exchange = Optional.empty();
 
   private volatile boolean mayRequireTls;
 
@@ -145,7 +145,7 @@ final class Node {
   private static <Q, R> R response(MethodDescriptor<Q, R> method, CarriedResult result) {
     return switch (result.getOutcomeCase()) {
       case RESPONSE -> parsed(method, result.getResponse());
-      case STATUS -> throw Exchange.failure(result);
+      case STATUS -> throw MultiplexedStream.failure(result);
       case OUTCOME_NOT_SET ->
           throw Status.UNKNOWN.withDescription("the node gave no answer").asRuntimeException();
     };
@@ -167,8 +167,8 @@ final class Node {
     }
   }
 
-  private synchronized Exchange exchange() {
-    Exchange open = exchange.filter(Exchange::isOpen).orElseGet(() -> Exchange.open(channel));
+  private synchronized MultiplexedStream exchange() {
+    MultiplexedStream open = exchange.filter(MultiplexedStream::isOpen).orElseGet(() -> MultiplexedStream.open(channel));
     exchange = Optional.of(open);
     return open;
   }

@@ -11,10 +11,10 @@ public record CheckResult(
     Check check,
     long distinctStates,
     Duration elapsed,
-    Verdict verdict,
+    CheckOutcome verdict,
     Optional<CheckRun.Outcome> unexpectedRun) {
 
   public boolean isAsExpected() {
-    return verdict instanceof Verdict.AsExpected;
+    return verdict instanceof CheckOutcome.AsExpected;
   }
 }

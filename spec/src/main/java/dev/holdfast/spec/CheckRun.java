@@ -21,7 +21,7 @@ public final class CheckRun {
   }
 
   /// The output of a run, and the result read from it.
-  public record Outcome(Finding found, TlcReport report, Duration elapsed) {}
+  public record Outcome(TlcResult found, TlcReport report, Duration elapsed) {}
 
   /// Runs `check`.
   ///
@@ -91,7 +91,7 @@ public final class CheckRun {
 
   private static Outcome withoutTlc(String problem, long start) {
     return new Outcome(
-        new Finding.Failed(problem), new TlcReport(-1, List.of(), List.of()), since(start));
+        new TlcResult.Failed(problem), new TlcReport(-1, List.of(), List.of()), since(start));
   }
 
   private static Duration since(long start) {

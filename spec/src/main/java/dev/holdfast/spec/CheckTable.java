@@ -53,9 +53,9 @@ public final class CheckTable {
     String time = String.format(Locale.ROOT, "%.1f s", result.elapsed().toMillis() / 1000.0);
     String name = check.configuration();
     return switch (result.verdict()) {
-      case Verdict.AsExpected() ->
+      case CheckOutcome.AsExpected() ->
           line(name, word(check.expected()), states, time, Sources.summary(name));
-      case Verdict.Unexpected(String why) -> line(name, "FAILED", states, time, why);
+      case CheckOutcome.Unexpected(String why) -> line(name, "FAILED", states, time, why);
     };
   }
 

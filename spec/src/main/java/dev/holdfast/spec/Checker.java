@@ -83,14 +83,14 @@ public final class Checker {
             threads(check),
             pool,
             states -> notify(() -> listener.progressed(check, states)));
-    Verdict verdict = Judge.judge(check.expected(), outcome.found(), outcome.report());
+    CheckOutcome verdict = Judge.judge(check.expected(), outcome.found(), outcome.report());
     CheckResult result =
         new CheckResult(
             check,
             outcome.report().distinctStates(),
             outcome.elapsed(),
             verdict,
-            verdict instanceof Verdict.AsExpected ? Optional.empty() : Optional.of(outcome));
+            verdict instanceof CheckOutcome.AsExpected ? Optional.empty() : Optional.of(outcome));
     notify(() -> listener.finished(result));
     return result;
   }

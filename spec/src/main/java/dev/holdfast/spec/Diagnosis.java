@@ -16,10 +16,10 @@ final class Diagnosis {
   private Diagnosis() {}
 
   /// @param asked the configuration of the run
-  static Finding of(TlcReport report, Configuration asked) {
+  static TlcResult of(TlcReport report, Configuration asked) {
     // TLC only warns, and may then miss a counterexample or report a false one.
     if (report.messages(Message.LIVENESS_WITH_SYMMETRY).findAny().isPresent()) {
-      return new Finding.Failed(
+      return new TlcResult.Failed(
           "TLC cannot check liveness reliably under SYMMETRY. Remove SYMMETRY from the"
               + " configuration.");
     }
@@ -37,52 +37,52 @@ final class Diagnosis {
               .or(() -> onlyProperty(report, Message.LIVENESS_BROKEN, Breach.Kind.LIVENESS, asked))
               .orElseGet(() -> unclear(report));
       case 75, 76 -> failed("An expression cannot be evaluated", report);
-      case 150 -> new Finding.Failed("The module does not parse: " + complaints(report));
+      case 150 -> new TlcResult.Failed("The module does not parse: " + complaints(report));
       case 151 -> failed("The configuration does not fit the module", report);
       default -> unclear(report);
     };
   }
 
-  private static Finding held(TlcReport report) {
+  private static TlcResult held(TlcReport report) {
     return report.messages(Message.SUCCESS).findAny().isPresent() || report.walks().isPresent()
-        ? new Finding.Held()
+        ? new TlcResult.Held()
         : unclear(report);
   }
 
-  private static Optional<Finding> broken(TlcReport report, int code, Breach.Kind kind) {
+  private static Optional<TlcResult> broken(TlcReport report, int code, Breach.Kind kind) {
     return report
         .messages(code)
         .map(message -> BROKEN.matcher(message.text()))
         .filter(Matcher::find)
-        .map(match -> (Finding) new Finding.Broke(new Breach(kind, match.group(1))))
+        .map(match -> (TlcResult) new TlcResult.Broke(new Breach(kind, match.group(1))))
         .findFirst();
   }
 
   /// TLC does not name a broken liveness property or refinement step, so it is known only if there
   /// is just one property.
-  private static Optional<Finding> onlyProperty(
+  private static Optional<TlcResult> onlyProperty(
       TlcReport report, int code, Breach.Kind kind, Configuration asked) {
     if (report.messages(code).findAny().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
         asked.properties().size() == 1
-            ? new Finding.Broke(new Breach(kind, asked.properties().getFirst()))
-            : new Finding.Failed(
+            ? new TlcResult.Broke(new Breach(kind, asked.properties().getFirst()))
+            : new TlcResult.Failed(
                 "One of %s is broken, but TLC does not report which. Check them one at a time."
                     .formatted(String.join(", ", asked.properties()))));
   }
 
-  private static Finding failed(String what, TlcReport report) {
+  private static TlcResult failed(String what, TlcReport report) {
     return report.messages().stream()
         .filter(Message::isError)
         .findFirst()
-        .<Finding>map(message -> new Finding.Failed(what + ": " + message.text()))
+        .<TlcResult>map(message -> new TlcResult.Failed(what + ": " + message.text()))
         .orElseGet(() -> unclear(report));
   }
 
-  private static Finding unclear(TlcReport report) {
-    return new Finding.Failed(
+  private static TlcResult unclear(TlcReport report) {
+    return new TlcResult.Failed(
         "TLC ended with exit code %d, which its messages do not explain: %s"
             .formatted(report.exitCode(), complaints(report)));
   }

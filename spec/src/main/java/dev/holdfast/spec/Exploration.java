@@ -28,7 +28,7 @@ public final class Exploration {
   public record Result(Model model, CheckRun.Outcome outcome) {
 
     public boolean holds() {
-      return outcome.found() instanceof Finding.Held;
+      return outcome.found() instanceof TlcResult.Held;
     }
   }
 

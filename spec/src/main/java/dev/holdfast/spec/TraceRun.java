@@ -70,7 +70,7 @@ public final class TraceRun {
     if (report.exitCode() == 0) {
       return "";
     }
-    Finding finding = Diagnosis.of(report, new Configuration(List.of(), List.of(), List.of()));
-    return finding instanceof Finding.Failed(String problem) ? problem : finding.toString();
+    TlcResult finding = Diagnosis.of(report, new Configuration(List.of(), List.of(), List.of()));
+    return finding instanceof TlcResult.Failed(String problem) ? problem : finding.toString();
   }
 }

@@ -15,12 +15,12 @@ class CheckTableTest {
           check("Returns"),
           1_234_567,
           Duration.ofMillis(9_876),
-          new Verdict.AsExpected(),
+          new CheckOutcome.AsExpected(),
           Optional.empty());
 
   @Test
   void printsOneLineForEachResultWithWhatItShows() {
-    assertThat(render(List.of(HELD, fence(new Verdict.AsExpected()))))
+    assertThat(render(List.of(HELD, fence(new CheckOutcome.AsExpected()))))
         .isEqualTo(
             """
             configuration        result     states    time  what it shows
@@ -33,7 +33,7 @@ class CheckTableTest {
 
   @Test
   void givesTheReasonOfAnUnexpectedResultAndClaimsNothing() {
-    assertThat(render(List.of(HELD, fence(new Verdict.Unexpected("It holds.")))))
+    assertThat(render(List.of(HELD, fence(new CheckOutcome.Unexpected("It holds.")))))
         .endsWith(
             """
             AnyCaller_bug_fence  FAILED         12   0.5 s  It holds.
@@ -69,7 +69,7 @@ class CheckTableTest {
         + CheckTable.conclusion(results);
   }
 
-  private static CheckResult fence(Verdict verdict) {
+  private static CheckResult fence(CheckOutcome verdict) {
     return new CheckResult(
         check("AnyCaller_bug_fence"), 12, Duration.ofMillis(512), verdict, Optional.empty());
   }

@@ -33,7 +33,7 @@ class CheckerIT {
   @Test
   void reportsStatesAndTimeOfAModelThatHolds() throws Exception {
     CheckResult result = run("Counter", HOLDS);
-    assertThat(result.verdict()).isEqualTo(new Verdict.AsExpected());
+    assertThat(result.verdict()).isEqualTo(new CheckOutcome.AsExpected());
     assertThat(result.distinctStates()).isEqualTo(4);
     assertThat(result.elapsed()).isPositive();
   }
@@ -259,6 +259,6 @@ class CheckerIT {
   }
 
   private static String why(CheckResult result) {
-    return result.verdict() instanceof Verdict.Unexpected(String why) ? why : "as expected";
+    return result.verdict() instanceof CheckOutcome.Unexpected(String why) ? why : "as expected";
   }
 }

@@ -38,6 +38,6 @@ class DefaultSetIT {
         .map(result ->
             DynamicTest.dynamicTest(
                 result.check().configuration() + " " + result.check().expected(),
-                () -> assertThat(result.verdict()).isEqualTo(new Verdict.AsExpected())));
+                () -> assertThat(result.verdict()).isEqualTo(new CheckOutcome.AsExpected())));
   }
 }

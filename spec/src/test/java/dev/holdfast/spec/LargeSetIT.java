@@ -54,7 +54,7 @@ class LargeSetIT {
     "Signing, signatures first"
   })
   void theSampleFindsAMissingRule(String configuration, String rule) throws Exception {
-    assertThat(SampledCheck.without(rule, configuration)).isInstanceOf(Finding.Broke.class);
+    assertThat(SampledCheck.without(rule, configuration)).isInstanceOf(TlcResult.Broke.class);
   }
 
   private static Stream<DynamicTest> run(

@@ -28,7 +28,7 @@ class LargerModelsIT {
   @ParameterizedTest
   @CsvSource({"PlanEnactCleanUp_fleet_five_long, fence", "Planning_long, draw first"})
   void theSampleFindsAMissingRule(String configuration, String rule) throws Exception {
-    assertThat(SampledCheck.without(rule, configuration)).isInstanceOf(Finding.Broke.class);
+    assertThat(SampledCheck.without(rule, configuration)).isInstanceOf(TlcResult.Broke.class);
   }
 
   /// The models of `Commands` are left to the tests that compare them with the code.

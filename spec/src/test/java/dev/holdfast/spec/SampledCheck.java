@@ -57,13 +57,13 @@ final class SampledCheck {
           System.out.printf(
               "%s: %d states, depth %d%n",
               check.configuration(), report.distinctStates(), report.depth().orElse(0));
-          assertThat(Diagnosis.of(report, Configuration.read(model))).isEqualTo(new Finding.Held());
+          assertThat(Diagnosis.of(report, Configuration.read(model))).isEqualTo(new TlcResult.Held());
           assertThat(report.distinctStates()).as("states").isGreaterThan(100);
         });
   }
 
   /// What the sample finds if `rule` is switched off in this configuration.
-  static Finding without(String rule, String configuration)
+  static TlcResult without(String rule, String configuration)
       throws IOException, InterruptedException {
     String model =
         Resources.model(configuration)

@@ -127,7 +127,7 @@ public final class DnsComparison {
           rounds.log("%s is not installed and is left out", peer);
         }
       }
-      Processors.bind(ProcessHandle.current().pid(), Integer.toString(Processors.CLIENT));
+      CpuAffinity.bind(ProcessHandle.current().pid(), Integer.toString(CpuAffinity.CLIENT));
       compare(cluster, peers);
       if (options.signedWith().isPresent()) {
         firstAnswers(cluster, client, signed);
@@ -160,7 +160,7 @@ public final class DnsComparison {
   private void firstAnswers(Cluster cluster, HoldfastClient client, SignedLoad signed)
       throws IOException, InterruptedException {
     rounds.log("measuring first answers");
-    Processors.bind(ProcessHandle.current().pid(), "0-1");
+    CpuAffinity.bind(ProcessHandle.current().pid(), "0-1");
     Series withOne = new Series();
     Series withTwo = new Series();
     long node = cluster.nodes().getFirst().pid();
@@ -168,9 +168,9 @@ public final class DnsComparison {
         "round",
         options.rounds(),
         round -> {
-          Processors.bind(node, Integer.toString(Processors.SERVER));
+          CpuAffinity.bind(node, Integer.toString(CpuAffinity.SERVER));
           withOne.add(firstAnswersPerSecond(client, signed, 2 * round));
-          Processors.bind(node, "0-1");
+          CpuAffinity.bind(node, "0-1");
           withTwo.add(firstAnswersPerSecond(client, signed, 2 * round + 1));
         });
     table.note(
@@ -210,7 +210,7 @@ public final class DnsComparison {
       throws InterruptedException {
     long node = cluster.nodes().getFirst().pid();
     InetSocketAddress address = cluster.nodes().getFirst().dnsAddress();
-    Processors.bind(node, Integer.toString(Processors.SERVER));
+    CpuAffinity.bind(node, Integer.toString(CpuAffinity.SERVER));
     rounds.log("warming up");
     load(address, options.warmUp());
     Series unsigned = new Series();
@@ -265,7 +265,7 @@ public final class DnsComparison {
     rounds.log("restarting the node");
     cluster.stopAll();
     cluster.startAll();
-    Processors.bind(cluster.nodes().getFirst().pid(), Integer.toString(Processors.SERVER));
+    CpuAffinity.bind(cluster.nodes().getFirst().pid(), Integer.toString(CpuAffinity.SERVER));
     double perSecond = load(cluster.nodes().getFirst().dnsAddress(), AFTER_START).perSecond();
     table.note(
         "First %d s after a start: %.0f /s, %.2f of the median",
@@ -277,8 +277,8 @@ public final class DnsComparison {
       throws IOException, InterruptedException {
     long node = cluster.nodes().getFirst().pid();
     InetSocketAddress address = cluster.nodes().getFirst().dnsAddress();
-    Processors.bind(ProcessHandle.current().pid(), "0-1");
-    Processors.bind(node, "0-1");
+    CpuAffinity.bind(ProcessHandle.current().pid(), "0-1");
+    CpuAffinity.bind(node, "0-1");
     rounds.log("measuring two threads");
     load(address, options.warmUp());
     // The client needs a processor too, so the rate could not double. The processor time of a query

@@ -34,11 +34,11 @@ public enum NameServer {
         .anyMatch(folder -> Files.isExecutable(Path.of(folder, kind.program())));
   }
 
-  /// Starts the server on processor [Processors#SERVER].
+  /// Starts the server on processor [CpuAffinity#SERVER].
   ///
   /// @param plugins for the configuration of gdnsd
   ZoneFileServer start(Path folder, String apex, String zoneText, String plugins) {
-    List<String> launcher = List.of("taskset", "-c", Integer.toString(Processors.SERVER));
+    List<String> launcher = List.of("taskset", "-c", Integer.toString(CpuAffinity.SERVER));
     try {
       return this == GDNSD
           ? ZoneFileServer.gdnsd(folder, apex, zoneText, plugins, launcher)

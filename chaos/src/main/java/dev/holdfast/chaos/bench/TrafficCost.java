@@ -40,7 +40,7 @@ public final class TrafficCost {
     try (Cluster on = start(true);
         Cluster off = start(false)) {
       TrafficCost cost = new TrafficCost(options, progress);
-      Processors.bind(ProcessHandle.current().pid(), Integer.toString(Processors.CLIENT));
+      CpuAffinity.bind(ProcessHandle.current().pid(), Integer.toString(CpuAffinity.CLIENT));
       return cost.compare(cost.prepare(on), cost.prepare(off));
     }
   }
@@ -60,7 +60,7 @@ public final class TrafficCost {
       SignedLoad.awaitDns(client);
     }
     NodeProcess node = cluster.nodes().getFirst();
-    Processors.bind(node.pid(), Integer.toString(Processors.SERVER));
+    CpuAffinity.bind(node.pid(), Integer.toString(CpuAffinity.SERVER));
     rounds.log("warming up");
     DnsComparison.load(options, queries, node.dnsAddress(), options.warmUp());
     return node;

@@ -23,7 +23,7 @@ public interface FaultContext {
   GitPlanners planners();
 
   /// The DNS server beside the cluster, if the run has one.
-  OutsideDns outside();
+  ProviderDns outside();
 
   Optional<NodeProcess> leader();
 

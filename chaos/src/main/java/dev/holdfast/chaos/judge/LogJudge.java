@@ -39,18 +39,18 @@ public final class LogJudge implements Replay.Audience {
   /// The counts of what was compared with the log.
   public static final List<String> COMPARED = List.of(ACKNOWLEDGED, LINEARIZABLE_READS, COMMANDS);
 
-  private final VerdictBuilder sheet = new VerdictBuilder();
+  private final JudgeResultBuilder sheet = new JudgeResultBuilder();
   private final Map<Position, List<Change>> answered = new HashMap<>();
   private final Map<Long, List<Read>> reads = new HashMap<>();
   private final Map<String, Position> places = new HashMap<>();
 
   private LogJudge() {}
 
-  public static Verdict judge(History history, CommittedLog log) {
+  public static JudgeResult judge(History history, CommittedLog log) {
     return new LogJudge().verdict(history, log);
   }
 
-  private Verdict verdict(History history, CommittedLog log) {
+  private JudgeResult verdict(History history, CommittedLog log) {
     log.disagreements().forEach(it -> sheet.found(it.rule(), it.what(), it.window().toArray()));
     List<Change> changes = history.all(Change.class);
     List<Read> allReads = history.all(Read.class);

@@ -34,7 +34,7 @@ final class RealTimeOrder {
     }
   }
 
-  static void judge(List<Change> changes, List<Read> reads, VerdictBuilder sheet) {
+  static void judge(List<Change> changes, List<Read> reads, JudgeResultBuilder sheet) {
     List<Placed> begun = new ArrayList<>();
     changes.forEach(change -> place(change, begun));
     reads.forEach(read -> place(read, begun));
@@ -81,7 +81,7 @@ final class RealTimeOrder {
     return one == null || other.at().compareTo(one.at()) > 0 ? other : one;
   }
 
-  private static void compare(Placed now, Placed furthest, Placed binding, VerdictBuilder sheet) {
+  private static void compare(Placed now, Placed furthest, Placed binding, JudgeResultBuilder sheet) {
     if (now.isChange() && furthest != null && furthest.at().compareTo(now.at()) >= 0) {
       sheet.found(
           CHANGES,

@@ -29,8 +29,8 @@ public final class SessionJudge {
   /// An operation that showed a revision to a session.
   private record Saw(Entry entry, Span span, long revision) {}
 
-  public static Verdict judge(History history) {
-    VerdictBuilder sheet = new VerdictBuilder();
+  public static JudgeResult judge(History history) {
+    JudgeResultBuilder sheet = new JudgeResultBuilder();
     Map<String, List<Saw>> sessions = new LinkedHashMap<>();
     for (Entry entry : history.entries()) {
       switch (entry) {
@@ -50,7 +50,7 @@ public final class SessionJudge {
     sessions.computeIfAbsent(session, _ -> new ArrayList<>()).add(saw);
   }
 
-  private static void judge(List<Saw> session, VerdictBuilder sheet) {
+  private static void judge(List<Saw> session, JudgeResultBuilder sheet) {
     List<Saw> over = new ArrayList<>(session);
     over.sort(Comparator.comparing(saw -> saw.span().returned()));
     session.sort(Comparator.comparing(saw -> saw.span().invoked()));
@@ -67,7 +67,7 @@ public final class SessionJudge {
     }
   }
 
-  private static void judge(Read read, long revision, Saw newest, VerdictBuilder sheet) {
+  private static void judge(Read read, long revision, Saw newest, JudgeResultBuilder sheet) {
     sheet.count(READS);
     if (revision < read.minRevision()) {
       sheet.found(MIN_REVISION, "%d instead of %d".formatted(revision, read.minRevision()), read);

@@ -25,7 +25,7 @@ public final class SumJudge implements Replay.Audience {
   /// The counts of comparisons.
   public static final List<String> COMPARED = List.of(BETWEEN_NODES, WITH_LOG);
 
-  private final VerdictBuilder sheet = new VerdictBuilder();
+  private final JudgeResultBuilder sheet = new JudgeResultBuilder();
   private final Map<Long, List<StateSum>> reported = new HashMap<>();
   private State state = State.EMPTY;
   private dev.holdfast.replica.codec.StateSum sum =
@@ -33,7 +33,7 @@ public final class SumJudge implements Replay.Audience {
 
   private SumJudge() {}
 
-  public static Verdict judge(History history, CommittedLog log) {
+  public static JudgeResult judge(History history, CommittedLog log) {
     SumJudge judge = new SumJudge();
     for (StateSum one : history.all(StateSum.class)) {
       judge.reported.computeIfAbsent(one.index(), _ -> new ArrayList<>()).add(one);

@@ -227,7 +227,7 @@ final class ClusterRun {
       Optional<RegionRun> region = startRegion(cluster, callers);
       region.ifPresent(stage::add);
       region.ifPresent(started::add);
-      Optional<OutsideRun> outside = startOutside(cluster, stopwatch);
+      Optional<ProviderRun> outside = startOutside(cluster, stopwatch);
       outside.ifPresent(stage::add);
       outside.ifPresent(started::add);
       Optional<SignedRun> signed = startSigning(cluster, schedule.seed());
@@ -319,13 +319,13 @@ final class ClusterRun {
     return Optional.of(new SignedRun(cluster, Zone.NAME, Zone.PLANNED, seed));
   }
 
-  private Optional<OutsideRun> startOutside(Cluster cluster, Stopwatch stopwatch)
+  private Optional<ProviderRun> startOutside(Cluster cluster, Stopwatch stopwatch)
       throws IOException, InterruptedException {
     if (schedule.faults().stream().noneMatch(it -> it.fault().needs().contains(Need.BIND))) {
       return Optional.empty();
     }
     output.accept("starting BIND and enactors that copy the zone to it");
-    return Optional.of(OutsideRun.start(cluster, folder, stopwatch));
+    return Optional.of(ProviderRun.start(cluster, folder, stopwatch));
   }
 
   private static CommittedLog log(Cluster cluster, LogArchive archive) throws IOException {

@@ -9,7 +9,7 @@ import dev.holdfast.chaos.fault.Clocks;
 import dev.holdfast.chaos.fault.FaultContext;
 import dev.holdfast.chaos.fault.GitPlanners;
 import dev.holdfast.chaos.fault.NodeSelection;
-import dev.holdfast.chaos.fault.OutsideDns;
+import dev.holdfast.chaos.fault.ProviderDns;
 import dev.holdfast.chaos.net.Network;
 import dev.holdfast.chaos.run.client.DnsChecker;
 import dev.holdfast.chaos.run.client.WorkloadClients;
@@ -56,7 +56,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   private final Set<NodeProcess> held = new HashSet<>();
   private Optional<RegionRun> region = Optional.empty();
   private Optional<SignedRun> signed = Optional.empty();
-  private Optional<OutsideRun> outside = Optional.empty();
+  private Optional<ProviderRun> outside = Optional.empty();
 
   RunFaultContext(
       Cluster cluster,
@@ -107,7 +107,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   }
 
   @Override
-  public OutsideDns outside() {
+  public ProviderDns outside() {
     return outside.orElseThrow();
   }
 
@@ -243,7 +243,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   }
 
   /// Adds a DNS server beside the cluster before faults begin.
-  void add(OutsideRun added) {
+  void add(ProviderRun added) {
     outside = Optional.of(added);
   }
 

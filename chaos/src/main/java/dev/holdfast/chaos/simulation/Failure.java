@@ -11,12 +11,12 @@ import java.util.List;
 /// @param found the first failure
 /// @param minimal the same failure with the fewest faults
 /// @param runs how many runs the reduction took
-public record Failure(Verdict found, Verdict minimal, int runs) {
+public record Failure(SimulationResult found, SimulationResult minimal, int runs) {
 
   /// How many lines of the log to print; the end matters most.
   private static final int LINES = 400;
 
-  static Failure of(Verdict found) {
+  static Failure of(SimulationResult found) {
     Shrinker.Shrunk shrunk = Shrinker.shrink(found);
     return new Failure(found, Run.of(shrunk.smallest().schedule(), true), shrunk.runs());
   }
@@ -27,7 +27,7 @@ public record Failure(Verdict found, Verdict minimal, int runs) {
 
   public String text() {
     StringBuilder text = new StringBuilder();
-    Verdict.Breach breach = minimal.breach().orElseThrow();
+    SimulationResult.Breach breach = minimal.breach().orElseThrow();
     text.append("Seed %d breaks a promise: %s.%n".formatted(seed(), breach.promise()));
     text.append("  %s%n%n".formatted(breach.what()));
     describeFaults(text);

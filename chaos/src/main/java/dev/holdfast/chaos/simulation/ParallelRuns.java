@@ -11,12 +11,12 @@ import java.util.stream.LongStream;
 final class ParallelRuns {
 
   private final Iterator<Long> seeds;
-  private final Predicate<Verdict> goesOn;
+  private final Predicate<SimulationResult> goesOn;
   private final CountDownLatch done;
   private boolean over;
   private Optional<Throwable> broken = Optional.empty();
 
-  private ParallelRuns(LongStream seeds, int workers, Predicate<Verdict> goesOn) {
+  private ParallelRuns(LongStream seeds, int workers, Predicate<SimulationResult> goesOn) {
     this.seeds = seeds.iterator();
     this.goesOn = goesOn;
     this.done = new CountDownLatch(workers);
@@ -27,7 +27,7 @@ final class ParallelRuns {
   /// @param workers how many to run at a time
   /// @param goesOn receives each result, one at a time, in the order in which runs end; returns
   ///   whether to continue
-  static void run(LongStream seeds, int workers, Predicate<Verdict> goesOn)
+  static void run(LongStream seeds, int workers, Predicate<SimulationResult> goesOn)
       throws InterruptedException {
     ParallelRuns campaign = new ParallelRuns(seeds, workers, goesOn);
     for (int worker = 0; worker < workers; worker++) {
@@ -55,7 +55,7 @@ final class ParallelRuns {
     return over || !seeds.hasNext() ? OptionalLong.empty() : OptionalLong.of(seeds.next());
   }
 
-  private synchronized void take(Verdict verdict) {
+  private synchronized void take(SimulationResult verdict) {
     over |= !goesOn.test(verdict);
   }
 

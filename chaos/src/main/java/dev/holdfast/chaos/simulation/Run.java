@@ -103,12 +103,12 @@ final class Run {
   /// long.
   ///
   /// @param logged whether to keep a log of events
-  static Verdict of(Schedule schedule, boolean logged) {
+  static SimulationResult of(Schedule schedule, boolean logged) {
     return new Run(schedule, logged).verdict();
   }
 
-  private Verdict verdict() {
-    Optional<Verdict.Breach> breach = Optional.empty();
+  private SimulationResult verdict() {
+    Optional<SimulationResult.Breach> breach = Optional.empty();
     try {
       play();
     } catch (BreachException broken) {
@@ -119,7 +119,7 @@ final class Run {
     processes.forEach(Process::end);
     stager.end();
     refresher.end();
-    return new Verdict(
+    return new SimulationResult(
         schedule,
         timeline.events(),
         timeline.elapsed(),
@@ -129,8 +129,8 @@ final class Run {
         story.lines());
   }
 
-  private Verdict.Breach breach(String promise, String what, Throwable cause) {
-    return new Verdict.Breach(promise, what, timeline.nowMicros(), Optional.of(cause));
+  private SimulationResult.Breach breach(String promise, String what, Throwable cause) {
+    return new SimulationResult.Breach(promise, what, timeline.nowMicros(), Optional.of(cause));
   }
 
   private void play() {

@@ -17,18 +17,18 @@ final class Shrinker {
   /// on every machine.
   private static final int RUNS = 400;
 
-  private Verdict smallest;
+  private SimulationResult smallest;
   private int runs;
 
-  private Shrinker(Verdict failed) {
+  private Shrinker(SimulationResult failed) {
     this.smallest = failed;
   }
 
   /// @param smallest the failure with the fewest faults found
   /// @param runs how many runs that took
-  record Shrunk(Verdict smallest, int runs) {}
+  record Shrunk(SimulationResult smallest, int runs) {}
 
-  static Shrunk shrink(Verdict failed) {
+  static Shrunk shrink(SimulationResult failed) {
     Shrinker shrinker = new Shrinker(failed);
     shrinker.cutEnd();
     boolean smaller = true;
@@ -85,7 +85,7 @@ final class Shrinker {
   /// Whether the same promise breaks with only these faults.
   private boolean attempt(Schedule less) {
     runs++;
-    Verdict verdict = Run.of(less, false);
+    SimulationResult verdict = Run.of(less, false);
     boolean same =
         verdict
             .breach()

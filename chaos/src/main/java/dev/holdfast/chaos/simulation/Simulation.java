@@ -16,7 +16,7 @@ public final class Simulation {
   private long seeds;
   private long events;
   private Duration simulated = Duration.ZERO;
-  private Optional<Verdict> failed = Optional.empty();
+  private Optional<SimulationResult> failed = Optional.empty();
 
   private Simulation(SimulationOptions options, Consumer<SimulationReport> progress) {
     this.options = options;
@@ -36,7 +36,7 @@ public final class Simulation {
         : simulation.report(Optional.of(onVirtualThread(simulation.failed.get())));
   }
 
-  private boolean take(Verdict verdict) {
+  private boolean take(SimulationResult verdict) {
     seeds++;
     events += verdict.events();
     simulated = simulated.plus(verdict.simulated());
@@ -63,7 +63,7 @@ public final class Simulation {
         options.firstSeed(), seeds, events, simulated, took(), counted, failure);
   }
 
-  private static Failure onVirtualThread(Verdict found) throws InterruptedException {
+  private static Failure onVirtualThread(SimulationResult found) throws InterruptedException {
     Failure[] failure = new Failure[1];
     Thread.ofVirtual().start(() -> failure[0] = Failure.of(found)).join();
     return failure[0];

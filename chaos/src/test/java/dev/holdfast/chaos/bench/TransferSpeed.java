@@ -62,8 +62,8 @@ final class TransferSpeed {
       ZoneFileServer knot =
           NameServer.KNOT.start(folder.path(), LargeZone.APEX.toString(), text.toString(), "");
       try {
-        Processors.bind(ProcessHandle.current().pid(), Integer.toString(Processors.CLIENT));
-        Processors.bind(cluster.nodes().getFirst().pid(), Integer.toString(Processors.SERVER));
+        CpuAffinity.bind(ProcessHandle.current().pid(), Integer.toString(CpuAffinity.CLIENT));
+        CpuAffinity.bind(cluster.nodes().getFirst().pid(), Integer.toString(CpuAffinity.SERVER));
         awaitStart(knot);
         compare(cluster.nodes().getFirst().dnsAddress(), knot.address(), records(zone), out);
       } finally {

@@ -2,7 +2,7 @@ package dev.holdfast.chaos.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.chaos.incident.report.Finding;
+import dev.holdfast.chaos.incident.report.Criterion;
 import dev.holdfast.chaos.incident.report.IncidentReport;
 import dev.holdfast.chaos.trace.Traces;
 import dev.holdfast.lab.NameServer;
@@ -26,7 +26,7 @@ class IncidentIT {
     IncidentReport report =
         IncidentRun.play(IncidentOptions.DEFAULT.withTraces(traces), new PrintWriter(output));
 
-    assertThat(report.findings()).as("%s", output).allMatch(Finding::passed);
+    assertThat(report.findings()).as("%s", output).allMatch(Criterion::passed);
     assertThat(report.passed()).isTrue();
     assertThat(report.holdfast().lateWrites()).isEqualTo(2);
     assertThat(report.holdfast().cleanedRefused()).isEqualTo(1);
@@ -55,7 +55,7 @@ class IncidentIT {
         IncidentRun.play(
             IncidentOptions.DEFAULT.withServer(NameServer.Kind.BIND), new PrintWriter(output));
 
-    assertThat(report.findings()).as("%s", output).allMatch(Finding::passed);
+    assertThat(report.findings()).as("%s", output).allMatch(Criterion::passed);
     assertThat(report.target().orElseThrow().refused()).isEqualTo(2);
     assertThat(report.holdfast().tally().answersByNode())
         .containsOnlyKeys("a", "b", "c", "outside");

@@ -36,7 +36,7 @@ class LinearizabilityJudgeTest {
   private static final StagedChunk PLAN =
       new StagedChunk("planner", 3, 0, List.of(endpoint(3, 0, TWO)));
 
-  private static Verdict judge(Entry... entries) {
+  private static JudgeResult judge(Entry... entries) {
     return LinearizabilityJudge.judge(History.of(List.of(entries)), TestTimeouts.WAIT);
   }
 
@@ -46,7 +46,7 @@ class LinearizabilityJudgeTest {
 
   private static void assertFound(Entry... entries) {
     assertThat(judge(entries).findings())
-        .extracting(Finding::rule)
+        .extracting(RuleViolation::rule)
         .containsExactly(LinearizabilityJudge.LINEARIZABLE);
   }
 
@@ -159,19 +159,19 @@ class LinearizabilityJudgeTest {
 
   @Test
   void aSearchThatDoesNotEndInTimeFails() {
-    Verdict verdict = LinearizabilityJudge.judge(History.of(List.of(FIRST)), Duration.ofNanos(-1));
+    JudgeResult verdict = LinearizabilityJudge.judge(History.of(List.of(FIRST)), Duration.ofNanos(-1));
 
     assertThat(verdict.findings())
-        .extracting(Finding::rule)
+        .extracting(RuleViolation::rule)
         .containsExactly(LinearizabilityJudge.IN_TIME);
   }
 
   @Test
   void aChangeOfUnrecordedContentsCannotBeJudged() {
-    Verdict verdict = judge(FIRST, enact("e1", 30, enacted()));
+    JudgeResult verdict = judge(FIRST, enact("e1", 30, enacted()));
 
     assertThat(verdict.findings())
-        .extracting(Finding::rule)
+        .extracting(RuleViolation::rule)
         .containsExactly(LinearizabilityJudge.JUDGED);
   }
 
@@ -187,7 +187,7 @@ class LinearizabilityJudgeTest {
 
   @Test
   void skipsNamesWithUnsupportedChanges() {
-    Verdict verdict =
+    JudgeResult verdict =
         judge(FIRST, change("b1", span(30, 31), enacted(), new RequestedChange.Other(NAME)));
 
     assertThat(verdict.held()).isTrue();

@@ -62,12 +62,12 @@ class LogJudgeTest {
         new Command.Expectation(DomainName.of(NAME), new Command.Precondition.AtGeneration(2)));
   }
 
-  private Verdict judge(Entry... entries) {
+  private JudgeResult judge(Entry... entries) {
     return new Run(List.of(entries), store.logs()).witness();
   }
 
   private void assertFound(String rule, Entry... entries) {
-    assertThat(judge(entries).findings()).extracting(Finding::rule).containsExactly(rule);
+    assertThat(judge(entries).findings()).extracting(RuleViolation::rule).containsExactly(rule);
   }
 
   @Test
@@ -221,7 +221,7 @@ class LogJudgeTest {
     logs.subList(1, 3).forEach(log -> log.entries().tailMap(3L).clear());
 
     assertThat(new Run(List.of(FIRST, SECOND), logs).witness().findings())
-        .extracting(Finding::rule)
+        .extracting(RuleViolation::rule)
         .containsExactly(LogJudge.DURABLE);
   }
 }

@@ -61,7 +61,7 @@ class MutatedRunsTest {
                 assertThat(verdict.findings())
                     .as("seed %d, %s", seed, verdict)
                     .isNotEmpty()
-                    .extracting(Finding::rule)
+                    .extracting(RuleViolation::rule)
                     .doesNotContain(LinearizabilityJudge.IN_TIME));
       }
     }

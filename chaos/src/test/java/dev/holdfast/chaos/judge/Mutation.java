@@ -45,11 +45,11 @@ enum Mutation {
   SUM_CHANGED(Mutation::sumChanged, Run::sums);
 
   private final BiFunction<Run, Random, Optional<Run>> change;
-  private final List<Function<Run, Verdict>> judges;
+  private final List<Function<Run, JudgeResult>> judges;
 
   @SafeVarargs
   @SuppressWarnings("varargs")
-  Mutation(BiFunction<Run, Random, Optional<Run>> change, Function<Run, Verdict>... judges) {
+  Mutation(BiFunction<Run, Random, Optional<Run>> change, Function<Run, JudgeResult>... judges) {
     this.change = change;
     this.judges = List.of(judges);
   }
@@ -60,7 +60,7 @@ enum Mutation {
   }
 
   /// The verdicts of the judges that must find this change.
-  List<Verdict> judged(Run run) {
+  List<JudgeResult> judged(Run run) {
     return judges.stream().map(judge -> judge.apply(run)).toList();
   }
 

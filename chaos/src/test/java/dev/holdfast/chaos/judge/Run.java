@@ -52,27 +52,27 @@ record Run(List<Entry> entries, List<NodeLog> logs) {
     return history().all(kind);
   }
 
-  Verdict witness() {
+  JudgeResult witness() {
     return LogJudge.judge(history(), log());
   }
 
-  Verdict search() {
+  JudgeResult search() {
     return LinearizabilityJudge.judge(history(), TIMEOUT);
   }
 
-  Verdict watches() {
+  JudgeResult watches() {
     return WatchJudge.judge(history(), log());
   }
 
-  Verdict sessions() {
+  JudgeResult sessions() {
     return SessionJudge.judge(history());
   }
 
-  Verdict sums() {
+  JudgeResult sums() {
     return SumJudge.judge(history(), log());
   }
 
-  List<Verdict> verdicts() {
+  List<JudgeResult> verdicts() {
     return List.of(witness(), search(), watches(), sessions(), sums());
   }
 }

@@ -23,7 +23,7 @@ class SessionJudgeTest {
 
   private static List<String> found(Entry... entries) {
     return SessionJudge.judge(History.of(List.of(entries))).findings().stream()
-        .map(Finding::rule)
+        .map(RuleViolation::rule)
         .toList();
   }
 

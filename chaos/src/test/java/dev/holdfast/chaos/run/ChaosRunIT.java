@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.holdfast.chaos.fault.outside.OutsideFault;
+import dev.holdfast.chaos.fault.outside.ProviderFault;
 import dev.holdfast.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,9 +109,9 @@ class ChaosRunIT {
         new RunOptions(
             5,
             Duration.ofSeconds(50),
-            Stream.of(OutsideFault.Kind.values())
-                .map(OutsideFault::new)
-                .map(OutsideFault::name)
+            Stream.of(ProviderFault.Kind.values())
+                .map(ProviderFault::new)
+                .map(ProviderFault::name)
                 .toList(),
             folder.resolve("run.html"),
             false,

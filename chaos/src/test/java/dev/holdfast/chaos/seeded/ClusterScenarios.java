@@ -7,7 +7,7 @@ import dev.holdfast.chaos.answer.DigSocket;
 import dev.holdfast.chaos.answer.Question;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.chaos.disk.WriteCache;
-import dev.holdfast.chaos.judge.Finding;
+import dev.holdfast.chaos.judge.RuleViolation;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +92,7 @@ final class ClusterScenarios {
       Set<InetAddress> after = anyAnswer(dig, question);
       if (!after.equals(before)) {
         stage.addFinding(
-            new Finding(
+            new RuleViolation(
                 FORWARD,
                 "node %s answered %s before the power cut, and %s after it"
                     .formatted(victim.id(), before, after),

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Duration;
 import dev.holdfast.chaos.disk.WriteCache;
-import dev.holdfast.chaos.judge.Finding;
+import dev.holdfast.chaos.judge.RuleViolation;
 import dev.holdfast.client.Watch;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.Selection;
@@ -190,7 +190,7 @@ final class NodeScenarios {
     long after = stage.status(stage.only()).getTerm();
     if (after <= reported) {
       stage.addFinding(
-          new Finding(
+          new RuleViolation(
               TERM,
               "node %s led in term %d before the power cut, and in term %d after it"
                   .formatted(stage.only().id(), reported, after),

@@ -6,11 +6,11 @@ import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.chaos.history.History;
 import dev.holdfast.chaos.history.Recorder;
-import dev.holdfast.chaos.judge.Finding;
+import dev.holdfast.chaos.judge.RuleViolation;
 import dev.holdfast.chaos.judge.LogJudge;
 import dev.holdfast.chaos.judge.SessionJudge;
 import dev.holdfast.chaos.judge.SumJudge;
-import dev.holdfast.chaos.judge.Verdict;
+import dev.holdfast.chaos.judge.JudgeResult;
 import dev.holdfast.chaos.judge.log.CommittedLog;
 import dev.holdfast.chaos.judge.log.LogArchive;
 import dev.holdfast.chaos.judge.order.LinearizabilityJudge;
@@ -46,7 +46,7 @@ final class RecordedCluster implements AutoCloseable {
   private final History history = new History();
   private final List<HoldfastClient> clients = new ArrayList<>();
   private final Map<String, HoldfastClient> looks = new HashMap<>();
-  private final List<Finding> seen = new ArrayList<>();
+  private final List<RuleViolation> seen = new ArrayList<>();
 
   private RecordedCluster(Cluster cluster, boolean sound) {
     this.cluster = cluster;
@@ -174,7 +174,7 @@ final class RecordedCluster implements AutoCloseable {
   }
 
   /// Adds a finding of the scenario itself.
-  void addFinding(Finding finding) {
+  void addFinding(RuleViolation finding) {
     seen.add(finding);
   }
 
@@ -184,7 +184,7 @@ final class RecordedCluster implements AutoCloseable {
   }
 
   /// The findings of all judges, after the clients and nodes have stopped.
-  List<Finding> findings() throws IOException {
+  List<RuleViolation> findings() throws IOException {
     clients.forEach(HoldfastClient::close);
     clients.clear();
     cluster.nodes().parallelStream().forEach(NodeProcess::kill);
@@ -199,7 +199,7 @@ final class RecordedCluster implements AutoCloseable {
                     WatchJudge.judge(history, log),
                     SessionJudge.judge(history),
                     SumJudge.judge(history, log))
-                .map(Verdict::findings)
+                .map(JudgeResult::findings)
                 .flatMap(List::stream))
         .toList();
   }

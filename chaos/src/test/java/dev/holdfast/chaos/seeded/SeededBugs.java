@@ -204,7 +204,7 @@ final class SeededBugs {
                         """))),
             List.of(
                 edit(
-                    REPLICA + "status/CheckupRounds.java",
+                    REPLICA + "status/ConsistencyCheckRounds.java",
                     "if (allCounted) {",
                     "if (allCounted && index < 0) {"))));
   }

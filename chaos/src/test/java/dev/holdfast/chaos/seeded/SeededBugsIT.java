@@ -3,7 +3,7 @@ package dev.holdfast.chaos.seeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.cluster.ClusterOptions;
-import dev.holdfast.chaos.judge.Finding;
+import dev.holdfast.chaos.judge.RuleViolation;
 import dev.holdfast.testing.Rotation;
 import dev.holdfast.testing.mutation.ChangedClasses;
 import java.io.IOException;
@@ -61,13 +61,13 @@ class SeededBugsIT {
     try (RecordedCluster stage = RecordedCluster.open(options, false)) {
       long begun = System.nanoTime();
       bug.scenario().play(stage, bug.zone());
-      List<Finding> findings = stage.findings();
+      List<RuleViolation> findings = stage.findings();
       changes.assertLoaded();
       Duration took = Duration.ofNanos(System.nanoTime() - begun);
       TABLE.add(
           "| %s | %s | %s | %.1f s |"
               .formatted(bug.name(), bug.fault(), bug.check(), took.toMillis() / 1e3));
-      assertThat(findings).as(bug.name()).extracting(Finding::rule).contains(bug.check());
+      assertThat(findings).as(bug.name()).extracting(RuleViolation::rule).contains(bug.check());
     }
   }
 

@@ -17,7 +17,7 @@ class DeterminismTest {
 
   private static final int SEEDS = 12;
 
-  private static Map<Long, Verdict> once;
+  private static Map<Long, SimulationResult> once;
 
   @BeforeAll
   static void runWithOneWorker() throws InterruptedException {
@@ -26,7 +26,7 @@ class DeterminismTest {
 
   @Test
   void theSameSeedGivesTheSameRunWithAnyNumberOfWorkers() throws InterruptedException {
-    Map<Long, Verdict> again = run(3);
+    Map<Long, SimulationResult> again = run(3);
 
     assertThat(once).hasSize(SEEDS);
     once.forEach((seed, verdict) -> {
@@ -40,20 +40,20 @@ class DeterminismTest {
 
   @Test
   void differentSeedsAreDifferentRuns() {
-    assertThat(once.values()).extracting(Verdict::fingerprint).doesNotHaveDuplicates();
+    assertThat(once.values()).extracting(SimulationResult::fingerprint).doesNotHaveDuplicates();
   }
 
   @Test
   void loggingDoesNotChangeARun() throws InterruptedException {
-    Verdict[] logged = new Verdict[1];
+    SimulationResult[] logged = new SimulationResult[1];
     Thread.ofVirtual().start(() -> logged[0] = Run.of(Run.schedule(1), true)).join();
 
     assertThat(logged[0].story()).isNotEmpty();
     assertThat(logged[0].fingerprint()).isEqualTo(once.get(1L).fingerprint());
   }
 
-  private static Map<Long, Verdict> run(int workers) throws InterruptedException {
-    Map<Long, Verdict> verdicts = new TreeMap<>();
+  private static Map<Long, SimulationResult> run(int workers) throws InterruptedException {
+    Map<Long, SimulationResult> verdicts = new TreeMap<>();
     ParallelRuns.run(
         LongStream.rangeClosed(1, SEEDS),
         workers,

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// store remembers who is dead, and keeps answers working.
 final class FailOverBugs {
   private static final String BALLOT = PROTOCOL + "backend/Ballot.java";
-  private static final String VOTER = PROTOCOL + "backend/Voter.java";
+  private static final String VOTER = PROTOCOL + "backend/ReporterSession.java";
   private static final String VOTING = PROTOCOL + "protocol/verdicts/Voting.java";
   private static final String SELECTION = PROTOCOL + "protocol/selection/";
   private static final String WRITE = PROTOCOL + "protocol/write/";

@@ -89,7 +89,7 @@ final class FoundFaults {
                 "open plans are never given up",
                 List.of("no wedge"),
                 edit(
-                    PROTOCOL + "protocol/plans/PlanRoom.java",
+                    PROTOCOL + "protocol/plans/PlanQuota.java",
                     "return plan.isIdle(state.clock(), Limits.IDLE_PLAN);",
                     "return plan.generation() < 0;"))
             .from(23),

@@ -122,7 +122,7 @@ final class Mutations {
                     "!open.opened().at().plus(command.openOlderThan()).isAfter(state.clock());",
                     "open.generation() < 0;"),
                 edit(
-                    PROTOCOL + "protocol/plans/PlanRoom.java",
+                    PROTOCOL + "protocol/plans/PlanQuota.java",
                     "if (open >= Limit.OPEN_PLANS.sharedBy(caller, state)) {",
                     "if (open >= 2) {"))
             .from(4),

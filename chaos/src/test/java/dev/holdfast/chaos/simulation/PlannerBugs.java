@@ -7,7 +7,7 @@ import java.util.List;
 /// Bugs in the merge of a planner's files with changes by hand that the simulation must find.
 final class PlannerBugs {
 
-  private static final String HAND_EDITS = Mutation.PROTOCOL + "endpoint/HandEdits.java";
+  private static final String HAND_EDITS = Mutation.PROTOCOL + "endpoint/ManualChanges.java";
   private static final List<String> DRIFTS = List.of("as wanted or listed");
 
   private PlannerBugs() {}

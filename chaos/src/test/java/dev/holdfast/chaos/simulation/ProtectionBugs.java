@@ -212,7 +212,7 @@ final class ProtectionBugs {
                 "a plan overwrites a type that it is to keep",
                 CONTAINMENT,
                 edit(
-                    PROTOCOL + "endpoint/HandEdits.java",
+                    PROTOCOL + "endpoint/ManualChanges.java",
                     "type -> !files.has(type)",
                     "type -> !files.has(type) && !type.toString().equals(\"TXT\")"))
             .from(7),

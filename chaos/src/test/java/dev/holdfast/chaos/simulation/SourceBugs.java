@@ -274,7 +274,7 @@ final class SourceBugs {
         Mutation.of(
                 "an orphan that stays hides the wildcard from a retired name",
                 DELETED,
-                edit(SOURCES + "OrphanSurvey.java", "keepHiddenNames(when, due);", ""))
+                edit(SOURCES + "OrphanScan.java", "keepHiddenNames(when, due);", ""))
             .from(139),
         Mutation.of(
             "a name that leaves the files gets no mark",

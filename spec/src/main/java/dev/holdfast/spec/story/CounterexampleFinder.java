@@ -6,7 +6,7 @@ import dev.holdfast.spec.CheckResult;
 import dev.holdfast.spec.CheckRun;
 import dev.holdfast.spec.Expectation;
 import dev.holdfast.spec.Exploration;
-import dev.holdfast.spec.Finding;
+import dev.holdfast.spec.TlcResult;
 import dev.holdfast.spec.Message;
 import dev.holdfast.spec.Sources;
 import dev.holdfast.spec.TlcPool;
@@ -36,12 +36,12 @@ public final class CounterexampleFinder {
       throws InterruptedException {
     CheckRun.Outcome outcome = CheckRun.of(check, 1, pool, states);
     return switch (outcome.found()) {
-      case Finding.Held() ->
+      case TlcResult.Held() ->
           new CounterexampleText.Missing(
               "%s has no counterexample, because all its properties hold."
                   .formatted(check.configuration()));
-      case Finding.Failed(String problem) -> new CounterexampleText.Missing(problem);
-      case Finding.Broke(Breach breach) ->
+      case TlcResult.Failed(String problem) -> new CounterexampleText.Missing(problem);
+      case TlcResult.Broke(Breach breach) ->
           describe(check, Sources.about(check.configuration()), breach, outcome.report());
     };
   }
@@ -51,7 +51,7 @@ public final class CounterexampleFinder {
     return result
         .unexpectedRun()
         .flatMap(run ->
-            run.found() instanceof Finding.Broke(Breach breach)
+            run.found() instanceof TlcResult.Broke(Breach breach)
                 ? Optional.of(
                     describe(
                         result.check(),
@@ -67,10 +67,10 @@ public final class CounterexampleFinder {
     Check check = result.model().check();
     TlcReport report = result.outcome().report();
     return switch (result.outcome().found()) {
-      case Finding.Held() -> "";
-      case Finding.Broke(Breach breach) ->
+      case TlcResult.Held() -> "";
+      case TlcResult.Broke(Breach breach) ->
           describe(check, "These steps break a property.", breach, report).text();
-      case Finding.Failed(String problem) ->
+      case TlcResult.Failed(String problem) ->
           report.messages(Message.TRACE_STATE).findAny().isEmpty()
               ? problem + "\n"
               : describe(check, "These steps lead to a failure.", report, problem).text();

@@ -2,7 +2,7 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.FolderContents;
-import dev.holdfast.agents.planner.Verdict.Action;
+import dev.holdfast.agents.planner.ReconcileResult.Action;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.protocol.reports.EndpointStatus;
@@ -14,7 +14,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class PlannerDecisions {
             FilesHistory.NONE,
             new Reads(state, caller),
             InstantSource.fixed(state.clock()),
-            new Suspects());
+            new WorkQueue());
     heads.takeFiles(files);
     heads.follow();
     this.reconciler =
@@ -67,7 +67,7 @@ public final class PlannerDecisions {
   }
 
   public Decision at(DomainName owner) {
-    Verdict verdict = reconciler.decide(EndpointStatus.reader(state, state.clock()).apply(owner));
+    ReconcileResult verdict = reconciler.decide(EndpointStatus.reader(state, state.clock()).apply(owner));
     return switch (verdict.action()) {
       case Action.Propose(Command.Desired desired, _) ->
           new Decision("propose", Optional.of(desired), Optional.empty());
@@ -110,7 +110,7 @@ public final class PlannerDecisions {
     }
 
     @Override
-    public List<Standing> judge(Offer offer) {
+    public List<VersionComparison> judge(Offer offer) {
       return offer.zones().stream()
           .map(zone -> VersionOrder.judge(state, caller, offer, zone))
           .toList();

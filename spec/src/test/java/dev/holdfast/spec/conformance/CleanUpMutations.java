@@ -80,7 +80,7 @@ final class CleanUpMutations {
             "clean-up that spares what was claimed once",
             "AbandonPlan",
             edit(
-                "outside/OutsideTarget.java",
+                "outside/ExternalProvider.java",
                 "return claim != null && !claim.isExpired(now);",
                 "return claim != null;")),
         Mutation.in(

@@ -20,7 +20,7 @@ final class TargetMutations {
                 "return plan.generation() >= held",
                 "return held >= 0"),
             edit(
-                "outside/OutsideTarget.java",
+                "outside/ExternalProvider.java",
                 "if (report.generation() <= before) {",
                 "if (report.generation() == before) {")),
         Mutation.in(
@@ -53,7 +53,7 @@ final class TargetMutations {
             "a claim that is not written down",
             "ClaimEnactment",
             edit(
-                "outside/OutsideTarget.java",
+                "outside/ExternalProvider.java",
                 "return new OutsideTarget(name, claims.plus(generation, claim), holds, heldAt);",
                 "return new OutsideTarget(name, claims, holds, heldAt);")),
         Mutation.in(

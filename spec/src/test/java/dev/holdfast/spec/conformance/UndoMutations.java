@@ -113,7 +113,7 @@ final class UndoMutations {
             "Undo_overtaken",
             "a mark that ends with any edit of its name",
             "EnactPlan",
-            edit("endpoint/HandEdits.java", "return this == BY_NAME", "return true")),
+            edit("endpoint/ManualChanges.java", "return this == BY_NAME", "return true")),
         Mutation.in(
             "Undo_retried",
             "a rejection that outlasts its correction",

@@ -62,12 +62,12 @@ final class VerdictMutations {
             "Verdicts_blind",
             "a whole gap counted as silence",
             "Report",
-            edit("backend/Voter.java", "atMost(MAX_GAP, gap)", "gap")),
+            edit("backend/ReporterSession.java", "atMost(MAX_GAP, gap)", "gap")),
         Mutation.in(
             "Verdicts",
             "a long gap counted as silence",
             "Report",
-            edit("backend/Voter.java", "isSilent(now) ? Duration.ZERO : ", "")),
+            edit("backend/ReporterSession.java", "isSilent(now) ? Duration.ZERO : ", "")),
         Mutation.in(
             "Verdicts_exclusion",
             "a removed check that keeps its vote",

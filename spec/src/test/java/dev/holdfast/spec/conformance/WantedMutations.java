@@ -54,7 +54,7 @@ final class WantedMutations {
             "kept types that are deleted",
             "EnactPlan",
             edit(
-                "endpoint/HandEdits.java",
+                "endpoint/ManualChanges.java",
                 "return intent.keptTypes().isEmpty()",
                 "return intent.keptTypes().size() < 2")),
         Mutation.in(
@@ -62,7 +62,7 @@ final class WantedMutations {
             "a plan that undoes a later put",
             "EnactPlan",
             edit(
-                "endpoint/HandEdits.java",
+                "endpoint/ManualChanges.java",
                 "files.taking(edit.types(), live)",
                 "Optional.of(files)")),
         Mutation.in(

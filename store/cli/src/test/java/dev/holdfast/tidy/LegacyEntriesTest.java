@@ -22,9 +22,9 @@ class LegacyEntriesTest {
       protocol.legacy.DrainedNames: DrainTransitions Traits
       protocol.legacy.LiveDefinition: AnswerIndex AnswerWriter ChangeKind DefinitionFeed Proposals
       protocol.legacy.OldCleanUp: CleanUpTransitions
-      protocol.legacy.OldHandEdits: Provenances
+      protocol.legacy.OldManualChanges: Provenances
       protocol.legacy.OldOrphanReports: CommandTable HeadMoves PlannerTransitions
-      protocol.legacy.OldOrphanVotes: DriftSurvey HeadMoves LiveNames MissingNames
+      protocol.legacy.OldOrphanVotes: DriftScan HeadMoves LiveNames MissingNames
       protocol.legacy.OldPlanners: AlarmGate ChangeKind Edit EndpointStatus GuardCheck Proposals Provenances RatisReplica
       protocol.legacy.OldRefusalTexts: Protocol
       protocol.legacy.OldRollBacks: PlanChanges RollBackTransition
@@ -32,7 +32,7 @@ class LegacyEntriesTest {
       protocol.legacy.PlannersWithoutSource: HeadMoves
       protocol.legacy.Upgrade: Protocol
       server.legacy.OldAuditEntries: AuditMessages
-      server.legacy.OldDrainCauses: DrainSurvey
+      server.legacy.OldDrainCauses: DrainScan
       server.legacy.OldVerdicts: BackendVerdicts
       """;
 

@@ -2,7 +2,7 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.testing.dns.PlaceDatabaseFile;
+import dev.holdfast.testing.dns.GeoIpDatabaseFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,7 +174,7 @@ class ConfigCommandsTest {
     Path places = Files.writeString(folder.resolve("places.mmdb"), "an error page");
     assertThat(Cli.run("config", "check", "--config", config).err()).contains("damaged");
 
-    PlaceDatabaseFile.write(places, 1, Map.of("10.0.0.0/8", "EU"));
+    GeoIpDatabaseFile.write(places, 1, Map.of("10.0.0.0/8", "EU"));
     assertThat(Cli.run("config", "check", "--config", config).exitCode()).isZero();
   }
 }

@@ -8,7 +8,7 @@ import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Offer;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.v1.FollowedHead;
 import dev.holdfast.v1.HeadExtent;
 import dev.holdfast.v1.OfferedZone;
@@ -77,7 +77,7 @@ public final class HeadMessages {
         .build();
   }
 
-  public static VersionStanding message(Standing standing) {
+  public static VersionStanding message(VersionComparison standing) {
     return switch (standing) {
       case AT_HEAD -> VersionStanding.VERSION_STANDING_AT_HEAD;
       case NEWER -> VersionStanding.VERSION_STANDING_NEWER;
@@ -157,19 +157,19 @@ public final class HeadMessages {
   }
 
   /// A standing of a later release allows no plan.
-  public static Standing standing(VersionStanding message) {
+  public static VersionComparison standing(VersionStanding message) {
     return switch (message) {
-      case VERSION_STANDING_AT_HEAD -> Standing.AT_HEAD;
-      case VERSION_STANDING_NEWER -> Standing.NEWER;
-      case VERSION_STANDING_CHOSEN -> Standing.CHOSEN;
-      case VERSION_STANDING_BEHIND -> Standing.BEHIND;
-      case VERSION_STANDING_DIVERGED -> Standing.DIVERGED;
-      case VERSION_STANDING_NOT_COMPARABLE -> Standing.NOT_COMPARABLE;
-      case VERSION_STANDING_CONTESTED -> Standing.CONTESTED;
-      case VERSION_STANDING_OUTVOTED -> Standing.OUTVOTED;
-      case VERSION_STANDING_FORBIDDEN -> Standing.FORBIDDEN;
-      case VERSION_STANDING_HEAD_MOVED -> Standing.HEAD_MOVED;
-      case VERSION_STANDING_UNSPECIFIED, UNRECOGNIZED -> Standing.NOT_COMPARABLE;
+      case VERSION_STANDING_AT_HEAD -> VersionComparison.AT_HEAD;
+      case VERSION_STANDING_NEWER -> VersionComparison.NEWER;
+      case VERSION_STANDING_CHOSEN -> VersionComparison.CHOSEN;
+      case VERSION_STANDING_BEHIND -> VersionComparison.BEHIND;
+      case VERSION_STANDING_DIVERGED -> VersionComparison.DIVERGED;
+      case VERSION_STANDING_NOT_COMPARABLE -> VersionComparison.NOT_COMPARABLE;
+      case VERSION_STANDING_CONTESTED -> VersionComparison.CONTESTED;
+      case VERSION_STANDING_OUTVOTED -> VersionComparison.OUTVOTED;
+      case VERSION_STANDING_FORBIDDEN -> VersionComparison.FORBIDDEN;
+      case VERSION_STANDING_HEAD_MOVED -> VersionComparison.HEAD_MOVED;
+      case VERSION_STANDING_UNSPECIFIED, UNRECOGNIZED -> VersionComparison.NOT_COMPARABLE;
     };
   }
 

@@ -7,7 +7,7 @@ import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -116,7 +116,7 @@ public final class RecordSetMessages {
 
   private static Variant variant(Field field, RecordType type, dev.holdfast.v1.Variant message) {
     List<Network> subnets = subnets(field, message.getSubnetsList());
-    List<Place> places = places(field, message.getPlacesList());
+    List<GeoLocation> places = places(field, message.getPlacesList());
     List<Rdata> values = values(field.child("values"), type, message.getValuesList());
     return new Variant(
         field.read(() -> new Clients(subnets, places)),
@@ -130,9 +130,9 @@ public final class RecordSetMessages {
   }
 
   /// The Java of a node may have a country that the Java of its client lacks.
-  static List<Place> places(Field parent, List<String> texts) {
+  static List<GeoLocation> places(Field parent, List<String> texts) {
     return conditions(
-        parent.child("places"), texts, parent.isOfRequest() ? ConditionText::place : Place::new);
+        parent.child("places"), texts, parent.isOfRequest() ? ConditionText::place : GeoLocation::new);
   }
 
   private static <T> List<T> conditions(

@@ -9,7 +9,7 @@ import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.HeadStatus;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PooledRecordSet;
 import io.grpc.StatusRuntimeException;
@@ -88,6 +88,6 @@ class RequestLimitsTest {
     HeadStatus head = HeadMessages.head(message.build());
 
     assertThat(head.extent()).isEqualTo(HeadProgress.Extent.NAMES_MISSING);
-    assertThat(head.ownCopy().map(Head.Copy::standing)).contains(Standing.NOT_COMPARABLE);
+    assertThat(head.ownCopy().map(Head.Copy::standing)).contains(VersionComparison.NOT_COMPARABLE);
   }
 }

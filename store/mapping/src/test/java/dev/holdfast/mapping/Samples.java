@@ -15,7 +15,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -29,7 +29,7 @@ import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.SourceFiles;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Capacity;
@@ -61,7 +61,7 @@ record Samples(int n) {
   private static final DomainName API = DomainName.of("api.example.");
   private static final Instant TIME = Instant.parse("2026-01-31T12:00:00.123456789Z");
   private static final Clients CLIENTS =
-      new Clients(List.of(Network.of("198.51.100.0/24")), List.of(new Place("EU-DE")));
+      new Clients(List.of(Network.of("198.51.100.0/24")), List.of(new GeoLocation("EU-DE")));
 
   private boolean flag(int bit) {
     return (n >> bit & 1) == 1;
@@ -207,7 +207,7 @@ record Samples(int n) {
   }
 
   HeadStatus head() {
-    var copy = new Head.Copy("planner-1", version(-5), oneOf(Standing.values()), flag(0), TIME);
+    var copy = new Head.Copy("planner-1", version(-5), oneOf(VersionComparison.values()), flag(0), TIME);
     return new HeadStatus(
         ZONE,
         version(-6),

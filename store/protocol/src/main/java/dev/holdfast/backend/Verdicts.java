@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 ///   callers may plan at different names
 /// @param voters by [Reporter#key]. Each caller of a ballot has at least one
 public record Verdicts(
-    SortedTable<String, List<Ballot>> byCheck, SortedTable<String, Voter> voters) {
+    SortedTable<String, List<Ballot>> byCheck, SortedTable<String, ReporterSession> voters) {
 
   public static final Verdicts NONE = new Verdicts(SortedTable.empty(), SortedTable.empty());
 

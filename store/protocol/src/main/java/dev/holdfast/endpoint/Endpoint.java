@@ -19,7 +19,7 @@ public record Endpoint(
     Removals removals,
     Provenance provenance,
     Pools pools,
-    Charges charges) {
+    BudgetCharges charges) {
 
   public Endpoint {
     history = List.copyOf(history);
@@ -27,7 +27,7 @@ public record Endpoint(
 
   /// An endpoint without pools.
   public Endpoint(Live live, List<Live> history, Removals removals, Provenance provenance) {
-    this(live, history, removals, provenance, Pools.NONE, Charges.NONE);
+    this(live, history, removals, provenance, Pools.NONE, BudgetCharges.NONE);
   }
 
   /// An endpoint that has had no contents before.
@@ -144,9 +144,9 @@ public record Endpoint(
         : new Endpoint(live, history, removals, provenance, changed, charges);
   }
 
-  public Endpoint with(Charges changed) {
+  public Endpoint with(BudgetCharges changed) {
     return new Endpoint(
-        live, history, removals, provenance, pools, changed.isEmpty() ? Charges.NONE : changed);
+        live, history, removals, provenance, pools, changed.isEmpty() ? BudgetCharges.NONE : changed);
   }
 
   public boolean isRetired() {

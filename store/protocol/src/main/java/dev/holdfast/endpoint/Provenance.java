@@ -33,7 +33,7 @@ public sealed interface Provenance {
   }
 
   /// The endpoint may have been changed by hand before format 6, and the store does not have what
-  /// the files wanted then. The first plan of a source ends the doubt; see [HandEdits#settled].
+  /// the files wanted then. The first plan of a source ends the doubt; see [ManualChanges#settled].
   ///
   /// @param types of the record sets that were certainly changed by hand, in ascending order
   record InDoubt(List<RecordType> types) implements Provenance {

@@ -32,7 +32,7 @@ public final class MaxEndpointsChanged {
   ///
   /// @param endpoints how many endpoints are still to be changed
   public static Optional<Guard.Violation> judgeBudget(
-      GuardSettings zone, Spending spending, int endpoints, int answering, Instant now) {
+      GuardSettings zone, BudgetUsage spending, int endpoints, int answering, Instant now) {
     if (zone.changeWindow().isEmpty()) {
       return Optional.empty();
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 ///
 /// @param by the change that has set the terms
 /// @param spent the deletions that count for the budget
-public record Retirement(DomainName suffix, Terms terms, Change by, Spending spent) {
+public record Retirement(DomainName suffix, Terms terms, Change by, BudgetUsage spent) {
 
   /// The most permissions of one zone. They are stored with the zone's settings, which every write
   /// to the zone sums up anew.

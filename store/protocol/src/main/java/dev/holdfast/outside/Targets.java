@@ -6,15 +6,15 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /// All outside targets that enactors have named, by name.
-public record Targets(TreePMap<String, OutsideTarget> byName) {
+public record Targets(TreePMap<String, ExternalProvider> byName) {
 
   public static final Targets NONE = new Targets(TreePMap.empty());
 
-  public Optional<OutsideTarget> find(String name) {
+  public Optional<ExternalProvider> find(String name) {
     return Optional.ofNullable(byName.get(name));
   }
 
-  public Collection<OutsideTarget> all() {
+  public Collection<ExternalProvider> all() {
     return byName.values();
   }
 
@@ -36,7 +36,7 @@ public record Targets(TreePMap<String, OutsideTarget> byName) {
     return all().stream().anyMatch(target -> target.claims(generation, now));
   }
 
-  public Targets with(OutsideTarget target) {
+  public Targets with(ExternalProvider target) {
     return new Targets(byName.plus(target.name(), target));
   }
 
@@ -46,9 +46,9 @@ public record Targets(TreePMap<String, OutsideTarget> byName) {
 
   /// These targets less the claims that have expired at `now`.
   public Targets forgettingExpired(Instant now) {
-    TreePMap<String, OutsideTarget> left = byName;
-    for (OutsideTarget target : all()) {
-      OutsideTarget after = target.forgettingExpired(now);
+    TreePMap<String, ExternalProvider> left = byName;
+    for (ExternalProvider target : all()) {
+      ExternalProvider after = target.forgettingExpired(now);
       left = after == target ? left : left.plus(target.name(), after);
     }
     return left == byName ? this : new Targets(left);

@@ -3,7 +3,7 @@ package dev.holdfast.plan;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -91,7 +91,7 @@ public final class PlanDigest {
           .put((byte) subnet.prefixBits());
     }
     link.putInt(variant.clients().places().size());
-    for (Place place : variant.clients().places()) {
+    for (GeoLocation place : variant.clients().places()) {
       link.put((byte) place.code().length()).put(place.code().getBytes(StandardCharsets.US_ASCII));
     }
     put(link, variant.rdata(), variant.weights(), 0);

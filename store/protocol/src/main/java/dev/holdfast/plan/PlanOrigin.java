@@ -2,7 +2,7 @@ package dev.holdfast.plan;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.HandEdits;
+import dev.holdfast.endpoint.ManualChanges;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import dev.holdfast.source.SourceFiles;
@@ -89,7 +89,7 @@ public record PlanOrigin(
     return source != Source.OTHER;
   }
 
-  public HandEdits handEdits() {
-    return sourceFiles.isPresent() ? HandEdits.BY_RECORD_SET : HandEdits.BY_NAME;
+  public ManualChanges handEdits() {
+    return sourceFiles.isPresent() ? ManualChanges.BY_RECORD_SET : ManualChanges.BY_NAME;
   }
 }

@@ -8,7 +8,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.Plans;
@@ -160,10 +160,10 @@ public final class Restoration {
 
   private Targets targets() {
     Targets unclaimed = saved.targets();
-    for (OutsideTarget target : saved.targets().all()) {
+    for (ExternalProvider target : saved.targets().all()) {
       unclaimed =
           unclaimed.with(
-              new OutsideTarget(target.name(), TreePMap.empty(), target.holds(), target.heldAt()));
+              new ExternalProvider(target.name(), TreePMap.empty(), target.holds(), target.heldAt()));
     }
     return unclaimed;
   }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /// The condition of a [Variant]: the clients in any of these subnets or places. Both lists are
 /// sorted, and have no entry twice.
-public record Clients(List<Network> subnets, List<Place> places) {
+public record Clients(List<Network> subnets, List<GeoLocation> places) {
   public Clients {
     subnets = subnets.stream().sorted().distinct().toList();
     places = places.stream().sorted().distinct().toList();

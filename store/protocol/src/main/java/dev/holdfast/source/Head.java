@@ -38,7 +38,7 @@ public record Head(
   /// @param hadHead whether the planner has or had the present head
   /// @param since when the planner first reported this version
   public record Copy(
-      String planner, Version version, Standing standing, boolean hadHead, Instant since) {}
+      String planner, Version version, VersionComparison standing, boolean hadHead, Instant since) {}
 
   public static Head first(Version version, Change by) {
     return new Head(
@@ -70,7 +70,7 @@ public record Head(
     List<Copy> left = new ArrayList<>();
     for (Copy copy : copies) {
       if (copy.version().isSameAs(next)) {
-        left.add(new Copy(copy.planner(), next, Standing.AT_HEAD, true, copy.since()));
+        left.add(new Copy(copy.planner(), next, VersionComparison.AT_HEAD, true, copy.since()));
       } else if (!copy.standing().mayPlan()) {
         left.add(new Copy(copy.planner(), copy.version(), copy.standing(), false, copy.since()));
       }

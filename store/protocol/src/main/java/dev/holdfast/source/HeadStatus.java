@@ -33,6 +33,6 @@ public record HeadStatus(
         head.progress().doubtedAt(),
         head.progress().isMixed(),
         head.copyOf(planner),
-        head.copies().stream().anyMatch(it -> it.standing() == Standing.CONTESTED));
+        head.copies().stream().anyMatch(it -> it.standing() == VersionComparison.CONTESTED));
   }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.zone;
 
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Charges;
+import dev.holdfast.endpoint.BudgetCharges;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
@@ -42,8 +42,8 @@ public record NameState(DomainName owner, Optional<Zone> zone, Optional<Endpoint
     return endpoint.isPresent() ? endpoint.get().provenance() : Provenance.UNKNOWN;
   }
 
-  public Charges charges() {
-    return endpoint.isPresent() ? endpoint.get().charges() : Charges.NONE;
+  public BudgetCharges charges() {
+    return endpoint.isPresent() ? endpoint.get().charges() : BudgetCharges.NONE;
   }
 
   public Pools pools() {

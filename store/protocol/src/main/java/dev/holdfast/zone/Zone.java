@@ -6,7 +6,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.guard.Retirement;
-import dev.holdfast.guard.Spending;
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.rollout.RollOut;
@@ -38,7 +38,7 @@ public record Zone(
     ZoneSettings settings,
     SortedTable<DomainName, Endpoint> endpoints,
     int answering,
-    Spending spent,
+    BudgetUsage spent,
     Sweep sweep,
     Optional<RollOut> rollOut) {
 
@@ -54,7 +54,7 @@ public record Zone(
       ZoneSettings settings,
       SortedTable<DomainName, Endpoint> endpoints,
       int answering,
-      Spending spent,
+      BudgetUsage spent,
       Sweep sweep) {
     this(
         name,
@@ -98,7 +98,7 @@ public record Zone(
         settings,
         endpoints,
         Math.toIntExact(answering),
-        Spending.NONE,
+        BudgetUsage.NONE,
         Sweep.NEVER);
   }
 
@@ -273,7 +273,7 @@ public record Zone(
         rollOut);
   }
 
-  public Zone with(Spending changed) {
+  public Zone with(BudgetUsage changed) {
     return new Zone(
         name,
         soa,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.protocol.refresh.AnswerIndex;
-import dev.holdfast.protocol.refresh.CheckNews;
+import dev.holdfast.protocol.refresh.CheckChanges;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -83,12 +83,12 @@ final class RefreshesTest {
     State before = store.state();
 
     agents.votes("b/team pass");
-    assertThat(CheckNews.exist(before, store.state())).isFalse();
+    assertThat(CheckChanges.exist(before, store.state())).isFalse();
 
     agents.votes("a/team 10.0.0.1=down");
     agents.votes("b/team 10.0.0.1=down");
     agents.report("10.0.0.1=down");
-    assertThat(CheckNews.exist(before, store.state())).isTrue();
+    assertThat(CheckChanges.exist(before, store.state())).isTrue();
   }
 
   @Test

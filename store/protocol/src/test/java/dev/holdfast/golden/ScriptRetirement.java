@@ -4,7 +4,7 @@ import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.legacy.OldOrphanVotes;
-import dev.holdfast.protocol.sources.OrphanSurvey;
+import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -61,19 +61,19 @@ final class ScriptRetirement {
     return fates(report.names(), OldOrphanVotes.preview(state, report));
   }
 
-  static List<String> fates(List<DomainName> names, Map<DomainName, OrphanSurvey.Fate> fates) {
+  static List<String> fates(List<DomainName> names, Map<DomainName, OrphanScan.Fate> fates) {
     return names.stream()
         .map(name ->
             name + " " + (fates.containsKey(name) ? text(fates.get(name)) : "is not missing"))
         .toList();
   }
 
-  private static String text(OrphanSurvey.Fate fate) {
+  private static String text(OrphanScan.Fate fate) {
     return switch (fate) {
-      case OrphanSurvey.Fate.Due due -> "is due at " + due.at();
-      case OrphanSurvey.Fate.Waits waits -> "waits: " + StepText.word(waits.reason());
-      case OrphanSurvey.Fate.Kept kept -> "stays: " + StepText.word(kept.reason());
-      case OrphanSurvey.Fate.Refused refused -> "stays: " + refused.refusal().message();
+      case OrphanScan.Fate.Due due -> "is due at " + due.at();
+      case OrphanScan.Fate.Waits waits -> "waits: " + StepText.word(waits.reason());
+      case OrphanScan.Fate.Kept kept -> "stays: " + StepText.word(kept.reason());
+      case OrphanScan.Fate.Refused refused -> "stays: " + refused.refusal().message();
     };
   }
 }

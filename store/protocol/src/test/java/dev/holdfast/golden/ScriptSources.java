@@ -9,7 +9,7 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.sources.HeadLiveness;
-import dev.holdfast.protocol.sources.OrphanSurvey;
+import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.sources.PlannerHeads;
 import dev.holdfast.protocol.sources.RetirementTransitions;
 import dev.holdfast.protocol.sources.VersionOrder;
@@ -282,7 +282,7 @@ final class ScriptSources {
       lines.addAll(
           ScriptRetirement.fates(
               List.copyOf(stored.marks().keySet()),
-              OrphanSurvey.of(
+              OrphanScan.of(
                       state, stored, new Change("", "", state.clock(), state.revision() + 1))
                   .fates()));
     }
@@ -294,7 +294,7 @@ final class ScriptSources {
     Orphans.Report lacking = ScriptRetirement.report(words.subList(1, words.size()));
     return ScriptRetirement.fates(
         lacking.names(),
-        OrphanSurvey.preview(
+        OrphanScan.preview(
             store.state(),
             store.state().sources().find(words.getFirst(), ZONE).orElseThrow(),
             lacking,

@@ -3,7 +3,7 @@ package dev.holdfast.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Charges;
+import dev.holdfast.endpoint.BudgetCharges;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.FilesPreview;
@@ -208,12 +208,12 @@ final class ScriptViews {
 
   /// The facts that the budgets have stored at a name.
   static List<String> charges(State state, DomainName owner) {
-    Charges charges = state.zones().at(owner).charges();
+    BudgetCharges charges = state.zones().at(owner).charges();
     List<String> lines = new ArrayList<>();
-    for (Charges.Deletion deletion : charges.deletions()) {
+    for (BudgetCharges.Deletion deletion : charges.deletions()) {
       lines.add(
           "deletion of "
-              + deletion.missing().stream().map(Charges.DeletedSet::type).toList()
+              + deletion.missing().stream().map(BudgetCharges.DeletedSet::type).toList()
               + (deletion.tookZoneBudget() ? ", paid by the zone" : "")
               + deletion.retirement().map(it -> ", paid by the permission at " + it).orElse(""));
     }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Basis;
-import dev.holdfast.endpoint.Charges;
+import dev.holdfast.endpoint.BudgetCharges;
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.guard.Spending;
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
@@ -57,7 +57,7 @@ final class StoredDetailsTest {
 
     run("put www.example. A 60 10.0.0.1");
 
-    assertThat(www().zone().orElseThrow().spent()).isEqualTo(Spending.NONE);
+    assertThat(www().zone().orElseThrow().spent()).isEqualTo(BudgetUsage.NONE);
   }
 
   @Test
@@ -66,7 +66,7 @@ final class StoredDetailsTest {
     run("put www.example. TXT 60 note");
     run("set-guards example. max-endpoints-changed=100 within=1h velocity=50/1h");
     run("delete www.example. TXT");
-    Charges before = www().charges();
+    BudgetCharges before = www().charges();
     Rdata capitals =
         ScriptCommand.rdata(RecordType.NS, "a.invalid.")
             .writtenAs("\1A\7invalid\0".getBytes(StandardCharsets.US_ASCII));

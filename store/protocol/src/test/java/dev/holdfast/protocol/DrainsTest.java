@@ -10,7 +10,7 @@ import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.guard.Spending;
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Command;
@@ -133,7 +133,7 @@ class DrainsTest {
     assertThat(drainFirstAddress(Scope.STORE)).isEqualTo(2);
 
     assertThat(store.contents("small.example.")).isEqualTo(only(a(1, 2)));
-    assertThat(store.state().zones().find(APEX).orElseThrow().spent()).isEqualTo(Spending.NONE);
+    assertThat(store.state().zones().find(APEX).orElseThrow().spent()).isEqualTo(BudgetUsage.NONE);
   }
 
   @Test

@@ -9,9 +9,9 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.sources.OrphanSurvey;
-import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
-import dev.holdfast.protocol.sources.OrphanSurvey.Reason;
+import dev.holdfast.protocol.sources.OrphanScan;
+import dev.holdfast.protocol.sources.OrphanScan.Fate;
+import dev.holdfast.protocol.sources.OrphanScan.Reason;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -22,7 +22,7 @@ import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.SourceZone;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -70,7 +70,7 @@ class OffersTest {
     move(1, NONE, NONE);
 
     assertThat(seal(plan, WWW, offer("web", 2, ZONE, NONE, NONE)))
-        .containsExactly(new Refusal.NotNewer(ZONE, "web", Standing.HEAD_MOVED));
+        .containsExactly(new Refusal.NotNewer(ZONE, "web", VersionComparison.HEAD_MOVED));
   }
 
   @Test
@@ -79,7 +79,7 @@ class OffersTest {
     move(1, NONE, NONE);
 
     assertThat(seal(open(Optional.of(files(2))), WWW, late))
-        .containsExactly(new Refusal.NotNewer(ZONE, "web", Standing.HEAD_MOVED));
+        .containsExactly(new Refusal.NotNewer(ZONE, "web", VersionComparison.HEAD_MOVED));
   }
 
   @Test
@@ -146,7 +146,7 @@ class OffersTest {
 
   private Collection<Fate> fates() {
     Change trial = new Change("", "", store.now(), store.state().revision() + 1);
-    return OrphanSurvey.of(store.state(), head(), trial).fates().values();
+    return OrphanScan.of(store.state(), head(), trial).fates().values();
   }
 
   private SourceZone head() {

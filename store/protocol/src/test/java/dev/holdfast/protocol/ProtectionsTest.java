@@ -24,7 +24,7 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -113,7 +113,7 @@ class ProtectionsTest {
   void anAliasHasTheVariantsOfItsTarget() {
     RecordSet varied =
         RecordSet.joined(
-            List.of(a(1), a(2)), List.of(new Clients(List.of(), List.of(new Place("EU")))));
+            List.of(a(1), a(2)), List.of(new Clients(List.of(), List.of(new GeoLocation("EU")))));
     store.apply(store.put("www.example.", varied));
 
     deploy(alias("www"));
@@ -124,7 +124,7 @@ class ProtectionsTest {
   @Test
   void theClientsOfADeadRegionGetAHealthyOne() {
     PooledSet.Rule europe =
-        new PooledSet.Rule(new Clients(List.of(), List.of(new Place("EU"))), List.of(pool(a(2))));
+        new PooledSet.Rule(new Clients(List.of(), List.of(new GeoLocation("EU"))), List.of(pool(a(2))));
     deploy(
         desired(
             "www",

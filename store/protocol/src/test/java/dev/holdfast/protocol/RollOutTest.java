@@ -22,7 +22,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -305,7 +305,7 @@ class RollOutTest {
   @Test
   void anAbortTakesBackVariantsThatTheRollOutHasAdded() {
     Variant near =
-        new Variant(new Clients(List.of(), List.of(new Place("EU"))), a(7).rdata(), List.of());
+        new Variant(new Clients(List.of(), List.of(new GeoLocation("EU"))), a(7).rdata(), List.of());
     RecordSets varied =
         only(new RecordSet(RecordType.A, 60, a(1, 2).rdata(), List.of(), List.of(near)));
     assertThat(enact(byPerson(0, 1, varied))).isEqualTo(1);

@@ -22,7 +22,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
-import dev.holdfast.protocol.verdicts.VoterRoles;
+import dev.holdfast.protocol.verdicts.ReporterRoles;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;
@@ -140,11 +140,11 @@ class ScopedCallersTest {
 
   @Test
   void aNewRoleChangesTheVoters() {
-    VoterRoles before = VoterRoles.of(store.state());
+    ReporterRoles before = ReporterRoles.of(store.state());
 
     grant("eu", Role.PLANNER, Scope.STORE);
 
-    assertThat(VoterRoles.of(store.state())).isNotEqualTo(before);
+    assertThat(ReporterRoles.of(store.state())).isNotEqualTo(before);
   }
 
   @Test

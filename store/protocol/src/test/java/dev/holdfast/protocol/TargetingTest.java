@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Report;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
@@ -142,8 +142,8 @@ class TargetingTest {
   @Test
   void aTargetThrowsAtAReportThatIsNotNewer() {
     Report report = new Report(5, new Change("", "", Instant.EPOCH, 1));
-    OutsideTarget target =
-        OutsideTarget.unknown("bind").with(DomainName.of("api.example."), report);
+    ExternalProvider target =
+        ExternalProvider.unknown("bind").with(DomainName.of("api.example."), report);
     assertThatIllegalStateException()
         .isThrownBy(() -> target.with(DomainName.of("api.example."), report));
   }

@@ -18,7 +18,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /// The guards protect the clients of every variant, and no writer drops variants unnoticed.
 class VariantsTest {
   private static final String WWW = "www.example.";
-  private static final Clients EU = new Clients(List.of(), List.of(new Place("EU")));
+  private static final Clients EU = new Clients(List.of(), List.of(new GeoLocation("EU")));
   private static final Clients OFFICE = new Clients(List.of(Network.of("10.0.0.0/8")), List.of());
 
   private final StoreFixture store = StoreFixture.withZone();

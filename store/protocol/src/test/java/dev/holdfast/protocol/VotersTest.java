@@ -12,13 +12,13 @@ import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Vote;
-import dev.holdfast.backend.Voter;
+import dev.holdfast.backend.ReporterSession;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
-import dev.holdfast.protocol.verdicts.VoterRoles;
+import dev.holdfast.protocol.verdicts.ReporterRoles;
 import dev.holdfast.protocol.verdicts.Voting;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
@@ -420,14 +420,14 @@ class VotersTest {
 
   @Test
   void zonesMatterToVotersOnlyUnderAccessControl() {
-    VoterRoles open = VoterRoles.of(store.state());
+    ReporterRoles open = ReporterRoles.of(store.state());
     store.zone("example.");
-    assertThat(VoterRoles.of(store.state())).isEqualTo(open);
+    assertThat(ReporterRoles.of(store.state())).isEqualTo(open);
 
     plan("team", "example.");
-    VoterRoles controlled = VoterRoles.of(store.state());
+    ReporterRoles controlled = ReporterRoles.of(store.state());
     store.zone("other.");
-    assertThat(VoterRoles.of(store.state())).isNotEqualTo(controlled);
+    assertThat(ReporterRoles.of(store.state())).isNotEqualTo(controlled);
   }
 
   private void loseAPlanner() {
@@ -450,7 +450,7 @@ class VotersTest {
     assertThat(store.refusals(new Command.GrantRole(grant))).isEmpty();
   }
 
-  private Voter voter(String planner, String caller) {
+  private ReporterSession voter(String planner, String caller) {
     return store.state().verdicts().voters().get(new Reporter(planner, caller).key());
   }
 

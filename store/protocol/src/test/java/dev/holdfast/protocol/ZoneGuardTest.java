@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxEndpointsChanged;
-import dev.holdfast.guard.Spending;
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.plan.PlanOrigin;
@@ -240,7 +240,7 @@ class ZoneGuardTest {
     enactOneByOne(plan, 0, NAMES);
 
     assertThat(namesWith(a(66))).isEqualTo(NAMES);
-    assertThat(zone().spent()).isEqualTo(Spending.NONE);
+    assertThat(zone().spent()).isEqualTo(BudgetUsage.NONE);
   }
 
   @Test
@@ -313,7 +313,7 @@ class ZoneGuardTest {
   void aFailOverOfAllNamesPassesAndSpendsNoBudget() {
     limit(Optional.of(HOUR));
     enact(wrongPlan(0, 20));
-    Spending spent = zone().spent();
+    BudgetUsage spent = zone().spent();
 
     for (RecordSet healthy : List.of(a(2), a(3), a(1, 2))) {
       assertThat(enact(plan(PlanOrigin.Source.HEALTH, 20, NAMES, only(healthy), Pools.NONE)))

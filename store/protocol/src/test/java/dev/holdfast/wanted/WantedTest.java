@@ -9,7 +9,7 @@ import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -154,7 +154,7 @@ class WantedTest {
 
   private static PooledSet.Rule rule(List<Pool> pools) {
     return new PooledSet.Rule(
-        new Clients(List.of(Network.of("10.0.0.0/8")), List.of(new Place("EU"))), pools);
+        new Clients(List.of(Network.of("10.0.0.0/8")), List.of(new GeoLocation("EU"))), pools);
   }
 
   private static Wanted pooled(FailurePolicy.Action action) {

@@ -1,6 +1,6 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.replica.checkup.Alarm;
+import dev.holdfast.replica.consistency.Alarm;
 
 /// A change was refused because of an alarm. Nothing was done.
 public final class AlarmException extends RuntimeException {

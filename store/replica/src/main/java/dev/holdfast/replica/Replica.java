@@ -4,7 +4,7 @@ import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.replica.checkup.Checkup;
+import dev.holdfast.replica.consistency.ConsistencyCheck;
 import dev.holdfast.replica.clock.StoreClock;
 import java.time.Duration;
 import java.util.List;
@@ -43,19 +43,19 @@ public interface Replica extends AutoCloseable {
   CompletableFuture<Applied> awaitApplied(long index);
 
   /// This node's current place in the cluster.
-  NodeStanding standing();
+  ReplicaStatus standing();
 
   /// The members of the cluster, and how to change them.
   Members members();
 
   /// Which format version is in use.
-  FormatStanding formats();
+  AppliedFormats formats();
 
   /// How many snapshots this node has taken, and how many have failed.
   SnapshotCounts snapshots();
 
   /// The result of the last check: whether all members' copies are equal and whether there is room.
-  Checkup checkup();
+  ConsistencyCheck checkup();
 
   /// The reason if this node's heap limits what the cluster accepts.
   default Optional<String> heapWarning() {

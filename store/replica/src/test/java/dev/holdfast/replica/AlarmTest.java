@@ -9,7 +9,7 @@ import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
-import dev.holdfast.replica.checkup.Alarm;
+import dev.holdfast.replica.consistency.Alarm;
 import dev.holdfast.replica.membership.MembershipChange;
 import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;

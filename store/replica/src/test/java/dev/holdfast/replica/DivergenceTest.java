@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.replica.checkup.Alarm;
-import dev.holdfast.replica.checkup.Checkup;
+import dev.holdfast.replica.consistency.Alarm;
+import dev.holdfast.replica.consistency.ConsistencyCheck;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class DivergenceTest {
         .untilAsserted(() ->
             assertThat(cluster.all())
                 .allSatisfy(replica -> {
-                  Checkup checkup = replica.checkup();
+                  ConsistencyCheck checkup = replica.checkup();
                   assertThat(checkup.comparedIndex()).isGreaterThanOrEqualTo(index);
                   assertThat(checkup.differing()).isEmpty();
                   assertThat(checkup.alarms()).isEmpty();

@@ -69,6 +69,6 @@ class FirstLeaderTest {
     await()
         .during(Duration.ofSeconds(2))
         .atMost(TestTimeouts.WAIT)
-        .until(() -> second.standing().role() != NodeStanding.Role.LEADER);
+        .until(() -> second.standing().role() != ReplicaStatus.Role.LEADER);
   }
 }

@@ -17,7 +17,7 @@ import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -208,7 +208,7 @@ final class FormatSixStory {
     Clients clients =
         new Clients(
             List.of(Network.of("10.0.0.0/8"), Network.of("2001:db8::/32")),
-            List.of(new Place("NA-US-KY")));
+            List.of(new GeoLocation("NA-US-KY")));
     RecordSet weighted =
         new RecordSet(RecordType.A, 60, FormatStory.addresses(60, 91, 92).rdata(), List.of(1, 3));
     RecordSet set =

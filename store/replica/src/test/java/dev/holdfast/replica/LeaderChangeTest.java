@@ -130,7 +130,7 @@ class LeaderChangeTest {
     assertThat(Story.valueAt(alone.applied().state(), Story.endpoint(1))).isEqualTo(known);
     await()
         .atMost(TestTimeouts.WAIT)
-        .until(() -> alone.standing().role() != NodeStanding.Role.LEADER);
+        .until(() -> alone.standing().role() != ReplicaStatus.Role.LEADER);
     assertThat(alone.standing().sinceLeader()).isPositive();
   }
 

@@ -44,7 +44,7 @@ public final class Leaders {
       }
     }
     return nodes.stream()
-        .filter(it -> it.standing().role() == NodeStanding.Role.LEADER)
+        .filter(it -> it.standing().role() == ReplicaStatus.Role.LEADER)
         .findFirst();
   }
 

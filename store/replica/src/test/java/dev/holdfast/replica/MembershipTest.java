@@ -76,7 +76,7 @@ class MembershipTest {
     assertThat(learning.learners().keySet()).containsExactly("n4");
     assertThat(learning.voters().keySet()).containsExactly("n1", "n2", "n3");
     assertThat(cluster.hashes()).as("the learner holds what the others hold").hasSize(1);
-    assertThat(cluster.node("n4").standing().role()).isEqualTo(NodeStanding.Role.LEARNER);
+    assertThat(cluster.node("n4").standing().role()).isEqualTo(ReplicaStatus.Role.LEARNER);
     assertThat(cluster.change(new MembershipChange.Add(cluster.member("n4")))).isEqualTo(learning);
     assertRefused(
         "not-a-voter", () -> leading().transfer(Optional.of("n4"), TestTimeouts.WAIT).join());

@@ -1,6 +1,6 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.replica.checkup.MemoryUse;
+import dev.holdfast.replica.consistency.MemoryUse;
 import dev.holdfast.replica.node.RatisReplica;
 
 /// Starts a replica outside a [Cluster], without a listener and without a measure of its memory.

@@ -79,14 +79,14 @@ class ReplicationTest {
   @Test
   void everyNodeReportsItsRoleAndLeader() {
     String leader = cluster.leader();
-    NodeStanding leading = cluster.node(leader).standing();
+    ReplicaStatus leading = cluster.node(leader).standing();
 
-    assertThat(leading.role()).isEqualTo(NodeStanding.Role.LEADER);
+    assertThat(leading.role()).isEqualTo(ReplicaStatus.Role.LEADER);
     assertThat(leading.leader()).contains(leader);
     for (String follower : cluster.followers()) {
-      NodeStanding following = cluster.node(follower).standing();
+      ReplicaStatus following = cluster.node(follower).standing();
       assertThat(following.node()).isEqualTo(follower);
-      assertThat(following.role()).isEqualTo(NodeStanding.Role.FOLLOWER);
+      assertThat(following.role()).isEqualTo(ReplicaStatus.Role.FOLLOWER);
       assertThat(following.term()).isEqualTo(leading.term());
       assertThat(following.leader()).contains(leader);
     }

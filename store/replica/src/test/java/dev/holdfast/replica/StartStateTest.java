@@ -3,7 +3,7 @@ package dev.holdfast.replica;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.replica.checkup.MemoryUse;
+import dev.holdfast.replica.consistency.MemoryUse;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.testing.TestTimeouts;
 import java.lang.ref.WeakReference;

@@ -56,7 +56,7 @@ class StuckConnectionTest {
 
       await()
           .atMost(TestTimeouts.WAIT.multipliedBy(2))
-          .until(() -> cluster.node(candidate).standing().role() == NodeStanding.Role.LEADER);
+          .until(() -> cluster.node(candidate).standing().role() == ReplicaStatus.Role.LEADER);
       long index = cluster.settle();
       await()
           .atMost(TestTimeouts.WAIT)

@@ -7,7 +7,7 @@ import dev.holdfast.dns.responder.ResponseOptions;
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.server.DnsServerOptions;
 import dev.holdfast.dns.server.DnsServerTls;
-import dev.holdfast.dns.subnet.PlaceFile;
+import dev.holdfast.dns.subnet.GeoIpFile;
 import dev.holdfast.dns.traffic.TrafficLists;
 import dev.holdfast.dns.traffic.TrafficSampler;
 import dev.holdfast.dns.transfer.SecondaryNotifier;
@@ -18,7 +18,7 @@ import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.replica.FailedEntry;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.backend.BackendHistory;
 import dev.holdfast.server.call.AccessInterceptor;
@@ -53,7 +53,7 @@ import dev.holdfast.server.metrics.DriftMeter;
 import dev.holdfast.server.metrics.ExpiryMeter;
 import dev.holdfast.server.metrics.JournalMeter;
 import dev.holdfast.server.metrics.Metrics;
-import dev.holdfast.server.metrics.PlaceMeter;
+import dev.holdfast.server.metrics.GeoIpMeter;
 import dev.holdfast.server.metrics.PlannerMeter;
 import dev.holdfast.server.metrics.ReplicaMeter;
 import dev.holdfast.server.metrics.RollOutMeter;
@@ -123,7 +123,7 @@ public final class Node implements AutoCloseable {
   private final NodeConfig config;
   private final OwnAddresses addresses;
   private final PortShares shares;
-  private final PlaceFile places;
+  private final GeoIpFile places;
   private final Closer closing = new Closer();
   private final CountDownLatch closed = new CountDownLatch(1);
   private Runnable dropCaches = () -> {};
@@ -133,7 +133,7 @@ public final class Node implements AutoCloseable {
     this.addresses = addresses;
     this.config = config;
     this.shares = PortShares.of(config);
-    this.places = PlaceFile.of(config.dns().places());
+    this.places = GeoIpFile.of(config.dns().places());
   }
 
   /// Opens a node's replica.
@@ -339,7 +339,7 @@ public final class Node implements AutoCloseable {
   }
 
   private void followPlaces(Metrics metrics) {
-    PlaceMeter.bind(places, metrics.registry());
+    GeoIpMeter.bind(places, metrics.registry());
     if (config.dns().places().isPresent()) {
       AtomicBoolean open = new AtomicBoolean(true);
       closing.add(() -> open.set(false));
@@ -591,7 +591,7 @@ public final class Node implements AutoCloseable {
 
     @Override
     public void close() {
-      if (replica.standing().role() != NodeStanding.Role.LEADER
+      if (replica.standing().role() != ReplicaStatus.Role.LEADER
           || replica.members().configuration().voters().size() < 2) {
         return;
       }

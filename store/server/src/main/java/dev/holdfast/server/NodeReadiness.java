@@ -2,7 +2,7 @@ package dev.holdfast.server;
 
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.replica.Applied;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.server.config.NodeConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class NodeReadiness {
 
   private static final int WAITS = 4;
 
-  private final Supplier<NodeStanding> standing;
+  private final Supplier<ReplicaStatus> standing;
   private final Supplier<CompletableFuture<Applied>> upToDate;
   private final Supplier<Applied> durable;
   private final Duration contactLost;
@@ -53,7 +53,7 @@ public final class NodeReadiness {
   /// @param durable the state that DNS is answered from
   /// @param nanos the monotonic clock
   NodeReadiness(
-      Supplier<NodeStanding> standing,
+      Supplier<ReplicaStatus> standing,
       Supplier<CompletableFuture<Applied>> upToDate,
       Supplier<Applied> durable,
       NodeConfig config,
@@ -69,7 +69,7 @@ public final class NodeReadiness {
 
   /// Takes the two settings directly instead of from a configuration.
   public NodeReadiness(
-      Supplier<NodeStanding> standing,
+      Supplier<ReplicaStatus> standing,
       Supplier<CompletableFuture<Applied>> upToDate,
       Supplier<Applied> durable,
       Duration electionTimeoutMax,
@@ -93,7 +93,7 @@ public final class NodeReadiness {
 
   /// Updates the result from the node's current state.
   public synchronized void look() {
-    NodeStanding now = standing.get();
+    ReplicaStatus now = standing.get();
     List<String> found = new ArrayList<>();
     boolean led = now.leader().isPresent() && now.sinceLeader().compareTo(contactLost) <= 0;
     if (!led) {
@@ -130,7 +130,7 @@ public final class NodeReadiness {
     return proven;
   }
 
-  private boolean mayAnswerDns(NodeStanding now, boolean led, List<String> found) {
+  private boolean mayAnswerDns(ReplicaStatus now, boolean led, List<String> found) {
     if (!dnsHasBegun && durable.get().state().revision() == 0) {
       ledNanos = lookedNanos;
       leaderless = Duration.ZERO;

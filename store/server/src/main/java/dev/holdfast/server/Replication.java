@@ -3,7 +3,7 @@ package dev.holdfast.server;
 import dev.holdfast.dns.memory.Heap;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.ReplicaConfig;
-import dev.holdfast.replica.checkup.MemoryUse;
+import dev.holdfast.replica.consistency.MemoryUse;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.trace.TraceOptions;
 import dev.holdfast.server.config.HostPort;

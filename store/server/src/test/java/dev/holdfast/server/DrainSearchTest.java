@@ -16,10 +16,10 @@ import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallDeadline;
+import dev.holdfast.server.drift.FullDrainSearch;
 import dev.holdfast.server.drift.DrainScan;
-import dev.holdfast.server.drift.DrainSurvey;
 import dev.holdfast.server.drift.WaitingNames;
-import dev.holdfast.server.effect.Act;
+import dev.holdfast.server.effect.AppliedCommand;
 import dev.holdfast.server.effect.Effects;
 import dev.holdfast.zone.NameState;
 import java.time.Instant;
@@ -68,8 +68,8 @@ class DrainSearchTest {
         0, List.of(network), ALL, Optional.empty(), new Change("root", "", began, 1), false);
   }
 
-  private static DrainSurvey survey(BareState store, Drain drain) {
-    return new DrainSurvey(new WaitingNames(), store.state(), store.now(), drain, ALL);
+  private static DrainScan survey(BareState store, Drain drain) {
+    return new DrainScan(new WaitingNames(), store.state(), store.now(), drain, ALL);
   }
 
   @Test
@@ -88,7 +88,7 @@ class DrainSearchTest {
           assertThat(survey(store, drain(network, store.now())).remaining(Optional.empty(), names))
               .hasSize(1);
           assertThat(
-                  Effects.of(Act.tried(store.state(), "root", command, store.now()))
+                  Effects.of(AppliedCommand.tried(store.state(), "root", command, store.now()))
                       .effect()
                       .getChangedCount())
               .isOne();
@@ -98,7 +98,7 @@ class DrainSearchTest {
   @Test
   void aSummaryEndsAtTheDeadlineOfItsCall() throws Exception {
     BareState store = storeOf(10);
-    DrainSurvey survey = survey(store, drain(Network.of("10.0.0.1/32"), store.now()));
+    DrainScan survey = survey(store, drain(Network.of("10.0.0.1/32"), store.now()));
     List<NameState> names = survey.remaining(Optional.empty(), Integer.MAX_VALUE);
 
     assertThat(
@@ -139,14 +139,14 @@ class DrainSearchTest {
   }
 
   private static void compareWithScan(BareState store, Drain drain) {
-    DrainScan scan = DrainScan.of(store.state().at(store.now()), ZONE, drain);
-    DrainSurvey survey = survey(store, drain);
+    FullDrainSearch scan = FullDrainSearch.of(store.state().at(store.now()), ZONE, drain);
+    DrainScan survey = survey(store, drain);
     List<NameState> found = survey.remaining(Optional.empty(), Integer.MAX_VALUE);
     assertThat(found.stream().map(NameState::owner).toList()).isEqualTo(scan.remaining());
     assertThat(survey.summary(List.of(), true).getConcernedCount()).isEqualTo(scan.concerned());
     if (!found.isEmpty()) {
       assertThat(
-              survey.remaining(Optional.of(DrainSurvey.Place.of(found.getFirst())), 2).stream()
+              survey.remaining(Optional.of(DrainScan.Place.of(found.getFirst())), 2).stream()
                   .map(NameState::owner)
                   .toList())
           .isEqualTo(scan.remaining().stream().skip(1).limit(2).toList());

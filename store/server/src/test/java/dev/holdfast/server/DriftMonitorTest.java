@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.drift.DriftMonitor.Reading;
-import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.metrics.DriftMeter;
 import dev.holdfast.server.metrics.Metrics;
@@ -38,10 +38,10 @@ class DriftMonitorTest {
   }
 
   /// The time of each survey is its number, in seconds.
-  private DriftSurvey survey() {
+  private DriftScan survey() {
     Instant time = Instant.ofEpochSecond(begun.incrementAndGet());
     end.join();
-    return new DriftSurvey(
+    return new DriftScan(
         new WaitingNames(), NameConditions.NONE, State.EMPTY, time, Optional.empty());
   }
 

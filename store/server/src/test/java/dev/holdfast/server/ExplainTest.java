@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.management.ThreadMXBean;
 import dev.holdfast.contract.Failure;
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
@@ -418,7 +418,7 @@ class ExplainTest {
         new Explanation(
             one.replica().applied().state(),
             "tester",
-            Query.of(query("n5.of%d.example.".formatted(count)).build(), Places.none()));
+            Query.of(query("n5.of%d.example.".formatted(count)).build(), GeoIpTable.none()));
     assertThat(text(explanation.ofPresent().build())).contains("max-endpoints-changed");
     ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     long before = threads.getCurrentThreadAllocatedBytes();

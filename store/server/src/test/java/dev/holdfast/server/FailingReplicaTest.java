@@ -9,8 +9,8 @@ import dev.holdfast.replica.AlarmException;
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.OutcomeUnknownException;
 import dev.holdfast.replica.RequestTooLargeException;
-import dev.holdfast.replica.checkup.Alarm;
-import dev.holdfast.replica.checkup.Checkup;
+import dev.holdfast.replica.consistency.Alarm;
+import dev.holdfast.replica.consistency.ConsistencyCheck;
 import dev.holdfast.replica.codec.StateSum;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.Consistency;
@@ -102,7 +102,7 @@ class FailingReplicaTest {
     Alarm alarm = new Alarm("n3", Alarm.Kind.DISK_SPACE, 2L << 30, 1L << 30);
     one.replica()
         .report(
-            new Checkup(
+            new ConsistencyCheck(
                 7,
                 Optional.of(new StateSum(1, 2, 3, 4, 5, 600)),
                 6,

@@ -5,12 +5,12 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Committed;
-import dev.holdfast.replica.FormatStanding;
+import dev.holdfast.replica.AppliedFormats;
 import dev.holdfast.replica.Members;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.SnapshotCounts;
-import dev.holdfast.replica.checkup.Checkup;
+import dev.holdfast.replica.consistency.ConsistencyCheck;
 import dev.holdfast.replica.clock.StoreClock;
 import dev.holdfast.replica.codec.StateSum;
 import java.time.Duration;
@@ -35,9 +35,9 @@ final class MemoryReplica implements Replica {
   private volatile Function<Request, Optional<CompletableFuture<Committed>>> fault =
       request -> Optional.empty();
   private volatile Optional<RuntimeException> unconfirmed = Optional.empty();
-  private volatile NodeStanding standing;
-  private volatile Checkup checkup =
-      new Checkup(0, Optional.of(StateSum.ZERO), 0, new TreeSet<>(), 0, 1L << 40, List.of());
+  private volatile ReplicaStatus standing;
+  private volatile ConsistencyCheck checkup =
+      new ConsistencyCheck(0, Optional.of(StateSum.ZERO), 0, new TreeSet<>(), 0, 1L << 40, List.of());
 
   private final StoreClock clock;
   private volatile Duration skipped = Duration.ZERO;
@@ -67,17 +67,17 @@ final class MemoryReplica implements Replica {
 
   void lead() {
     standing =
-        new NodeStanding(node, NodeStanding.Role.LEADER, 1, Optional.of(node), Duration.ZERO, 0);
+        new ReplicaStatus(node, ReplicaStatus.Role.LEADER, 1, Optional.of(node), Duration.ZERO, 0);
   }
 
   void follow(String leader) {
     standing =
-        new NodeStanding(
-            node, NodeStanding.Role.FOLLOWER, 1, Optional.of(leader), Duration.ofMillis(20), 0);
+        new ReplicaStatus(
+            node, ReplicaStatus.Role.FOLLOWER, 1, Optional.of(leader), Duration.ofMillis(20), 0);
   }
 
   void loseTheLeader(Duration ago) {
-    standing = new NodeStanding(node, NodeStanding.Role.CANDIDATE, 2, Optional.empty(), ago, 0);
+    standing = new ReplicaStatus(node, ReplicaStatus.Role.CANDIDATE, 2, Optional.empty(), ago, 0);
   }
 
   /// Replaces the results of further requests for which `fault` returns one.
@@ -143,7 +143,7 @@ final class MemoryReplica implements Replica {
   }
 
   @Override
-  public NodeStanding standing() {
+  public ReplicaStatus standing() {
     return standing;
   }
 
@@ -153,8 +153,8 @@ final class MemoryReplica implements Replica {
   }
 
   @Override
-  public FormatStanding formats() {
-    return FormatStanding.NEWEST;
+  public AppliedFormats formats() {
+    return AppliedFormats.NEWEST;
   }
 
   @Override
@@ -163,12 +163,12 @@ final class MemoryReplica implements Replica {
   }
 
   @Override
-  public Checkup checkup() {
+  public ConsistencyCheck checkup() {
     return checkup;
   }
 
   /// Replaces the reported checkup.
-  void report(Checkup changed) {
+  void report(ConsistencyCheck changed) {
     checkup = changed;
   }
 

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.node.RatisReplica;
@@ -135,7 +135,7 @@ public final class RunningNode implements AutoCloseable {
   }
 
   boolean leads() {
-    return replica.standing().role() == NodeStanding.Role.LEADER;
+    return replica.standing().role() == ReplicaStatus.Role.LEADER;
   }
 
   void standForElection() {

@@ -29,7 +29,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.OverloadedException;
 import dev.holdfast.server.drift.CommitProgress;
-import dev.holdfast.server.drift.HeadSurvey;
+import dev.holdfast.server.drift.HeadScan;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AcceptVersionsRequest;
@@ -382,7 +382,7 @@ class SourcesTest {
 
   private boolean isLiveAfter(int seconds) {
     return new CommitProgress(
-            HeadSurvey.of(
+            HeadScan.of(
                 new WaitingNames(),
                 state(),
                 state().clock().plusSeconds(seconds),

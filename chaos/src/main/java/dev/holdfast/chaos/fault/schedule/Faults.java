@@ -28,7 +28,7 @@ import dev.holdfast.chaos.fault.node.PowerCut;
 import dev.holdfast.chaos.fault.node.ReplaceNode;
 import dev.holdfast.chaos.fault.node.RollingRestart;
 import dev.holdfast.chaos.fault.node.SlowDisk;
-import dev.holdfast.chaos.fault.outside.OutsideFault;
+import dev.holdfast.chaos.fault.outside.ProviderFault;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,11 +75,11 @@ public final class Faults {
           new LatePlanner(GitPlanners.Delay.BEFORE_SEAL),
           new LatePlanner(GitPlanners.Delay.OLD_CLONE),
           new RepeatRequests(),
-          new OutsideFault(OutsideFault.Kind.KILLED_ENACTOR),
-          new OutsideFault(OutsideFault.Kind.DOWN),
-          new OutsideFault(OutsideFault.Kind.SLOW),
-          new OutsideFault(OutsideFault.Kind.EDITED),
-          new OutsideFault(OutsideFault.Kind.RESTORED));
+          new ProviderFault(ProviderFault.Kind.KILLED_ENACTOR),
+          new ProviderFault(ProviderFault.Kind.DOWN),
+          new ProviderFault(ProviderFault.Kind.SLOW),
+          new ProviderFault(ProviderFault.Kind.EDITED),
+          new ProviderFault(ProviderFault.Kind.RESTORED));
 
   private Faults() {}
 

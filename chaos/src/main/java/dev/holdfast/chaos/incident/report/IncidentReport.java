@@ -19,11 +19,11 @@ public record IncidentReport(
 
   /// Whether Holdfast kept answering and the old protocol failed, each shown by enough answers.
   public boolean passed() {
-    return findings().stream().allMatch(Finding::passed);
+    return findings().stream().allMatch(Criterion::passed);
   }
 
-  public List<Finding> findings() {
-    return Verdict.findings(this);
+  public List<Criterion> findings() {
+    return Criteria.findings(this);
   }
 
   public String json() {

@@ -53,7 +53,7 @@ public final class IncidentSummary {
     out.println(String.format(Locale.ROOT, "%-30s %12s %18s", what, left, right));
   }
 
-  private void print(Finding finding) {
+  private void print(Criterion finding) {
     Line.Mood mood = finding.passed() ? Line.Mood.GOOD : Line.Mood.BAD;
     out.println(paint.paint(finding.passed() ? "  ok   " : "  FAIL ", mood) + finding.sentence());
   }

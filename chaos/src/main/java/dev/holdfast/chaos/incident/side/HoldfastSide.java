@@ -26,7 +26,7 @@ public final class HoldfastSide implements Side {
   private final HoldfastClient client;
   private final HoldfastPlans plans;
   private final HoldfastEnactors enactors;
-  private final Optional<OutsideServer> outside;
+  private final Optional<ProviderServer> outside;
   private long newest;
   private long heldPlansCleaned;
 
@@ -38,7 +38,7 @@ public final class HoldfastSide implements Side {
     this.newest = plans.importZone();
     this.outside =
         server.isPresent()
-            ? Optional.of(OutsideServer.start(server.get(), cluster))
+            ? Optional.of(ProviderServer.start(server.get(), cluster))
             : Optional.empty();
     this.enactors = HoldfastEnactors.start(cluster, diary, holds);
   }
@@ -75,7 +75,7 @@ public final class HoldfastSide implements Side {
 
   @Override
   public List<Line> holdLate() throws InterruptedException, TimeoutException {
-    outside.ifPresent(OutsideServer::holdLate);
+    outside.ifPresent(ProviderServer::holdLate);
     newest = plans.propose(holds::holdLate);
     holds.awaitLate();
     awaitOthersDone();
@@ -211,7 +211,7 @@ public final class HoldfastSide implements Side {
   @Override
   public void close() {
     holds.letAllGo();
-    outside.ifPresent(OutsideServer::close);
+    outside.ifPresent(ProviderServer::close);
     enactors.close();
     client.close();
     cluster.close();

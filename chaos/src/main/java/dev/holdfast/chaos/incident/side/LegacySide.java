@@ -33,11 +33,11 @@ public final class LegacySide implements Side {
   private final LegacyAttempts attempts = new LegacyAttempts(diary);
   private final Set<Long> heldPlans = new HashSet<>();
   private final Set<Long> recoveryPlans = new HashSet<>();
-  private final Optional<OutsideZone> outside;
+  private final Optional<ProviderZone> outside;
   private final LegacySystem standIn;
   private long newest;
 
-  private LegacySide(LegacyRules rules, Optional<OutsideZone> outside) throws IOException {
+  private LegacySide(LegacyRules rules, Optional<ProviderZone> outside) throws IOException {
     this.outside = outside;
     Map<String, LegacyStep.Hook> hooks = new HashMap<>();
     for (Actor enactor : Actor.values()) {
@@ -55,7 +55,7 @@ public final class LegacySide implements Side {
   /// @param server a DNS server that the enactors write to as well
   public static LegacySide start(LegacyRules rules, NameServer.Kind server)
       throws IOException, InterruptedException {
-    return new LegacySide(rules, Optional.of(OutsideZone.start(server)));
+    return new LegacySide(rules, Optional.of(ProviderZone.start(server)));
   }
 
   private void reached(Actor enactor, LegacyStep step) throws InterruptedException {
@@ -214,6 +214,6 @@ public final class LegacySide implements Side {
   public void close() {
     holds.letAllGo();
     standIn.close();
-    outside.ifPresent(OutsideZone::close);
+    outside.ifPresent(ProviderZone::close);
   }
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.judge.log;
 
-import dev.holdfast.chaos.judge.Finding;
+import dev.holdfast.chaos.judge.RuleViolation;
 import dev.holdfast.replica.codec.LogEntry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /// Raft would remove; a node that holds a later entry of the same log may not.
 ///
 /// @param entries with and without commands, by index, from the beginning of the log
-public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<Finding> disagreements) {
+public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<RuleViolation> disagreements) {
 
   private static final String AGREE = "logs agree";
 
@@ -40,10 +40,10 @@ public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<Finding> d
 
   public static CommittedLog of(List<NodeLog> logs) {
     NavigableMap<Long, RaftEntry> agreed = agreed(logs);
-    List<Finding> findings = new ArrayList<>();
+    List<RuleViolation> findings = new ArrayList<>();
     if (agreed.isEmpty() || agreed.firstKey() > 0) {
       findings.add(
-          new Finding(
+          new RuleViolation(
               AGREE,
               "the log cannot be replayed: no node has its beginning; have nodes keep all of it",
               logs.stream().map(CommittedLog::extent).toList()));
@@ -98,7 +98,7 @@ public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<Finding> d
   }
 
   private static void compare(
-      NodeLog log, NavigableMap<Long, RaftEntry> agreed, List<Finding> findings) {
+      NodeLog log, NavigableMap<Long, RaftEntry> agreed, List<RuleViolation> findings) {
     RaftEntry differing = null;
     for (RaftEntry entry : log.entries().values()) {
       RaftEntry other = agreed.get(entry.index());
@@ -109,7 +109,7 @@ public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<Finding> d
         differing = entry;
       } else if (differing != null && other.isSameAs(entry)) {
         findings.add(
-            new Finding(
+            new RuleViolation(
                 AGREE,
                 "node %s holds another entry at index %d than the others, and the same at %d"
                     .formatted(log.node(), differing.index(), entry.index()),

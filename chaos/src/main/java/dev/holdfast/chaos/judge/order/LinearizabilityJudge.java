@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.judge.order;
 
 import dev.holdfast.chaos.history.History;
-import dev.holdfast.chaos.judge.Verdict;
-import dev.holdfast.chaos.judge.VerdictBuilder;
+import dev.holdfast.chaos.judge.JudgeResult;
+import dev.holdfast.chaos.judge.JudgeResultBuilder;
 import java.time.Duration;
 import java.util.List;
 
@@ -28,8 +28,8 @@ public final class LinearizabilityJudge {
   private LinearizabilityJudge() {}
 
   /// @param timeout for all names together
-  public static Verdict judge(History history, Duration timeout) {
-    VerdictBuilder sheet = new VerdictBuilder();
+  public static JudgeResult judge(History history, Duration timeout) {
+    JudgeResultBuilder sheet = new JudgeResultBuilder();
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
     NameOperations operations = NameOperations.of(history);
     operations
@@ -43,7 +43,7 @@ public final class LinearizabilityJudge {
   }
 
   private static void judge(
-      String name, List<NameOperation> operations, long deadlineNanos, VerdictBuilder sheet) {
+      String name, List<NameOperation> operations, long deadlineNanos, JudgeResultBuilder sheet) {
     sheet.count("names");
     sheet.count(OPERATIONS, operations.size());
     sheet.count(

@@ -4,8 +4,8 @@ import dev.holdfast.chaos.history.Entry;
 import dev.holdfast.chaos.history.History;
 import dev.holdfast.chaos.history.WatchMessage;
 import dev.holdfast.chaos.history.WatchOpened;
-import dev.holdfast.chaos.judge.Verdict;
-import dev.holdfast.chaos.judge.VerdictBuilder;
+import dev.holdfast.chaos.judge.JudgeResult;
+import dev.holdfast.chaos.judge.JudgeResultBuilder;
 import dev.holdfast.chaos.judge.log.CommittedLog;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,8 +30,8 @@ public final class WatchJudge {
 
   private WatchJudge() {}
 
-  public static Verdict judge(History history, CommittedLog log) {
-    VerdictBuilder sheet = new VerdictBuilder();
+  public static JudgeResult judge(History history, CommittedLog log) {
+    JudgeResultBuilder sheet = new JudgeResultBuilder();
     Map<String, List<Entry>> sessions = new LinkedHashMap<>();
     for (Entry entry : history.entries()) {
       switch (entry) {
@@ -57,7 +57,7 @@ public final class WatchJudge {
   }
 
   /// Messages of an ended stream may be recorded after the next one has begun.
-  private static void judge(List<Entry> session, ChangesByRevision book, VerdictBuilder sheet) {
+  private static void judge(List<Entry> session, ChangesByRevision book, JudgeResultBuilder sheet) {
     WatchedStream before = null;
     for (WatchOpened opened : kind(session, WatchOpened.class)) {
       WatchedStream stream = new WatchedStream(opened, book, sheet);

@@ -4,7 +4,7 @@ import dev.holdfast.chaos.history.Endpoint;
 import dev.holdfast.chaos.history.Entry;
 import dev.holdfast.chaos.history.WatchMessage;
 import dev.holdfast.chaos.history.WatchOpened;
-import dev.holdfast.chaos.judge.VerdictBuilder;
+import dev.holdfast.chaos.judge.JudgeResultBuilder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class WatchedStream {
 
   private final WatchOpened opened;
   private final ChangesByRevision book;
-  private final VerdictBuilder sheet;
+  private final JudgeResultBuilder sheet;
 
   /// All changes up to this revision have arrived; unknown during the initial state.
   private long complete;
@@ -33,7 +33,7 @@ public final class WatchedStream {
   private final List<Endpoint> current = new ArrayList<>();
   private long partlyOf = -1;
 
-  WatchedStream(WatchOpened opened, ChangesByRevision book, VerdictBuilder sheet) {
+  WatchedStream(WatchOpened opened, ChangesByRevision book, JudgeResultBuilder sheet) {
     this.opened = opened;
     this.book = book;
     this.sheet = sheet;

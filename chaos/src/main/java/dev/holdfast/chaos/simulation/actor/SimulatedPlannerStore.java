@@ -22,7 +22,7 @@ import dev.holdfast.server.planner.DefinitionFeed;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -141,7 +141,7 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
   }
 
   @Override
-  public List<Standing> judge(Offer offer) {
+  public List<VersionComparison> judge(Offer offer) {
     State state = read().at(client.now());
     return offer.zones().stream()
         .map(zone -> VersionOrder.judge(state, name, withKey(offer), zone))

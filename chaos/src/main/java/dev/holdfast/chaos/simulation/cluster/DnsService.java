@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.cluster;
 
 import dev.holdfast.replica.Applied;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.server.NodeReadiness;
 import dev.holdfast.server.config.NodeConfig;
 import java.time.Duration;
@@ -35,12 +35,12 @@ final class DnsService {
             member::nanos);
   }
 
-  private NodeStanding standing() {
+  private ReplicaStatus standing() {
     Consensus consensus = member.consensus();
     OptionalInt leader = consensus.leader();
-    return new NodeStanding(
+    return new ReplicaStatus(
         member.name(),
-        consensus.leads() ? NodeStanding.Role.LEADER : NodeStanding.Role.FOLLOWER,
+        consensus.leads() ? ReplicaStatus.Role.LEADER : ReplicaStatus.Role.FOLLOWER,
         consensus.term(),
         leader.isPresent() ? Optional.of(Member.name(leader.getAsInt())) : Optional.empty(),
         Duration.ofNanos(1000 * (member.nowMicros() - consensus.ledAtMicros())),

@@ -10,7 +10,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import java.util.List;
 import java.util.Set;
 
@@ -70,7 +70,7 @@ final class AuditComplete implements Promise {
             && offered.marked() == 0
         || outcome.refusals().stream()
             .anyMatch(it ->
-                it instanceof Refusal.NotNewer late && late.standing() == Standing.HEAD_MOVED);
+                it instanceof Refusal.NotNewer late && late.standing() == VersionComparison.HEAD_MOVED);
   }
 
   /// An enactor is kept waiting by a stage or by a first health check, or reports a verdict that

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.judge;
 
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -56,7 +56,7 @@ final class CleanUpCannotHurt implements Promise {
   }
 
   private static void judge(State before, Instant now, Plan.Sealed plan) {
-    for (OutsideTarget target : before.targets().all()) {
+    for (ExternalProvider target : before.targets().all()) {
       judge(plan, now, target);
     }
     for (DomainName owner : plan.contents().endpoints().keySet()) {
@@ -64,7 +64,7 @@ final class CleanUpCannotHurt implements Promise {
     }
   }
 
-  private static void judge(Plan.Sealed plan, Instant now, OutsideTarget target) {
+  private static void judge(Plan.Sealed plan, Instant now, ExternalProvider target) {
     target
         .claims()
         .forEach((generation, claim) -> {

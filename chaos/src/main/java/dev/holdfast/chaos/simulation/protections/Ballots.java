@@ -13,7 +13,7 @@ import java.util.Optional;
 /// last found.
 final class Ballots {
   /// @param changed the revision at which the backend last went up or down, or a vote was last lost
-  record Count(Finding verdict, Map<Reporter, Finding> votes, long changed) {}
+  record Count(BackendResult verdict, Map<Reporter, BackendResult> votes, long changed) {}
 
   private final Reports reports;
   private final Map<Probe, Count> ofShop = new HashMap<>();
@@ -35,7 +35,7 @@ final class Ballots {
     return Optional.ofNullable(own != null ? own : counts.get(probe.sibling()));
   }
 
-  Optional<Finding> verdict(DomainName owner, Probe probe) {
+  Optional<BackendResult> verdict(DomainName owner, Probe probe) {
     return count(owner, probe).map(Count::verdict);
   }
 
@@ -49,14 +49,14 @@ final class Ballots {
 
   /// Each caller has one vote, which is that of most of its planners. A tie is up. The first
   /// planner by name gives the addresses.
-  static Finding majority(Map<Reporter, Finding> votes) {
+  static BackendResult majority(Map<Reporter, BackendResult> votes) {
     if (votes.size() == 1) {
       return votes.values().iterator().next();
     }
     Map<String, Integer> leads = new HashMap<>();
     votes.forEach(
         (planner, vote) -> leads.merge(planner.caller(), vote.isDown() ? 1 : -1, Integer::sum));
-    return new Finding(
+    return new BackendResult(
         2 * leads.values().stream().filter(lead -> lead > 0).count() > leads.size(),
         votes
             .get(Collections.min(votes.keySet(), Comparator.comparing(Reporter::key)))

@@ -60,7 +60,7 @@ final class CauseJudge {
             probes.add(probe);
             values.add(
                 new Known(
-                    world.ballots().verdict(owner, probe).map(Finding::isDown),
+                    world.ballots().verdict(owner, probe).map(BackendResult::isDown),
                     world.drained(view, owner, probe)));
           }
         });

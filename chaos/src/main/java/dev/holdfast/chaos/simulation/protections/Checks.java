@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 final class Checks implements PoolHealth {
   /// @param began the store's revision before the first of the equal checks
   /// @param isTentative whether there have been fewer than `rise` successes
-  record Result(Finding finding, long began, boolean isTentative) {}
+  record Result(BackendResult finding, long began, boolean isTentative) {}
 
   private static final Duration RENEWAL = Duration.ofSeconds(15);
 
@@ -110,7 +110,7 @@ final class Checks implements PoolHealth {
   }
 
   private void run(Probe probe) {
-    Finding finding = world.seenBy(planner.caller(), probe, store.view());
+    BackendResult finding = world.seenBy(planner.caller(), probe, store.view());
     Result last = results.get(probe);
     boolean stands =
         last != null && !last.isTentative && last.finding.equals(finding) && counts(probe);

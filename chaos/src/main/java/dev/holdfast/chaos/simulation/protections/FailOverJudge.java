@@ -135,12 +135,12 @@ final class FailOverJudge {
 
   private void judgeKnowledge(View view, DomainName zone, Probe probe, List<Reporter> voters) {
     Optional<Ballots.Count> count = world.ballots().count(zone, probe);
-    Optional<Finding> verdict = count.map(Ballots.Count::verdict);
-    Finding truth = world.truth(probe, view);
+    Optional<BackendResult> verdict = count.map(Ballots.Count::verdict);
+    BackendResult truth = world.truth(probe, view);
     if (verdict.equals(Optional.of(truth))) {
       return;
     }
-    Map<Reporter, Finding> votes = new HashMap<>(count.map(Ballots.Count::votes).orElse(Map.of()));
+    Map<Reporter, BackendResult> votes = new HashMap<>(count.map(Ballots.Count::votes).orElse(Map.of()));
     // The store counts a silence from the witness's next report.
     Duration longest = Reports.MINUTE.plus(Reports.MAX_GAP);
     votes
@@ -233,7 +233,7 @@ final class FailOverJudge {
         ? world
             .ballots()
             .verdict(name.owner(), Probe.lookup(target, family))
-            .orElse(Finding.UP)
+            .orElse(BackendResult.UP)
             .addresses()
         : world.resolve(view, target, family, client);
   }

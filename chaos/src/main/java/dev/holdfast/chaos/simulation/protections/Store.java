@@ -24,8 +24,8 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.drift.DrainSurvey;
-import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.DrainScan;
+import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.NameConditions;
 import dev.holdfast.source.SourceZone;
@@ -368,7 +368,7 @@ final class Store {
   /// Starts a drain in a state at rest, and compares the result with the preview.
   void drainWithPreview(Command.Drain command) {
     View before = view;
-    DrainSurvey survey =
+    DrainScan survey =
         survey(
             new Drain(
                 0,
@@ -383,7 +383,7 @@ final class Store {
             .toList();
     long id = ((Outcome.Drained) apply("operator", command).outcome()).drain();
     for (int round = 0; round < Agents.MAX_ROUNDS && refresh(() -> {}); round++) {}
-    DrainSurvey status = survey(state.drains().find(id).orElseThrow());
+    DrainScan status = survey(state.drains().find(id).orElseThrow());
     truth.judgeDrain(
         command,
         before,
@@ -392,8 +392,8 @@ final class Store {
         status.summary(status.remaining(Optional.empty(), Integer.MAX_VALUE), false));
   }
 
-  private DrainSurvey survey(Drain drain) {
-    return new DrainSurvey(waiting, state, world.now(), drain, List.of(new Scope.WholeStore()));
+  private DrainScan survey(Drain drain) {
+    return new DrainScan(waiting, state, world.now(), drain, List.of(new Scope.WholeStore()));
   }
 
   /// Judges a state in which no agent has anything left to do.
@@ -431,8 +431,8 @@ final class Store {
   }
 
   private Set<DomainName> drift() {
-    DriftSurvey survey =
-        new DriftSurvey(
+    DriftScan survey =
+        new DriftScan(
             waiting,
             NameConditions.NONE.next(index.abnormal(), world.now()),
             state,

@@ -107,7 +107,7 @@ final class VerdictJudge {
   }
 
   private static Ballots.Count read(Ballot ballot) {
-    Map<Reporter, Finding> votes = new LinkedHashMap<>();
+    Map<Reporter, BackendResult> votes = new LinkedHashMap<>();
     ballot
         .votes()
         .forEach(it -> votes.put(Reporter.of(it.planner()), finding(it.isDown(), it.found())));
@@ -127,11 +127,11 @@ final class VerdictJudge {
     }
   }
 
-  private static Finding finding(boolean isDown, Optional<List<Rdata>> found) {
+  private static BackendResult finding(boolean isDown, Optional<List<Rdata>> found) {
     return found
         .map(all ->
-            new Finding(isDown, new TreeSet<>(all.stream().map(Network::addressText).toList())))
-        .orElse(isDown ? Finding.DOWN : Finding.UP);
+            new BackendResult(isDown, new TreeSet<>(all.stream().map(Network::addressText).toList())))
+        .orElse(isDown ? BackendResult.DOWN : BackendResult.UP);
   }
 
   /// The change of one ballot in one step.
@@ -140,7 +140,7 @@ final class VerdictJudge {
     private final Probe probe;
     private final Occasion occasion;
     private final Optional<Ballots.Count> before;
-    private final Map<Reporter, Finding> votes = new LinkedHashMap<>();
+    private final Map<Reporter, BackendResult> votes = new LinkedHashMap<>();
 
     Difference(DomainName zone, Probe probe, Occasion occasion, Optional<Ballots.Count> before) {
       this.zone = zone;
@@ -155,7 +155,7 @@ final class VerdictJudge {
         return Optional.empty();
       }
       Ballots.Count after = read(ballot.get());
-      Finding verdict = after.verdict();
+      BackendResult verdict = after.verdict();
       votes.putAll(after.votes());
       votes.forEach(this::judgeVote);
       if (before.isPresent() && !world.ballots().at(zone).containsKey(probe)) {
@@ -199,11 +199,11 @@ final class VerdictJudge {
       world.count(Situation.VERDICT_FORGOTTEN);
     }
 
-    private void judgeVote(Reporter planner, Finding vote) {
+    private void judgeVote(Reporter planner, BackendResult vote) {
       if (!world.mayPlan(planner.caller(), zone) || withdraws(planner)) {
         throw broken("a planner keeps a vote without its role or its check", planner);
       }
-      Optional<Finding> earlier = before.map(it -> it.votes().get(planner));
+      Optional<BackendResult> earlier = before.map(it -> it.votes().get(planner));
       if (earlier.equals(Optional.of(vote))) {
         return;
       }

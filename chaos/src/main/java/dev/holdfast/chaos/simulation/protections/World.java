@@ -111,24 +111,24 @@ final class World {
   }
 
   /// The result that this caller's planner gets at this moment.
-  Finding seenBy(String caller, Probe probe, View view) {
-    Finding truth = truth(probe, view);
+  BackendResult seenBy(String caller, Probe probe, View view) {
+    BackendResult truth = truth(probe, view);
     return unreachable(caller).contains(probe.value())
-        ? new Finding(true, truth.addresses())
+        ? new BackendResult(true, truth.addresses())
         : truth;
   }
 
   /// The true state of a backend. A lookup never fails.
-  Finding truth(Probe probe, View view) {
+  BackendResult truth(Probe probe, View view) {
     boolean isDown =
         !probe.isLookup()
             && (dead.contains(probe.value()) || probe.path().equals(Catalogue.MISSPELT_PATH));
     if (!probe.isOfName()) {
-      return isDown ? Finding.DOWN : Finding.UP;
+      return isDown ? BackendResult.DOWN : BackendResult.UP;
     }
     RecordType family =
         probe.path().equals(RecordType.AAAA.toString()) ? RecordType.AAAA : RecordType.A;
-    return new Finding(isDown, resolve(view, probe.value(), family, Stated.Client.ELSEWHERE));
+    return new BackendResult(isDown, resolve(view, probe.value(), family, Stated.Client.ELSEWHERE));
   }
 
   Reports reports() {
@@ -140,7 +140,7 @@ final class World {
   }
 
   boolean isFoundDown(DomainName owner, Probe probe) {
-    return ballots.verdict(owner, probe).filter(Finding::isDown).isPresent();
+    return ballots.verdict(owner, probe).filter(BackendResult::isDown).isPresent();
   }
 
   /// Whether a value has been found dead by the check of this name, or by that of its ALIAS's
@@ -176,7 +176,7 @@ final class World {
     }
     SortedSet<String> addresses =
         probe.value().equals(Catalogue.CDN)
-            ? ballots.verdict(owner, probe).orElse(Finding.UP).addresses()
+            ? ballots.verdict(owner, probe).orElse(BackendResult.UP).addresses()
             : view.at(DomainName.of(probe.value())).addresses();
     return addresses.stream()
         .map(it -> drained(owner, it))

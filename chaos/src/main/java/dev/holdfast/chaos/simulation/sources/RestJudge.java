@@ -3,7 +3,7 @@ package dev.holdfast.chaos.simulation.sources;
 import dev.holdfast.access.Scope;
 import dev.holdfast.format.Feature;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.NameConditions;
@@ -52,7 +52,7 @@ final class RestJudge {
           "the store does not take newer files", zone, files, head);
     }
     List<DomainName> differences = files.differences(store.state(), zone);
-    Set<DriftSurvey.Key> drift = differences.isEmpty() ? Set.of() : drift();
+    Set<DriftScan.Key> drift = differences.isEmpty() ? Set.of() : drift();
     for (DomainName owner : differences) {
       if (drift.stream().anyMatch(it -> it.name().equals(owner))) {
         world.count(Situation.NAME_LISTED);
@@ -82,13 +82,13 @@ final class RestJudge {
                                     .orElseThrow())));
   }
 
-  private DriftSurvey survey() {
-    return new DriftSurvey(
+  private DriftScan survey() {
+    return new DriftScan(
         new WaitingNames(), NameConditions.NONE, store.state(), world.now(), Optional.empty());
   }
 
   private List<String> details(DomainName owner) {
-    DriftSurvey survey = survey();
+    DriftScan survey = survey();
     return survey.byCause(List.of(new Scope.Suffix(owner))).values().stream()
         .flatMap(Merged::stream)
         .filter(it -> it.name().equals(owner))
@@ -96,8 +96,8 @@ final class RestJudge {
         .toList();
   }
 
-  private Set<DriftSurvey.Key> drift() {
-    Set<DriftSurvey.Key> keys = new HashSet<>();
+  private Set<DriftScan.Key> drift() {
+    Set<DriftScan.Key> keys = new HashSet<>();
     survey().entries(Optional.empty()).forEachRemaining(entry -> keys.add(entry.key()));
     return keys;
   }

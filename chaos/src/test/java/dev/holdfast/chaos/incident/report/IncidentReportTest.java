@@ -33,7 +33,7 @@ class IncidentReportTest {
     assertThat(report.findings())
         .filteredOn(finding -> !finding.passed())
         .singleElement()
-        .extracting(Finding::sentence)
+        .extracting(Criterion::sentence)
         .asString()
         .contains(words);
   }

@@ -6,7 +6,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.PlanObstacles;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.NameConditions;
@@ -48,9 +48,9 @@ class WaitingIndexTest {
     assertThat(waitsForBackends).isPositive();
   }
 
-  private static List<DriftSurvey.Entry> drift(WaitingNames index, State state) {
-    List<DriftSurvey.Entry> entries = new ArrayList<>();
-    new DriftSurvey(index, NameConditions.NONE, state, state.clock(), Optional.empty())
+  private static List<DriftScan.Entry> drift(WaitingNames index, State state) {
+    List<DriftScan.Entry> entries = new ArrayList<>();
+    new DriftScan(index, NameConditions.NONE, state, state.clock(), Optional.empty())
         .entries(Optional.empty())
         .forEachRemaining(entries::add);
     return entries;

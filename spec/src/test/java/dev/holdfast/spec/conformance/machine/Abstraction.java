@@ -4,7 +4,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.outside.Claim;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Report;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
@@ -119,13 +119,13 @@ record Abstraction(State state, InitialState setting) {
 
   private SortedMap<String, SpecState.Target> targets() {
     SortedMap<String, SpecState.Target> targets = new TreeMap<>();
-    for (OutsideTarget target : state.targets().all()) {
+    for (ExternalProvider target : state.targets().all()) {
       targets.put(target.name(), target(target));
     }
     return targets;
   }
 
-  private SpecState.Target target(OutsideTarget target) {
+  private SpecState.Target target(ExternalProvider target) {
     SortedSet<Integer> claims = new TreeSet<>();
     for (Map.Entry<Long, Claim> claim : target.claims().entrySet()) {
       if (!claim.getValue().isExpired(state.clock())) {

@@ -10,7 +10,7 @@ import dev.holdfast.freeze.Freezes;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.outside.Claim;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Report;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.plan.Plan;
@@ -154,7 +154,7 @@ record StateBuilder(SpecState seen, InitialState setting) {
   private Targets targets() {
     Targets targets = Targets.NONE;
     for (Map.Entry<String, SpecState.Target> entry : seen.targets().entrySet()) {
-      OutsideTarget target = OutsideTarget.unknown(entry.getKey());
+      ExternalProvider target = ExternalProvider.unknown(entry.getKey());
       for (int claimed : entry.getValue().claims()) {
         Claim claim = new Claim(Numbers.BEGINNING.plus(InitialState.LASTING), CHANGE);
         target = target.with(Numbers.generation(claimed), claim);

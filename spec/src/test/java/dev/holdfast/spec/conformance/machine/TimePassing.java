@@ -2,7 +2,7 @@ package dev.holdfast.spec.conformance.machine;
 
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.outside.Claim;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.spec.conformance.SpecCommand;
@@ -48,7 +48,7 @@ final class TimePassing {
   }
 
   private static State expire(State state, String name, long generation) {
-    Optional<OutsideTarget> target = state.targets().find(name);
+    Optional<ExternalProvider> target = state.targets().find(name);
     Optional<Claim> claim = target.map(found -> found.claims().get(generation));
     return claim
         .map(found -> new Claim(Numbers.BEGINNING, found.by()))

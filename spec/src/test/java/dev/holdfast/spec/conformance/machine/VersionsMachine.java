@@ -8,7 +8,7 @@ import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.Source;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
 import dev.holdfast.spec.conformance.Counterpart;
 import java.util.HashMap;
@@ -228,11 +228,11 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
         "hadHead", copy.filter(Head.Copy::hadHead).isPresent(),
         "isOld",
             copy.filter(
-                    it -> it.standing() != Standing.AT_HEAD && it.since().isBefore(state.clock()))
+                    it -> it.standing() != VersionComparison.AT_HEAD && it.since().isBefore(state.clock()))
                 .isPresent());
   }
 
-  private static String text(Standing standing) {
+  private static String text(VersionComparison standing) {
     return standing.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 

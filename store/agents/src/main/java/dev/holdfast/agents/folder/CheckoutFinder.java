@@ -27,7 +27,7 @@ import java.util.Set;
 /// so may hang; one thread at a time calls it.
 ///
 /// It relies on no event and on no timing. A search reads the commit or number, checks that the
-/// disk has exactly the bytes of each [Reading], and reads the commit or number again. Its findings
+/// disk has exactly the bytes of each [ZoneSnapshot], and reads the commit or number again. Its findings
 /// count only if both are the same.
 final class CheckoutFinder implements AutoCloseable {
 
@@ -41,11 +41,11 @@ final class CheckoutFinder implements AutoCloseable {
   /// @param place the real path of the plan files
   private record Cloned(GitRepository repository, String head, Path place) implements Origin {}
 
-  private record Undecided(Finding finding) implements Origin {}
+  private record Undecided(CheckoutResult finding) implements Origin {}
 
   /// @param isUnordered whether all files have no order, also those that will be read later
   /// @param zones is empty if `isUnordered`
-  record Found(Origin origin, boolean isUnordered, Map<DomainName, Finding> zones) {
+  record Found(Origin origin, boolean isUnordered, Map<DomainName, CheckoutResult> zones) {
     boolean hasCommit() {
       return origin instanceof Cloned;
     }
@@ -58,7 +58,7 @@ final class CheckoutFinder implements AutoCloseable {
   private final Duration settle;
   private final InstantSource clock;
   private final Map<DomainName, Map<Path, DiskFile>> hashed = new HashMap<>();
-  private ZonePlaces places;
+  private ZonePaths places;
 
   /// The files of a configuration that are known to give the layout of `places`.
   private Map<Path, DiskFile> configuration = Map.of();
@@ -75,7 +75,7 @@ final class CheckoutFinder implements AutoCloseable {
     this.source = source;
     this.settle = settle;
     this.clock = clock;
-    this.places = new ZonePlaces(PlanLayout.ofFolder(source));
+    this.places = new ZonePaths(PlanLayout.ofFolder(source));
   }
 
   /// See [FilesHistory#location]. Any thread may call it.
@@ -92,11 +92,11 @@ final class CheckoutFinder implements AutoCloseable {
   /// @param due the zones to examine if the origin is still `before`. Otherwise all are examined
   Found find(
       PlanLayout layout,
-      Map<DomainName, Reading> all,
+      Map<DomainName, ZoneSnapshot> all,
       Set<DomainName> due,
       Optional<Found> before) {
     if (layout != places.layout()) {
-      places = new ZonePlaces(layout);
+      places = new ZonePaths(layout);
       configuration = Map.of();
     }
     if (hashed.size() > all.size()) {
@@ -109,7 +109,7 @@ final class CheckoutFinder implements AutoCloseable {
       if (isSame && due.isEmpty()) {
         return new Found(origin, before.get().isUnordered(), Map.of());
       }
-      Map<DomainName, Reading> readings = new HashMap<>();
+      Map<DomainName, ZoneSnapshot> readings = new HashMap<>();
       if (isSame) {
         due.forEach(zone -> readings.put(zone, all.get(zone)));
       } else {
@@ -118,25 +118,25 @@ final class CheckoutFinder implements AutoCloseable {
       Found found =
           switch (origin) {
             case Plain _ -> new Found(origin, true, Map.of());
-            case Undecided(Finding finding) -> undecided(finding, readings);
+            case Undecided(CheckoutResult finding) -> undecided(finding, readings);
             case Numbered numbered -> byNumber(numbered, readings, links);
             case Cloned cloned -> byCommit(cloned, readings, links);
           };
-      return origin.equals(origin(new Links())) ? found : undecided(new Finding.Changing(), all);
+      return origin.equals(origin(new Links())) ? found : undecided(new CheckoutResult.Changing(), all);
     } catch (UnreadableRepositoryException e) {
       close();
-      return undecided(new Finding.Unreadable(e.getMessage()), all);
+      return undecided(new CheckoutResult.Unreadable(e.getMessage()), all);
     } catch (IOException e) {
-      return undecided(new Finding.Unfinished(source.path() + ": " + FileStamp.reason(e)), all);
+      return undecided(new CheckoutResult.Unfinished(source.path() + ": " + FileStamp.reason(e)), all);
     }
   }
 
-  static Found undecided(Finding finding, Map<DomainName, Reading> readings) {
+  static Found undecided(CheckoutResult finding, Map<DomainName, ZoneSnapshot> readings) {
     return new Found(new Undecided(finding), false, each(readings, finding));
   }
 
-  private static Map<DomainName, Finding> each(Map<DomainName, Reading> readings, Finding finding) {
-    Map<DomainName, Finding> findings = new HashMap<>();
+  private static Map<DomainName, CheckoutResult> each(Map<DomainName, ZoneSnapshot> readings, CheckoutResult finding) {
+    Map<DomainName, CheckoutResult> findings = new HashMap<>();
     readings.keySet().forEach(zone -> findings.put(zone, finding));
     return findings;
   }
@@ -147,7 +147,7 @@ final class CheckoutFinder implements AutoCloseable {
     }
     Path place = links.real(source.path());
     if (!Files.exists(place)) {
-      return new Undecided(new Finding.Changing());
+      return new Undecided(new CheckoutResult.Changing());
     }
     Optional<GitFolder> clone = GitFolder.around(place);
     List<Path> tops = places.layout().isConfigured() ? places.layout().tops() : List.of();
@@ -180,7 +180,7 @@ final class CheckoutFinder implements AutoCloseable {
   private Origin number(Path file, Path real, Optional<GitFolder> clone) {
     FileStamp stamp = FileStamp.of(real);
     if (!hasSettled(real, stamp)) {
-      return new Undecided(new Finding.Changing());
+      return new Undecided(new CheckoutResult.Changing());
     }
     String problem = stamp.problem();
     if (stamp.kind() == FileStamp.Kind.FILE) {
@@ -194,7 +194,7 @@ final class CheckoutFinder implements AutoCloseable {
         problem = FileStamp.reason(e);
       }
     }
-    return new Undecided(new Finding.Unreadable(file + ": " + problem));
+    return new Undecided(new CheckoutResult.Unreadable(file + ": " + problem));
   }
 
   /// A program that copies a folder may bring the number before the plan files, so even a number
@@ -211,16 +211,16 @@ final class CheckoutFinder implements AutoCloseable {
     return settle.isZero() || !now.isBefore(seenNumber.orElseThrow().settled());
   }
 
-  private Found byNumber(Numbered origin, Map<DomainName, Reading> readings, Links links)
+  private Found byNumber(Numbered origin, Map<DomainName, ZoneSnapshot> readings, Links links)
       throws IOException {
     // Git may have written the number, and not yet the plan files.
     Optional<String> unfinished =
         origin.gitFolder().flatMap(it -> it.unfinishedWrite().or(it::unfinishedSeries));
     if (unfinished.isPresent()) {
-      return undecided(new Finding.Unfinished(unfinished.get()), readings);
+      return undecided(new CheckoutResult.Unfinished(unfinished.get()), readings);
     }
-    Map<DomainName, Finding> findings = each(readings, new Finding.Changing());
-    Finding known = new Finding.Known(Checkout.of(origin.number()), false);
+    Map<DomainName, CheckoutResult> findings = each(readings, new CheckoutResult.Changing());
+    CheckoutResult known = new CheckoutResult.Known(Checkout.of(origin.number()), false);
     for (DomainName zone : unchanged(readings, links).keySet()) {
       if (hashed.get(zone).values().stream().noneMatch(this::mayPrecedeItsNumber)) {
         findings.put(zone, known);
@@ -238,7 +238,7 @@ final class CheckoutFinder implements AutoCloseable {
         && clock.instant().isBefore(changed.plus(settle));
   }
 
-  private Found byCommit(Cloned origin, Map<DomainName, Reading> readings, Links links)
+  private Found byCommit(Cloned origin, Map<DomainName, ZoneSnapshot> readings, Links links)
       throws IOException {
     Map<DomainName, List<Path>> unchanged = unchanged(readings, links);
     try (CommitComparison commit =
@@ -260,7 +260,7 @@ final class CheckoutFinder implements AutoCloseable {
       withTrackedFiles = origin;
       location = origin.repository().location(origin.place());
       Map<Path, DiskFile> shared = commit.tracks(source.path()) ? configuration : Map.of();
-      Map<DomainName, Finding> findings = each(readings, new Finding.Changing());
+      Map<DomainName, CheckoutResult> findings = each(readings, new CheckoutResult.Changing());
       for (DomainName zone : unchanged.keySet()) {
         Map<Path, DiskFile> files = new HashMap<>(hashed.get(zone));
         files.putAll(shared);
@@ -273,7 +273,7 @@ final class CheckoutFinder implements AutoCloseable {
   }
 
   /// The zones that a new reading would find as they were read, with their plan files.
-  private Map<DomainName, List<Path>> unchanged(Map<DomainName, Reading> readings, Links links)
+  private Map<DomainName, List<Path>> unchanged(Map<DomainName, ZoneSnapshot> readings, Links links)
       throws IOException {
     if (places.layout().isConfigured() && !hasSameConfiguration(links)) {
       return Map.of();
@@ -282,7 +282,7 @@ final class CheckoutFinder implements AutoCloseable {
         places.files(folder -> names(links.real(folder)), readings.keySet());
     Map<DomainName, List<Path>> unchanged = new HashMap<>();
     for (Map.Entry<DomainName, List<Path>> zone : listed.entrySet()) {
-      Reading reading = readings.get(zone.getKey());
+      ZoneSnapshot reading = readings.get(zone.getKey());
       Map<Path, DiskFile> files =
           hash(reading.files(), hashed.getOrDefault(zone.getKey(), Map.of()), links);
       hashed.put(zone.getKey(), files);

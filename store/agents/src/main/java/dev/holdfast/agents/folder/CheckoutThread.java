@@ -46,14 +46,14 @@ final class CheckoutThread implements AutoCloseable {
   /// A question that the repository could not answer. No zone has a commit until it can.
   private Optional<Consumer<GitRepository>> failed = Optional.empty();
 
-  CheckoutThread(PlanSource source, Surroundings around) {
+  CheckoutThread(PlanSource source, WatchContext around) {
     this.path = source.path();
     this.finder = new CheckoutFinder(source, around.settle(), around.clock());
   }
 
   /// See [CheckoutFinder#find].
   CompletableFuture<CheckoutFinder.Found> find(
-      PlanLayout layout, Map<DomainName, Reading> all, Set<DomainName> due) {
+      PlanLayout layout, Map<DomainName, ZoneSnapshot> all, Set<DomainName> due) {
     return CompletableFuture.supplyAsync(
         () -> {
           CheckoutFinder.Found found = search(layout, all, due);
@@ -69,7 +69,7 @@ final class CheckoutThread implements AutoCloseable {
   }
 
   private CheckoutFinder.Found search(
-      PlanLayout layout, Map<DomainName, Reading> all, Set<DomainName> due) {
+      PlanLayout layout, Map<DomainName, ZoneSnapshot> all, Set<DomainName> due) {
     try {
       CheckoutFinder.Found found = finder.find(layout, all, due, last);
       if (failed.isPresent() && found.hasCommit()) {
@@ -79,11 +79,11 @@ final class CheckoutThread implements AutoCloseable {
       return found;
     } catch (UnreadableRepositoryException e) {
       finder.close();
-      return CheckoutFinder.undecided(new Finding.Unreadable(e.getMessage()), all);
+      return CheckoutFinder.undecided(new CheckoutResult.Unreadable(e.getMessage()), all);
     } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
       CheckoutFinder.Found found =
           CheckoutFinder.undecided(
-              new Finding.Unreadable(
+              new CheckoutResult.Unreadable(
                   path + ": finding its commit or number failed unexpectedly: " + e),
               all);
       if (last.filter(it -> it.origin().equals(found.origin())).isEmpty()) {

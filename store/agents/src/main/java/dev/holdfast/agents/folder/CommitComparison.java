@@ -66,10 +66,10 @@ final class CommitComparison implements AutoCloseable {
   /// @param files all files on which the zone's contents depend
   /// @param expected the plan files that the commit has for the zone
   /// @param isTracked whether the commit has any plan file of the zone
-  Finding compare(Map<Path, DiskFile> files, List<Path> expected, boolean isTracked)
+  CheckoutResult compare(Map<Path, DiskFile> files, List<Path> expected, boolean isTracked)
       throws IOException {
     if (series.isPresent()) {
-      return new Finding.Unfinished(series.get());
+      return new CheckoutResult.Unfinished(series.get());
     }
     List<Path> different = new ArrayList<>();
     for (Map.Entry<Path, DiskFile> file : files.entrySet()) {
@@ -88,17 +88,17 @@ final class CommitComparison implements AutoCloseable {
       for (Path file : different) {
         Optional<String> reason = whyNoEdit(file, Optional.ofNullable(files.get(file)));
         if (reason.isPresent()) {
-          return new Finding.Unfinished(reason.get());
+          return new CheckoutResult.Unfinished(reason.get());
         }
       }
     } catch (UnreadableRepositoryException e) {
       // The zones without edits do not need the index.
-      return new Finding.Unreadable(e.getMessage());
+      return new CheckoutResult.Unreadable(e.getMessage());
     }
     if (!different.isEmpty() && !files.values().stream().allMatch(DiskFile::isUnchanged)) {
-      return new Finding.Changing();
+      return new CheckoutResult.Changing();
     }
-    return isTracked ? new Finding.Known(checkout, !different.isEmpty()) : Finding.UNORDERED;
+    return isTracked ? new CheckoutResult.Known(checkout, !different.isEmpty()) : CheckoutResult.UNORDERED;
   }
 
   private boolean isPlainFolder(Path real) {

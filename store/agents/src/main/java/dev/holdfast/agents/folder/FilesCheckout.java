@@ -28,10 +28,10 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
 
   /// @param folder after its [PlanFolder#read()] has succeeded
   public static FilesCheckout of(PlanFolder folder) throws IOException {
-    Map<DomainName, Reading> readings = new HashMap<>();
+    Map<DomainName, ZoneSnapshot> readings = new HashMap<>();
     folder
         .inputs()
-        .forEach((zone, files) -> readings.put(zone, Reading.ofPresent(folder.layout(), files)));
+        .forEach((zone, files) -> readings.put(zone, ZoneSnapshot.ofPresent(folder.layout(), files)));
     // This comes after the stamps, and shows that they belong to the bytes that were read.
     boolean isUnchanged = folder.hasSameBytes();
     CheckoutFinder finder =
@@ -39,23 +39,23 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
     CheckoutFinder.Found found = finder.find(folder.layout(), readings, Set.of(), Optional.empty());
     SortedTable<DomainName, FolderContents.Zone> zones = SortedTable.empty();
     for (DomainName zone : readings.keySet()) {
-      Finding finding = isUnchanged ? found.zones().get(zone) : new Finding.Changing();
+      CheckoutResult finding = isUnchanged ? found.zones().get(zone) : new CheckoutResult.Changing();
       zones =
           zones.plus(
               zone,
-              describe(found.isUnordered() ? Finding.UNORDERED : finding, folder.source().path()));
+              describe(found.isUnordered() ? CheckoutResult.UNORDERED : finding, folder.source().path()));
     }
     return new FilesCheckout(finder, zones);
   }
 
-  private static FolderContents.Zone describe(Finding finding, Path path) {
+  private static FolderContents.Zone describe(CheckoutResult finding, Path path) {
     return switch (finding) {
-      case Finding.Known(Checkout checkout, boolean isEdited) ->
+      case CheckoutResult.Known(Checkout checkout, boolean isEdited) ->
           new FolderContents.Zone(true, Optional.empty(), Optional.of(checkout), isEdited);
-      case Finding.Changing _ ->
+      case CheckoutResult.Changing _ ->
           unknown(path + ": the files changed while they were read; run the command again");
-      case Finding.Unfinished(String reason) -> unknown(reason);
-      case Finding.Unreadable(String reason) -> unknown(reason);
+      case CheckoutResult.Unfinished(String reason) -> unknown(reason);
+      case CheckoutResult.Unreadable(String reason) -> unknown(reason);
     };
   }
 

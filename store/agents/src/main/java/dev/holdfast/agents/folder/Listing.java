@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 final class Listing implements AutoCloseable {
 
   private final Path folder;
-  private final Surroundings around;
+  private final WatchContext around;
   private final Predicate<Path> isPlanFile;
   private final FileEvents.Listener listener;
 
@@ -31,7 +31,7 @@ final class Listing implements AutoCloseable {
 
   /// @param isPlanFile judges an entry by its name
   /// @param onEvent runs when [#update] has something to do
-  Listing(Path folder, Surroundings around, Predicate<Path> isPlanFile, Runnable onEvent) {
+  Listing(Path folder, WatchContext around, Predicate<Path> isPlanFile, Runnable onEvent) {
     this.folder = folder;
     this.around = around;
     this.isPlanFile = isPlanFile;

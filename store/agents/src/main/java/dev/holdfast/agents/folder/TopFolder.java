@@ -48,7 +48,7 @@ final class TopFolder implements AutoCloseable {
 
   private final Path path;
   private final PlanLayout layout;
-  private final Surroundings around;
+  private final WatchContext around;
   private final Listing listing;
 
   /// Each entry, with a place for each zone that is read from it.
@@ -59,7 +59,7 @@ final class TopFolder implements AutoCloseable {
 
   private boolean hasFailed;
 
-  TopFolder(Path path, PlanLayout layout, Surroundings around, Runnable onEvent) {
+  TopFolder(Path path, PlanLayout layout, WatchContext around, Runnable onEvent) {
     this.layout = layout;
     this.path = path;
     this.around = around;

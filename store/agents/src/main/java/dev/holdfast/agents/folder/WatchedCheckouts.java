@@ -44,7 +44,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   private static final class Zone {
     private final PlannedContents contents;
     private final Instant readAt;
-    private Optional<Finding.Known> known = Optional.empty();
+    private Optional<CheckoutResult.Known> known = Optional.empty();
     private Optional<String> problem = Optional.empty();
     private Optional<Instant> unfinishedSince = Optional.empty();
 
@@ -61,11 +61,11 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
       long startNanos) {}
 
   private final PlanSource source;
-  private final Surroundings around;
+  private final WatchContext around;
   private final Runnable onResult;
   private final Consumer<DomainName> onChange;
   private SortedTable<DomainName, Zone> zones = SortedTable.empty();
-  private SortedTable<DomainName, Reading> readings = SortedTable.empty();
+  private SortedTable<DomainName, ZoneSnapshot> readings = SortedTable.empty();
 
   /// The zones with a reading that no search has examined.
   private final Set<DomainName> fresh = new HashSet<>();
@@ -80,7 +80,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   /// @param onResult runs in another thread when a look has not waited for its search
   /// @param onChange receives each zone for which [#describe] may have changed
   WatchedCheckouts(
-      PlanSource source, Surroundings around, Runnable onResult, Consumer<DomainName> onChange) {
+      PlanSource source, WatchContext around, Runnable onResult, Consumer<DomainName> onChange) {
     this.source = source;
     this.around = around;
     this.onResult = onResult;
@@ -91,7 +91,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   /// Takes note of the contents that are in force for a zone.
   ///
   /// @param reading is empty until the files of these contents are known for certain
-  void put(DomainName name, PlannedContents contents, Optional<Reading> reading) {
+  void put(DomainName name, PlannedContents contents, Optional<ZoneSnapshot> reading) {
     if (!zones.containsKey(name) || zones.get(name).contents != contents) {
       remove(name);
       zones = zones.plus(name, new Zone(contents, around.clock().instant()));
@@ -149,8 +149,8 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
       return true;
     }
     if (hasPassed(OVERDUE, running.since()) && !isUnordered) {
-      Finding overdue =
-          new Finding.Unreadable(
+      CheckoutResult overdue =
+          new CheckoutResult.Unreadable(
               "%s: finding its commit or number has not ended after %d s; check the file system of the files and of their git repository"
                   .formatted(source.path(), OVERDUE.toSeconds()));
       Set<String> problems = new HashSet<>();
@@ -192,7 +192,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   }
 
   /// @param problems receives the zone's problem if it is new
-  private void take(DomainName name, Finding finding, Set<String> problems) {
+  private void take(DomainName name, CheckoutResult finding, Set<String> problems) {
     Zone zone = zones.get(name);
     Optional<String> before = zone.problem;
     Instant since = zone.unfinishedSince.orElseGet(around.clock()::instant);
@@ -200,11 +200,11 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
     zone.unfinishedSince = Optional.empty();
     undecided.add(name);
     switch (finding) {
-      case Finding.Known known -> {
+      case CheckoutResult.Known known -> {
         zone.known = Optional.of(known);
         undecided.remove(name);
       }
-      case Finding.Changing _ -> {
+      case CheckoutResult.Changing _ -> {
         if (zone.known.isEmpty() && hasPassed(around.settle().plus(MAX_CHANGE), zone.readAt)) {
           zone.problem =
               Optional.of(
@@ -212,11 +212,11 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
                       + ": the files do not stay unchanged for long enough to find their commit or number; check the program that writes them, and the clock of their file system");
         }
       }
-      case Finding.Unfinished(String reason) -> {
+      case CheckoutResult.Unfinished(String reason) -> {
         zone.unfinishedSince = Optional.of(since);
         zone.problem = Optional.of(reason).filter(_ -> hasPassed(OVERDUE, since));
       }
-      case Finding.Unreadable(String reason) -> {
+      case CheckoutResult.Unreadable(String reason) -> {
         zone.known = Optional.empty();
         zone.problem = Optional.of(reason);
       }
@@ -237,12 +237,12 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
       return new FolderContents.Zone(isRead, problem);
     }
     Optional<Zone> zone = Optional.ofNullable(zones.get(name));
-    Optional<Finding.Known> known = zone.flatMap(it -> it.known);
+    Optional<CheckoutResult.Known> known = zone.flatMap(it -> it.known);
     return new FolderContents.Zone(
         isRead,
         problem.or(() -> zone.flatMap(it -> it.problem)),
-        known.map(Finding.Known::checkout),
-        known.filter(Finding.Known::isEdited).isPresent());
+        known.map(CheckoutResult.Known::checkout),
+        known.filter(CheckoutResult.Known::isEdited).isPresent());
   }
 
   @Override

@@ -58,11 +58,11 @@ public final class WatchedFolder implements AutoCloseable {
   private static final int FASTEST_SCAN = 2000;
 
   private final Path folder;
-  private final Surroundings around;
+  private final WatchContext around;
   private final WatchedSource source;
   private final WatchedCheckouts checkouts;
   private final Wakeup wakeup = new Wakeup();
-  private final Readers readers = new Readers();
+  private final ReaderPool readers = new ReaderPool();
   private final ExecutorService lister =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("plan folder lister").factory());
@@ -125,14 +125,14 @@ public final class WatchedFolder implements AutoCloseable {
   public WatchedFolder(PlanSource plans, Duration settle) {
     this(
         plans,
-        new Surroundings(
+        new WatchContext(
             settle,
             InstantSource.system(),
             new FileEvents(FileEvents.ofSystem(), settle),
             FileStamp::of));
   }
 
-  WatchedFolder(PlanSource plans, Surroundings around) {
+  WatchedFolder(PlanSource plans, WatchContext around) {
     this.folder = plans.path().toAbsolutePath();
     this.around = around;
     this.source = new WatchedSource(plans.absolute(), around, wakeup::signal);
@@ -465,7 +465,7 @@ public final class WatchedFolder implements AutoCloseable {
                 check.hasStarted
                     ? overdue(check.watched.accessed())
                     : "%s: it cannot be read while %d reads of other zones have not ended"
-                        .formatted(check.watched.accessed(), Readers.MAX_THREADS));
+                        .formatted(check.watched.accessed(), ReaderPool.MAX_THREADS));
         touched.add(zone.name);
       }
     }

@@ -25,9 +25,9 @@ final class WatchedSource {
   record Listed(PlanLayout layout, Found found) {}
 
   private final PlanSource source;
-  private final Surroundings around;
+  private final WatchContext around;
   private final Runnable onEvent;
-  private final Completeness completeness;
+  private final Debouncer completeness;
   private PlanLayout layout;
   private List<TopFolder> tops = List.of();
 
@@ -41,11 +41,11 @@ final class WatchedSource {
   /// The changes that some folders have reported while another folder could not be listed.
   private final Set<Place> changed = new LinkedHashSet<>();
 
-  WatchedSource(PlanSource source, Surroundings around, Runnable onEvent) {
+  WatchedSource(PlanSource source, WatchContext around, Runnable onEvent) {
     this.source = source;
     this.around = around;
     this.onEvent = onEvent;
-    this.completeness = new Completeness(around);
+    this.completeness = new Debouncer(around);
     use(PlanLayout.ofFolder(source));
   }
 

@@ -59,7 +59,7 @@ final class WatchedZone implements AutoCloseable {
       List<String> problems,
       Optional<Path> awaited,
       Optional<PlanProblem> ignored,
-      Optional<Reading> reading) {
+      Optional<ZoneSnapshot> reading) {
 
     State(
         boolean hasFiles,
@@ -89,7 +89,7 @@ final class WatchedZone implements AutoCloseable {
 
   private final DomainName zone;
   private final PlanLayout layout;
-  private final Surroundings around;
+  private final WatchContext around;
   private final Runnable onEvent;
   private final FileEvents.Listener listener;
 
@@ -100,7 +100,7 @@ final class WatchedZone implements AutoCloseable {
   private final AtomicBoolean isScanDue = new AtomicBoolean();
   private volatile Path accessed;
 
-  private final Completeness completeness;
+  private final Debouncer completeness;
   private final SortedSet<Path> planFiles = new TreeSet<>();
   private final SortedMap<Path, String> unusable = new TreeMap<>();
   private final Set<Path> skipped = new HashSet<>();
@@ -111,7 +111,7 @@ final class WatchedZone implements AutoCloseable {
 
   private boolean isReadDue;
   private Optional<PlannedContents> contents = Optional.empty();
-  private Optional<Reading> reading = Optional.empty();
+  private Optional<ZoneSnapshot> reading = Optional.empty();
   private List<String> errors = List.of();
   private Optional<Instant> waitingSince = Optional.empty();
   private Optional<Instant> retryAt = Optional.empty();
@@ -119,13 +119,13 @@ final class WatchedZone implements AutoCloseable {
 
   /// @param onEvent runs when [#check] has something to do
   WatchedZone(
-      DomainName zone, Path place, PlanLayout layout, Surroundings around, Runnable onEvent) {
+      DomainName zone, Path place, PlanLayout layout, WatchContext around, Runnable onEvent) {
     this.layout = layout;
     this.zone = zone;
     this.around = around;
     this.onEvent = onEvent;
     this.accessed = place;
-    this.completeness = new Completeness(around);
+    this.completeness = new Debouncer(around);
     this.reader = new ZoneReader(zone, layout);
     this.listener =
         (file, _) -> {
@@ -294,7 +294,7 @@ final class WatchedZone implements AutoCloseable {
     if (isComplete && problems.isEmpty()) {
       reading =
           changed.isEmpty()
-              ? Optional.of(new Reading(layout, completeness.stamps()))
+              ? Optional.of(new ZoneSnapshot(layout, completeness.stamps()))
               : Optional.empty();
     }
   }

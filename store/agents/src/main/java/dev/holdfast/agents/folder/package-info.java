@@ -2,7 +2,7 @@
 ///
 /// [dev.holdfast.agents.folder.WatchedFolder] is the entry. Its caller's thread never accesses the
 /// file system: `TopFolder` lists the folder in one thread, and a `WatchedZone` for each zone
-/// checks and reads that zone's files in the threads of `Readers`. Events of the file system show
+/// checks and reads that zone's files in the threads of `ReaderPool`. Events of the file system show
 /// which files to check, and a rolling scan finds the changes for which there was no event. Parsing
 /// and combining belong to [dev.holdfast.agents.planfile].
 ///

@@ -4,7 +4,7 @@ import dev.holdfast.agents.planner.FilesInForce;
 import dev.holdfast.agents.planner.FollowedHeads;
 import dev.holdfast.agents.planner.FollowedZone;
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.HandEdits;
+import dev.holdfast.endpoint.ManualChanges;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.legacy.Pools;
@@ -94,7 +94,7 @@ public record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long>
     return edit.map(EndpointStatus.Waiting::pools)
             .orElse(name.pools())
             .equals(Pools.of(intent.definition()))
-        && HandEdits.completed(stated, intent, Wanted.of(planned))
+        && ManualChanges.completed(stated, intent, Wanted.of(planned))
             .filter(it -> it.couldAnswer(planned))
             .isPresent();
   }

@@ -11,7 +11,7 @@ import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.agents.planfile.problem.PlanProblems;
 import dev.holdfast.dns.zonefile.OutOfHeapException;
-import dev.holdfast.dns.zonefile.Place;
+import dev.holdfast.dns.zonefile.FilePosition;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import java.io.IOException;
@@ -54,7 +54,7 @@ public final class PlanFolder {
 
   /// Receives the file and line of each name.
   public interface Places {
-    void add(DomainName zone, DomainName owner, Place place);
+    void add(DomainName zone, DomainName owner, FilePosition place);
   }
 
   public PlanFolder(PlanSource source, Places places) throws IOException {
@@ -208,7 +208,7 @@ public final class PlanFolder {
 
       @Override
       public void entry(DomainName owner, String file, int line) {
-        places.add(zone, owner, new Place(file, line));
+        places.add(zone, owner, new FilePosition(file, line));
       }
 
       @Override

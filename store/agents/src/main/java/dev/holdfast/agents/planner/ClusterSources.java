@@ -9,7 +9,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.v1.FollowHeadsRequest;
 import dev.holdfast.v1.FollowHeadsResponse;
 import dev.holdfast.v1.JoinSourceRequest;
@@ -74,7 +74,7 @@ public record ClusterSources(HoldfastClient client) implements SourceStore {
   }
 
   @Override
-  public List<Standing> judge(Offer offer) {
+  public List<VersionComparison> judge(Offer offer) {
     var request = JudgeVersionsRequest.newBuilder().setOffer(HeadMessages.message(offer)).build();
     return ClusterStore.accepted(() -> client.sources().judge(request)).getStandingsList().stream()
         .map(HeadMessages::standing)

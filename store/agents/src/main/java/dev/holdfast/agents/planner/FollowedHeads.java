@@ -13,7 +13,7 @@ import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.SourceFiles;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +66,7 @@ public final class FollowedHeads {
   private final FilesHistory history;
   private final SourceStore store;
   private final InstantSource clock;
-  private final Suspects needy;
+  private final WorkQueue needy;
   private final Map<DomainName, FollowedZone> zones = new HashMap<>();
 
   /// The zones whose files or head have changed since the store last judged them.
@@ -96,7 +96,7 @@ public final class FollowedHeads {
       FilesHistory history,
       SourceStore store,
       InstantSource clock,
-      Suspects needy) {
+      WorkQueue needy) {
     this.planner = planner;
     this.history = history;
     this.store = store;
@@ -262,14 +262,14 @@ public final class FollowedHeads {
     unjudged.removeIf(zone -> zone.version().isEmpty());
     int lines = 0;
     for (List<FollowedZone> group : byCheckout(unjudged, Offer.MAX_ZONES)) {
-      Iterator<Standing> standings = store.judge(offer(group, _ -> Optional.empty())).iterator();
+      Iterator<VersionComparison> standings = store.judge(offer(group, _ -> Optional.empty())).iterator();
       for (FollowedZone zone : group) {
-        Standing judged = standings.next();
-        Standing standing =
-            judged.mayPlan() && isWithinRefusedZone(zone) ? Standing.HEAD_MOVED : judged;
+        VersionComparison judged = standings.next();
+        VersionComparison standing =
+            judged.mayPlan() && isWithinRefusedZone(zone) ? VersionComparison.HEAD_MOVED : judged;
         if (standing != zone.standing()
             && !standing.mayPlan()
-            && standing != Standing.HEAD_MOVED
+            && standing != VersionComparison.HEAD_MOVED
             && zone.head().isPresent()
             && !isSubmission()
             && lines++ < LOGGED_ZONES) {
@@ -295,7 +295,7 @@ public final class FollowedHeads {
   private boolean isWithinRefusedZone(FollowedZone zone) {
     return zone.head().filter(it -> it.extent() != HeadProgress.Extent.NO_FILES).isEmpty()
         && zonesOver(zone.name()).stream()
-            .anyMatch(outer -> refused.contains(outer) && outer.standing() != Standing.FORBIDDEN);
+            .anyMatch(outer -> refused.contains(outer) && outer.standing() != VersionComparison.FORBIDDEN);
   }
 
   private void admit(FollowedZone zone) {
@@ -509,7 +509,7 @@ public final class FollowedHeads {
                 ? zone.move(planned.get(), room)
                 : new Offer.Move(HeadProgress.Extent.NO_FILES, List.of(), List.of());
         room -= move.added().size() + move.left().size();
-        isNewHead |= zone.mayPlan() && zone.standing() != Standing.AT_HEAD;
+        isNewHead |= zone.mayPlan() && zone.standing() != VersionComparison.AT_HEAD;
         part = part.with(move);
       }
       parts.add(part);
@@ -524,7 +524,7 @@ public final class FollowedHeads {
   }
 
   /// Takes note of whether a name keeps its zone from being wholly planned.
-  void decided(DomainName owner, Verdict verdict) {
+  void decided(DomainName owner, ReconcileResult verdict) {
     // The name may have moved between the files of nested zones.
     for (FollowedZone zone : zonesOver(owner)) {
       zone.settle(owner);
@@ -533,7 +533,7 @@ public final class FollowedHeads {
     if (verdict.leavesUnplanned()) {
       zoneOf(owner)
           .ifPresent(
-              zone -> zone.unsettle(owner, verdict.action() instanceof Verdict.Action.Defer));
+              zone -> zone.unsettle(owner, verdict.action() instanceof ReconcileResult.Action.Defer));
     }
   }
 

@@ -5,7 +5,7 @@ import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress.Extent;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Offer;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class FollowedZone {
   private Optional<HeadStatus> head = Optional.empty();
   private Optional<Version> version = Optional.empty();
   private FilesDigest.OfZone files = FilesDigest.OfZone.EMPTY;
-  private Standing standing = Standing.HEAD_MOVED;
+  private VersionComparison standing = VersionComparison.HEAD_MOVED;
   private Instant standingSince = Instant.MIN;
   private Optional<Agreed> agreed = Optional.empty();
 
@@ -71,7 +71,7 @@ public final class FollowedZone {
     return version;
   }
 
-  Standing standing() {
+  VersionComparison standing() {
     return standing;
   }
 
@@ -81,7 +81,7 @@ public final class FollowedZone {
 
   /// Whether the files are older than the head, but have the same records.
   boolean isBehindWithSameRecords() {
-    return version.isPresent() && standing == Standing.BEHIND && saysWhatHeadSays();
+    return version.isPresent() && standing == VersionComparison.BEHIND && saysWhatHeadSays();
   }
 
   public boolean hasChangedSinceStart() {
@@ -103,10 +103,10 @@ public final class FollowedZone {
     }
   }
 
-  void takeStanding(Standing next, Instant now) {
+  void takeStanding(VersionComparison next, Instant now) {
     standingSince = next == standing ? standingSince : now;
     standing = next;
-    had = next == Standing.AT_HEAD ? head : had;
+    had = next == VersionComparison.AT_HEAD ? head : had;
   }
 
   /// The names to compare, now that the files or the head have changed.
@@ -232,7 +232,7 @@ public final class FollowedZone {
             ? Extent.NAMES_MISSING
             : unsettled.isEmpty() ? Extent.PLANNED : Extent.PARTLY_PLANNED;
     return mayPlan()
-        && (standing != Standing.AT_HEAD
+        && (standing != VersionComparison.AT_HEAD
             || head.filter(it -> it.extent().isAtLeast(reachable)).isEmpty());
   }
 
@@ -243,8 +243,8 @@ public final class FollowedZone {
   boolean needsReport(Instant lateSince) {
     if (version.isEmpty()
         || head.isEmpty()
-        || standing == Standing.FORBIDDEN
-        || standing == Standing.HEAD_MOVED) {
+        || standing == VersionComparison.FORBIDDEN
+        || standing == VersionComparison.HEAD_MOVED) {
       return false;
     }
     Version own = version.get();
@@ -255,7 +255,7 @@ public final class FollowedZone {
     if (stored.isPresent()) {
       return !stored.get().version().isSameAs(own) || stored.get().standing() != standing;
     }
-    if (standing == Standing.AT_HEAD) {
+    if (standing == VersionComparison.AT_HEAD) {
       return own.isEdited() || own.checkout().commit().isEmpty();
     }
     boolean lags = had.filter(it -> it.version().isSameAs(own)).isPresent();

@@ -7,7 +7,7 @@ import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.Delegations;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
-import dev.holdfast.agents.planner.Verdict.Action;
+import dev.holdfast.agents.planner.ReconcileResult.Action;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.FilesVersion;
@@ -79,15 +79,15 @@ public final class Planner {
   private final Reconciler.Known known;
   private final Proposer proposer;
   private final DriftReport report;
-  private final Findings findings;
+  private final DriftingNames findings;
   private final CheckList checks;
   private final FollowedHeads heads;
 
   /// The names that probably need a plan.
-  private final Suspects needy = new Suspects();
+  private final WorkQueue needy = new WorkQueue();
 
   /// The names that have changed in the store, mostly because a plan of this planner went live.
-  private final Suspects changed = new Suspects();
+  private final WorkQueue changed = new WorkQueue();
 
   /// Zones of the store that were found to answer for names in the files of outer zones.
   private final Set<DomainName> innerZones = new HashSet<>();
@@ -139,7 +139,7 @@ public final class Planner {
         new Reconciler.Known(name, new HashSet<>(), new HashMap<>(), new HashSet<>(), heads);
     this.proposer = new Proposer(store, known, identity.folder(), new Results());
     this.report = new DriftReport(name, store, clock);
-    this.findings = new Findings(clock, report);
+    this.findings = new DriftingNames(clock, report);
     this.checks = new CheckList(name, store, health);
     this.lastFullComparison = clock.instant();
   }
@@ -398,8 +398,8 @@ public final class Planner {
   }
 
   private void compareUnsettled() {
-    Map<DomainName, Verdict> verdicts = compare(findings.due(Proposer.BATCH));
-    if (verdicts.values().stream().anyMatch(Verdict::proposes)) {
+    Map<DomainName, ReconcileResult> verdicts = compare(findings.due(Proposer.BATCH));
+    if (verdicts.values().stream().anyMatch(ReconcileResult::proposes)) {
       // A plan was abandoned or refused. All of it is proposed again, and not only these names.
       needy.add(findings.waiting());
     }
@@ -420,7 +420,7 @@ public final class Planner {
             .limit(Proposer.BATCH)
             .toList();
     List<DomainName> settled = names.stream().filter(owner -> !isSuspect(owner)).toList();
-    Map<DomainName, Verdict> verdicts = compare(settled);
+    Map<DomainName, ReconcileResult> verdicts = compare(settled);
     takeInChanges();
     List<DomainName> missed =
         settled.stream()
@@ -441,18 +441,18 @@ public final class Planner {
     return findings.has(owner) || changed.has(owner) || needy.has(owner);
   }
 
-  private Map<DomainName, Verdict> compare(List<DomainName> names) {
-    Map<DomainName, Verdict> verdicts =
+  private Map<DomainName, ReconcileResult> compare(List<DomainName> names) {
+    Map<DomainName, ReconcileResult> verdicts =
         names.isEmpty() ? Map.of() : proposer.compare(names, files, 0);
     verdicts.forEach(this::carryOut);
     return verdicts;
   }
 
-  private void carryOut(DomainName owner, Verdict verdict) {
+  private void carryOut(DomainName owner, ReconcileResult verdict) {
     heads.decided(owner, verdict);
     switch (verdict.action()) {
       case Action.Defer _ -> {
-        findings.put(owner, new Verdict(new Action.None(), verdict.drift()));
+        findings.put(owner, new ReconcileResult(new Action.None(), verdict.drift()));
         isUnanswered = false;
       }
       case Action.Propose _ -> needy.add(owner);
@@ -485,7 +485,7 @@ public final class Planner {
   private final class Results implements Proposer.Listener {
 
     @Override
-    public void decided(DomainName owner, Verdict verdict) {
+    public void decided(DomainName owner, ReconcileResult verdict) {
       carryOut(owner, verdict);
     }
 

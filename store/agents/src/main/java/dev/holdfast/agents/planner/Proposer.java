@@ -2,7 +2,7 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.legacy.EarlierPlanners;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
-import dev.holdfast.agents.planner.Verdict.Action;
+import dev.holdfast.agents.planner.ReconcileResult.Action;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.FilesVersion;
@@ -13,7 +13,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.SourceFiles;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.wanted.Intent;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,7 +49,7 @@ final class Proposer {
   interface Listener {
 
     /// A verdict that has taken effect, or that needs something other than the plan under way.
-    void decided(DomainName owner, Verdict verdict);
+    void decided(DomainName owner, ReconcileResult verdict);
 
     /// Names that have to be compared once more.
     void postponed(List<DomainName> owners);
@@ -87,13 +87,13 @@ final class Proposer {
   /// The verdicts on at most [#BATCH] names.
   ///
   /// @param revision see [PlannerStore#inspect]
-  Map<DomainName, Verdict> compare(List<DomainName> owners, FilesInForce files, long revision) {
+  Map<DomainName, ReconcileResult> compare(List<DomainName> owners, FilesInForce files, long revision) {
     return compare(owners, new Reconciler(files, known, Set.of()), revision);
   }
 
-  private Map<DomainName, Verdict> compare(
+  private Map<DomainName, ReconcileResult> compare(
       List<DomainName> owners, Reconciler reconciler, long revision) {
-    Map<DomainName, Verdict> verdicts = new LinkedHashMap<>();
+    Map<DomainName, ReconcileResult> verdicts = new LinkedHashMap<>();
     List<DomainName> compared = new ArrayList<>();
     List<DomainName> onlyReported = new ArrayList<>();
     for (DomainName owner : owners) {
@@ -111,11 +111,11 @@ final class Proposer {
       } else {
         verdicts.put(
             owner,
-            new Verdict(
+            new ReconcileResult(
                 new Action.Defer(),
                 refused
                     .filter(
-                        it -> it.standing() == Standing.FORBIDDEN && reconciler.files().has(owner))
+                        it -> it.standing() == VersionComparison.FORBIDDEN && reconciler.files().has(owner))
                     .map(_ -> ZONE_FORBIDDEN)));
       }
     }
@@ -136,15 +136,15 @@ final class Proposer {
       }
     }
     for (DomainName owner : onlyReported) {
-      verdicts.put(owner, new Verdict(new Action.Defer(), verdicts.get(owner).drift()));
+      verdicts.put(owner, new ReconcileResult(new Action.Defer(), verdicts.get(owner).drift()));
     }
     return verdicts;
   }
 
-  private static Verdict forbidden(DomainName owner, FilesInForce files) {
+  private static ReconcileResult forbidden(DomainName owner, FilesInForce files) {
     return files.has(owner)
-        ? Verdict.leave(Drift.Cause.NOT_PROPOSED, "The planner lacks the role planner at this name")
-        : Verdict.AS_WANTED;
+        ? ReconcileResult.leave(Drift.Cause.NOT_PROPOSED, "The planner lacks the role planner at this name")
+        : ReconcileResult.AS_WANTED;
   }
 
   /// Compares the names, and proposes a plan for those that need one . No plan is opened before
@@ -188,7 +188,7 @@ final class Proposer {
   private int planOrHalve(
       List<DomainName> owners, FilesInForce files, SourceFiles source, int halvings)
       throws InterruptedException {
-    Map<DomainName, Verdict> proposed = new LinkedHashMap<>();
+    Map<DomainName, ReconcileResult> proposed = new LinkedHashMap<>();
     try {
       plan(owners, files, source, proposed);
     } catch (NotAcceptedException refusal) {
@@ -202,14 +202,14 @@ final class Proposer {
         // No plan was opened, so it is not known yet which of the names need one.
         collect(owners, files, source, 0, proposed);
       }
-      Verdict refused = Verdict.leave(Drift.Cause.NOT_PROPOSED, refusal.getMessage());
+      ReconcileResult refused = ReconcileResult.leave(Drift.Cause.NOT_PROPOSED, refusal.getMessage());
       proposed.keySet().forEach(owner -> listener.decided(owner, refused));
     }
     return halvings;
   }
 
   /// The names of a zone that counts plans stay together, because halves could pass its guard.
-  private static List<List<DomainName>> inseparableParts(Map<DomainName, Verdict> proposed) {
+  private static List<List<DomainName>> inseparableParts(Map<DomainName, ReconcileResult> proposed) {
     Map<DomainName, List<DomainName>> parts = new LinkedHashMap<>();
     proposed.forEach((owner, verdict) ->
         parts
@@ -228,7 +228,7 @@ final class Proposer {
       List<DomainName> owners,
       FilesInForce files,
       SourceFiles source,
-      Map<DomainName, Verdict> proposed)
+      Map<DomainName, ReconcileResult> proposed)
       throws InterruptedException {
     PlanOrigin origin =
         new PlanOrigin(
@@ -271,7 +271,7 @@ final class Proposer {
     }
     proposed.forEach((owner, verdict) ->
         listener.decided(
-            owner, new Verdict(new Action.Await(plan.generation(), true), verdict.drift())));
+            owner, new ReconcileResult(new Action.Await(plan.generation(), true), verdict.drift())));
     listener.sealed(plan.generation(), contents, files);
     known.heads().follow();
   }
@@ -286,7 +286,7 @@ final class Proposer {
       FilesInForce files,
       SourceFiles source,
       long revision,
-      Map<DomainName, Verdict> proposed) {
+      Map<DomainName, ReconcileResult> proposed) {
     long left =
         fill(owners, new Reconciler(files, known, Set.of()), revision, proposed, PLAN_BYTES);
     Set<DomainName> zones = new HashSet<>();
@@ -315,7 +315,7 @@ final class Proposer {
       List<DomainName> owners,
       Reconciler reconciler,
       long revision,
-      Map<DomainName, Verdict> proposed,
+      Map<DomainName, ReconcileResult> proposed,
       long bytes) {
     long left = bytes;
     for (int from = 0; from < owners.size(); from += BATCH) {
@@ -341,7 +341,7 @@ final class Proposer {
     return source.checkout().isOrdered() ? source.text() : "plan files in " + folder;
   }
 
-  private static Action.Propose proposal(Verdict verdict) {
+  private static Action.Propose proposal(ReconcileResult verdict) {
     return (Action.Propose) verdict.action();
   }
 

@@ -2,10 +2,10 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.legacy.EarlierPlanners;
 import dev.holdfast.agents.planfile.contents.AliasTargets;
-import dev.holdfast.agents.planner.Verdict.Action;
+import dev.holdfast.agents.planner.ReconcileResult.Action;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift.Cause;
-import dev.holdfast.endpoint.HandEdits;
+import dev.holdfast.endpoint.ManualChanges;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.reports.EndpointStatus.Waiting;
@@ -42,31 +42,31 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
       Set<Long> irrevocable,
       FollowedHeads heads) {}
 
-  Verdict decide(EndpointStatus name) {
+  ReconcileResult decide(EndpointStatus name) {
     if (!files.has(name.owner())) {
-      return name.waiting().map(plan -> notInFiles(name, plan)).orElse(Verdict.AS_WANTED);
+      return name.waiting().map(plan -> notInFiles(name, plan)).orElse(ReconcileResult.AS_WANTED);
     }
     Optional<DomainName> inner = name.zone().filter(apex -> files.reachesInto(apex, name.owner()));
     if (inner.isPresent()) {
-      return Verdict.of(new Action.SeparateZones(inner.get()));
+      return ReconcileResult.of(new Action.SeparateZones(inner.get()));
     }
     if (new AliasTargets(files.contents()).isLoop(name.owner())) {
-      return Verdict.leave(Cause.FILE_ERROR, "Its ALIAS leads back to the name itself");
+      return ReconcileResult.leave(Cause.FILE_ERROR, "Its ALIAS leads back to the name itself");
     }
     Command.Desired desired = desired(name);
-    return HandEdits.BY_RECORD_SET
+    return ManualChanges.BY_RECORD_SET
         .merged(desired.contents(), intent(desired), name.provenance(), name.wanted())
         .map(wanted -> inFiles(name, desired, wanted))
         .orElseGet(() ->
-            Verdict.leave(
+            ReconcileResult.leave(
                 Cause.FILE_ERROR,
                 "The entry cannot stand beside the live record sets that it keeps, because a CNAME must be alone"));
   }
 
   /// What is live at a name that has left the files stays, but no plan may still change it.
-  private Verdict notInFiles(EndpointStatus name, Waiting plan) {
+  private ReconcileResult notInFiles(EndpointStatus name, Waiting plan) {
     if (!isPast(name.owner(), plan)
-        || HandEdits.completed(plan.contents(), plan.intent(), name.wanted())
+        || ManualChanges.completed(plan.contents(), plan.intent(), name.wanted())
             .filter(it -> isSame(name, it, name.wanted()))
             .isPresent()) {
       // If this plan is abandoned, an older one of this planner may come to light.
@@ -77,7 +77,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
             && (known.heads().plannable(name.owner()).isEmpty() || isOfOtherSource(name)))) {
       return await(plan);
     }
-    return Verdict.of(
+    return ReconcileResult.of(
         known.irrevocable().contains(plan.generation())
             ? proposal(name, unchanged(name))
             : new Action.Withdraw(plan.generation()));
@@ -136,13 +136,13 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
   }
 
   /// @param wanted what the name would want once `desired` is live
-  private Verdict inFiles(EndpointStatus name, Command.Desired desired, Wanted wanted) {
+  private ReconcileResult inFiles(EndpointStatus name, Command.Desired desired, Wanted wanted) {
     Intent intent = intent(desired);
     // If the files take over a change by hand, a plan of equal contents lets the store note that.
     // Otherwise a return of the files to their earlier entry would look like no change at all.
     boolean endsEdit =
         name.provenance() instanceof Provenance.ByHand
-            && HandEdits.BY_NAME
+            && ManualChanges.BY_NAME
                 .outlasting(desired.contents(), intent, name.provenance())
                 .isEmpty();
     boolean isLive = !endsEdit && !isInDoubt(name) && isSame(name, wanted, name.wanted());
@@ -150,11 +150,11 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
         name.waiting().map(plan -> !brings(plan, name, desired, wanted)).orElse(!isLive)
             || EarlierPlanners.needsChecksOfFiles(name, intent);
     boolean isRepeated = !isLive && name.zone().filter(repeatedZones::contains).isPresent();
-    Verdict verdict = name.waiting().map(this::await).orElse(Verdict.AS_WANTED);
+    ReconcileResult verdict = name.waiting().map(this::await).orElse(ReconcileResult.AS_WANTED);
     if (needsPlan || isRepeated) {
-      Optional<Verdict> obstacle = ofOthers(name, desired);
+      Optional<ReconcileResult> obstacle = ofOthers(name, desired);
       if (obstacle.isEmpty()) {
-        verdict = Verdict.of(proposal(name, desired));
+        verdict = ReconcileResult.of(proposal(name, desired));
       } else if (needsPlan) {
         return obstacle.get();
       }
@@ -163,7 +163,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
       return verdict;
     }
     String types =
-        HandEdits.completed(desired.contents(), intent, name.wanted())
+        ManualChanges.completed(desired.contents(), intent, name.wanted())
             .orElseThrow()
             .differing(wanted)
             .stream()
@@ -200,17 +200,17 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
   }
 
   /// The verdict on a name that other files decide.
-  private Optional<Verdict> ofOthers(EndpointStatus name, Command.Desired desired) {
+  private Optional<ReconcileResult> ofOthers(EndpointStatus name, Command.Desired desired) {
     if (isOfOtherSource(name)) {
       return Optional.of(
-          Verdict.leave(
+          ReconcileResult.leave(
               Cause.NOT_PROPOSED,
               "Source %s has had the name first, with other records. Remove it from the files of one of the two sources"
                   .formatted(name.source())));
     }
     return earlierPlanners().mayBeAhead(name, desired.contents(), intent(desired))
         ? Optional.of(
-            Verdict.leave(
+            ReconcileResult.leave(
                 Cause.NEWER_FILES,
                 "A planner of an earlier release has planned it from files that may be newer. Update these files or, if they are the newest, run 'holdfast source accept %s'"
                     .formatted(known.heads().source())))
@@ -225,9 +225,9 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
     return new Action.Propose(desired, name.zone().filter(_ -> name.countsPlans()));
   }
 
-  private Verdict await(Waiting plan) {
+  private ReconcileResult await(Waiting plan) {
     boolean isOwn = plan.origin().planner().equals(known.planner());
-    return Verdict.of(new Action.Await(plan.generation(), isOwn));
+    return ReconcileResult.of(new Action.Await(plan.generation(), isOwn));
   }
 
   private static Intent intent(Command.Desired desired) {

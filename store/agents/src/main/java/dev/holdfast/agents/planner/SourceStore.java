@@ -5,7 +5,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import java.util.List;
 import java.util.Set;
 
@@ -23,7 +23,7 @@ public interface SourceStore {
   PlannerHeads heads(String planner, String source, long after);
 
   /// The standing of each zone of the offer, in their order. It changes nothing.
-  List<Standing> judge(Offer offer);
+  List<VersionComparison> judge(Offer offer);
 
   /// @return the revision of the change, or 0 if any zone was refused
   long offer(Offer offer);

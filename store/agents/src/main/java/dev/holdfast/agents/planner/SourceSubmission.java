@@ -4,7 +4,7 @@ import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
-import dev.holdfast.agents.planner.Verdict.Action;
+import dev.holdfast.agents.planner.ReconcileResult.Action;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
@@ -14,7 +14,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Offer;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ public final class SourceSubmission {
   /// A zone whose files may not become its head.
   ///
   /// @param head empty if the zone has none, or the caller may not read it
-  public record Refused(DomainName zone, Standing standing, Version own, Optional<Version> head) {}
+  public record Refused(DomainName zone, VersionComparison standing, Version own, Optional<Version> head) {}
 
   /// @param hasChanged whether the submission has written to the store. Beside refused zones, it
   ///   means that a newer version came while it ran
@@ -91,7 +91,7 @@ public final class SourceSubmission {
   private final Request request;
   private final FolderContents folder;
   private final PlannerStore store;
-  private final Suspects needy = new Suspects();
+  private final WorkQueue needy = new WorkQueue();
   private final FollowedHeads heads;
   private final Reconciler.Known known;
   private final Set<DomainName> innerZones = new HashSet<>();
@@ -157,7 +157,7 @@ public final class SourceSubmission {
       heads.follow();
       List<FollowedZone> zones = folder.zones().keySet().stream().map(heads::zone).toList();
       if (heads.source().isEmpty()
-          || zones.stream().anyMatch(it -> it.standing() == Standing.HEAD_MOVED)) {
+          || zones.stream().anyMatch(it -> it.standing() == VersionComparison.HEAD_MOVED)) {
         continue;
       }
       List<Refused> refused =
@@ -301,7 +301,7 @@ public final class SourceSubmission {
           work.values().stream().map(it -> ((Action.Propose) it).desired()).toList();
       heads.seal(work.keySet(), offer -> store.seal(plan.generation(), contents, reason, offer));
       for (DomainName owner : work.keySet()) {
-        heads.decided(owner, Verdict.of(new Action.Await(plan.generation(), true)));
+        heads.decided(owner, ReconcileResult.of(new Action.Await(plan.generation(), true)));
         waiting.put(owner, plan.generation());
       }
       sealed.add(plan.generation());
@@ -331,7 +331,7 @@ public final class SourceSubmission {
                   .formatted(owner),
               true);
         }
-        Verdict verdict = name == null ? Verdict.AS_WANTED : decide(name, repeatsAll);
+        ReconcileResult verdict = name == null ? ReconcileResult.AS_WANTED : decide(name, repeatsAll);
         heads.decided(owner, verdict);
         waiting.remove(owner);
         drifts.remove(owner);
@@ -356,7 +356,7 @@ public final class SourceSubmission {
 
   /// The changes that wait in plans of other versions are repeated, so that one plan makes this
   /// version live.
-  private Verdict decide(EndpointStatus name, boolean repeatsAll) {
+  private ReconcileResult decide(EndpointStatus name, boolean repeatsAll) {
     boolean repeats =
         name.waiting()
             .filter(plan ->
@@ -364,19 +364,19 @@ public final class SourceSubmission {
                     || !isOfSource(plan)
                     || plan.origin().files().digest() != files.version().digest())
             .isPresent();
-    Verdict verdict =
+    ReconcileResult verdict =
         new Reconciler(files, known, name.zone().filter(_ -> repeats).map(Set::of).orElse(Set.of()))
             .decide(name);
     if (verdict.isSettled() && waitsFromBeforeSource(name)) {
       verdict =
-          Verdict.of(new Action.Propose(files.contents().desired(name.owner()), Optional.empty()));
+          ReconcileResult.of(new Action.Propose(files.contents().desired(name.owner()), Optional.empty()));
     }
     if (!(verdict.action() instanceof Action.Propose(Command.Desired desired, var zone))) {
       return verdict;
     }
     return resolved.endpoints().containsKey(name.owner()) || !files.has(name.owner())
-        ? new Verdict(new Action.Propose(withAddresses(desired), zone), verdict.drift())
-        : new Verdict(new Action.None(), Optional.of(UNRESOLVED));
+        ? new ReconcileResult(new Action.Propose(withAddresses(desired), zone), verdict.drift())
+        : new ReconcileResult(new Action.None(), Optional.of(UNRESOLVED));
   }
 
   /// A job may have submitted earlier files without a source. The first version overtakes a plan

@@ -142,10 +142,10 @@ class CheckoutCostIT {
     }
 
     private static void follow(PlanFolder folder, TestClone clone) throws Exception {
-      Map<DomainName, Reading> all = new HashMap<>();
+      Map<DomainName, ZoneSnapshot> all = new HashMap<>();
       folder
           .inputs()
-          .forEach((zone, files) -> all.put(zone, Reading.ofPresent(folder.layout(), files)));
+          .forEach((zone, files) -> all.put(zone, ZoneSnapshot.ofPresent(folder.layout(), files)));
       DomainName zone = DomainName.of("z0.example");
       SortedSet<Path> files = new TreeSet<>(folder.inputs().get(zone));
       try (CheckoutFinder finder =
@@ -158,13 +158,13 @@ class CheckoutCostIT {
           String id = clone.commit("next");
           timed("reading all files again", () -> PlanFolder.read(folder.source()));
           timed("reading one zone", () -> PlanFolder.read(files.first()));
-          all.put(zone, Reading.ofPresent(folder.layout(), files));
+          all.put(zone, ZoneSnapshot.ofPresent(folder.layout(), files));
           var found =
               timed(
                   "finding the next commit for all zones",
                   () -> finder.find(folder.layout(), all, Set.of(), Optional.empty()));
           assertThat(found.zones().values())
-              .containsOnly(new Finding.Known(Checkout.of(finder.repository().commit(id)), false));
+              .containsOnly(new CheckoutResult.Known(Checkout.of(finder.repository().commit(id)), false));
           timed(
               "its ancestry and nearest ancestors",
               () ->

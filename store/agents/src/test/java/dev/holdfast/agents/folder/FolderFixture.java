@@ -81,7 +81,7 @@ abstract class FolderFixture {
     watched =
         new WatchedFolder(
             place,
-            new Surroundings(
+            new WatchContext(
                 settle, () -> now, new FileEvents(events, settle), file -> stamps.apply(file)));
   }
 

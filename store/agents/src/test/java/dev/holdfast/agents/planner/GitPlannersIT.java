@@ -11,7 +11,7 @@ import dev.holdfast.server.TestCluster;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.HeadStatus;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.testing.TestSize;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.PlanState;
@@ -97,7 +97,7 @@ class GitPlannersIT {
       return new ClusterSources(client).heads(name, "", 0).changed();
     }
 
-    void awaitStanding(Standing expected) {
+    void awaitStanding(VersionComparison expected) {
       await()
           .atMost(PATIENCE)
           .untilAsserted(() ->
@@ -157,7 +157,7 @@ class GitPlannersIT {
   private List<Site> start(int count) throws IOException {
     String first = commit(1);
     for (int i = 0; i < count; i++) {
-      new Site().run().awaitStanding(Standing.AT_HEAD);
+      new Site().run().awaitStanding(VersionComparison.AT_HEAD);
     }
     awaitLive(first, 1);
     return List.copyOf(sites);
@@ -216,7 +216,7 @@ class GitPlannersIT {
     late.pause();
     publish(66, sites);
     String correction = publish(2, List.of(sites.getFirst()));
-    late.run().awaitStanding(Standing.BEHIND);
+    late.run().awaitStanding(VersionComparison.BEHIND);
     letAllCatchUp();
     awaitLive(correction, 2);
     assertThat(sealed).hasSize(3);
@@ -231,8 +231,8 @@ class GitPlannersIT {
     commit(50);
     Site skipped = new Site();
     String newest = publish(2, current);
-    stale.run().awaitStanding(Standing.BEHIND);
-    skipped.run().awaitStanding(Standing.BEHIND);
+    stale.run().awaitStanding(VersionComparison.BEHIND);
+    skipped.run().awaitStanding(VersionComparison.BEHIND);
     letAllCatchUp();
     awaitLive(newest, 2);
     assertThat(sealed).hasSize(2);
@@ -254,7 +254,7 @@ class GitPlannersIT {
     origin.git("reset", "--hard", "HEAD~");
     String rewritten = commit(2);
     sites.getFirst().pull();
-    sites.getFirst().awaitStanding(Standing.CONTESTED);
+    sites.getFirst().awaitStanding(VersionComparison.CONTESTED);
     awaitLive(wrong, 66);
     sites.getLast().pull();
     awaitLive(rewritten, 2);

@@ -60,7 +60,7 @@ class IdlePlannerTest {
   void comparesOnlyASampleOfTheWaitingNamesUntilTheirPlanMoves() throws Exception {
     planner.runAfter(TURN);
     planner.runAfter(TURN);
-    assertThat(planner.inspected).isEqualTo(2 * Findings.SAMPLE);
+    assertThat(planner.inspected).isEqualTo(2 * DriftingNames.SAMPLE);
 
     zone.enact(plan);
     planner.inspected = 0;

@@ -15,7 +15,7 @@ import dev.holdfast.plan.PlanOrigin.Source;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.HeadProgress.Extent;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AccessScope;
@@ -947,9 +947,9 @@ class PlannerTest {
       assertThat(planner.run()).isEmpty();
       assertThat(planner.runAfter(A_WHILE.multipliedBy(2))).isEmpty();
 
-      assertThat(planner.standing()).isEqualTo(Standing.BEHIND);
+      assertThat(planner.standing()).isEqualTo(VersionComparison.BEHIND);
       assertThat(planner.publish(a("www", TWO))).isEmpty();
-      assertThat(planner.standing()).isEqualTo(Standing.AT_HEAD);
+      assertThat(planner.standing()).isEqualTo(VersionComparison.AT_HEAD);
     }
 
     private void bothHave(String yaml) throws Exception {
@@ -965,7 +965,7 @@ class PlannerTest {
       planner.restart();
 
       assertThat(planner.run()).isEmpty();
-      assertThat(planner.standing()).isEqualTo(Standing.BEHIND);
+      assertThat(planner.standing()).isEqualTo(VersionComparison.BEHIND);
     }
 
     @Test

@@ -17,7 +17,7 @@ import dev.holdfast.server.TestCluster;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Offer;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.ListSourceNamesRequest;
 import dev.holdfast.v1.ReportBackendsRequest;
@@ -199,7 +199,7 @@ final class SteppedPlanner implements AutoCloseable {
     return store.sources().heads(name, "", 0).changed().getFirst();
   }
 
-  Standing standing() {
+  VersionComparison standing() {
     return head().ownCopy().orElseThrow().standing();
   }
 

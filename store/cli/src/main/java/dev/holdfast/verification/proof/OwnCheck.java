@@ -7,7 +7,7 @@ import dev.holdfast.dns.textfile.TextFile;
 import dev.holdfast.spec.Breach;
 import dev.holdfast.spec.CheckException;
 import dev.holdfast.spec.CheckRun;
-import dev.holdfast.spec.Finding;
+import dev.holdfast.spec.TlcResult;
 import dev.holdfast.spec.Model;
 import dev.holdfast.spec.story.CounterexampleFinder;
 import java.io.IOException;
@@ -40,15 +40,15 @@ final class OwnCheck {
     progress.clear();
     out.print(
         switch (outcome.found()) {
-          case Finding.Held() -> held(model, outcome);
-          case Finding.Broke(Breach breach) ->
+          case TlcResult.Held() -> held(model, outcome);
+          case TlcResult.Broke(Breach breach) ->
               CounterexampleFinder.describe(
                       model.check(), "These steps break a property.", breach, outcome.report())
                   .text();
-          case Finding.Failed(String problem) -> throw CommandException.refused(problem);
+          case TlcResult.Failed(String problem) -> throw CommandException.refused(problem);
         });
     out.flush();
-    return outcome.found() instanceof Finding.Held ? ExitCode.DONE : ExitCode.REFUSED;
+    return outcome.found() instanceof TlcResult.Held ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
   static Model model(String name) throws IOException {

@@ -196,7 +196,7 @@ public final class RunChecks implements Callable<Integer> {
       return ExitCode.DONE;
     }
     if (!traceFiles.isEmpty()) {
-      return TraceVerdict.print(traceFiles, spec.commandLine().getOut());
+      return TraceReportText.print(traceFiles, spec.commandLine().getOut());
     }
     if (trace.isPresent()) {
       return printCounterexample(current(CheckArgument.resolve(trace.get())));

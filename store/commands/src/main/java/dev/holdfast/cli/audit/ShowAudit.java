@@ -2,7 +2,7 @@ package dev.holdfast.cli.audit;
 
 import com.google.protobuf.Timestamp;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.connect.ZoneOrName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
@@ -89,7 +89,7 @@ public final class ShowAudit extends ClusterCommand {
       description = "With --follow: stop after this time.")
   private Optional<Duration> time = Optional.empty();
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   /// Everything up to this sequence has been printed.
   private long position;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Progress;
@@ -43,7 +43,7 @@ final class ExportZones extends ClusterCommand {
       description = "Read the zones from this backup file. The command then needs no cluster.")
   private Optional<Path> from = Optional.empty();
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {

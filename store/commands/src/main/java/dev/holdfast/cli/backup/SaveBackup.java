@@ -1,7 +1,7 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -68,7 +68,7 @@ final class SaveBackup extends ClusterCommand {
               + " oldest backups in the folder, so that this many remain. Default: all remain.")
   private Optional<Integer> keep = Optional.empty();
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {

@@ -52,7 +52,7 @@ final class StatusText {
     String text =
         failedEntries(answers)
             + leaderless(Quorum.of(reports), answers)
-            + (overview.isPresent() ? "" : storeFreeze(furthest) + CheckupText.of(answers))
+            + (overview.isPresent() ? "" : storeFreeze(furthest) + AlarmText.of(answers))
             + table
             + "\n"
             + contents(furthest)

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.condition;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.connect.ZoneOrName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
@@ -58,7 +58,7 @@ public final class ShowConditions extends ClusterCommand {
           "Exit with 1 if a name answers with a dead or drained backend, has failed closed, is unchecked, or has lost its pools by a change by hand.")
   private boolean check;
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {

@@ -2,7 +2,7 @@ package dev.holdfast.cli.config;
 
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.dns.subnet.PlaceFile;
+import dev.holdfast.dns.subnet.GeoIpFile;
 import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
@@ -48,7 +48,7 @@ final class CheckConfig implements Callable<Integer> {
     config
         .dns()
         .places()
-        .flatMap(PlaceFile::check)
+        .flatMap(GeoIpFile::check)
         .ifPresent(problem -> {
           throw CommandException.usage("dns.places: " + problem);
         });

@@ -159,9 +159,9 @@ public abstract class ClusterCommand implements Callable<Integer> {
             "There is no leader: %s 'holdfast status' shows the nodes.%s"
                 .formatted(
                     quorum,
-                    spec.optionsMap().containsKey(ReadingOptions.LOCAL)
+                    spec.optionsMap().containsKey(ConsistencyOptions.LOCAL)
                         ? " This command works without a leader if you add %s."
-                            .formatted(ReadingOptions.LOCAL)
+                            .formatted(ConsistencyOptions.LOCAL)
                         : ""))
         : Optional.empty();
   }

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.drain;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -37,9 +37,9 @@ public final class ListDrains extends ClusterCommand {
       description = "With an id, wait as 'holdfast drain' does, and exit with the same codes.")
   private boolean waits;
 
-  @Mixin private SurveyOptions survey = new SurveyOptions();
+  @Mixin private ScanOptions survey = new ScanOptions();
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws InterruptedException {

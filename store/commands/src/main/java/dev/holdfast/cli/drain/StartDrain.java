@@ -116,7 +116,7 @@ public final class StartDrain extends ClusterCommand {
               + " The store makes the change only once, even if the earlier attempt succeeded.")
   private String requestId = "";
 
-  @Mixin private SurveyOptions survey = new SurveyOptions();
+  @Mixin private ScanOptions survey = new ScanOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws InterruptedException {

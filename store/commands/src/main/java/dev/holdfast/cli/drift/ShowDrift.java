@@ -4,7 +4,7 @@ import dev.holdfast.backend.Reporter;
 import dev.holdfast.cli.condition.ConditionText;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.connect.ZoneOrName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
@@ -114,7 +114,7 @@ public final class ShowDrift extends ClusterCommand {
           "With --wait: the git clone in which to look up revisions, and commits that the store does not remember. Default: the one around the current folder, if there is one.")
   private Optional<Path> clone = Optional.empty();
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
 
   @Override

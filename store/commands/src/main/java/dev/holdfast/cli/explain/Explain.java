@@ -2,7 +2,7 @@ package dev.holdfast.cli.explain;
 
 import com.google.protobuf.Timestamp;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.PastTimes;
@@ -57,7 +57,7 @@ public final class Explain extends ClusterCommand {
           "Explain the answer of this time from the journal: an age such as 1h30m, or a time such as 2026-01-31T12:00:00Z. The exit code is 1 if a gap in the journal makes the answer uncertain.")
   private Optional<Timestamp> at = Optional.empty();
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {

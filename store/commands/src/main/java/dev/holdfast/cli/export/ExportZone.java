@@ -1,7 +1,7 @@
 package dev.holdfast.cli.export;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.AtomicFile;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -48,7 +48,7 @@ public final class ExportZone extends ClusterCommand {
               + " is not changed.")
   private Optional<Path> file = Optional.empty();
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.freeze;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.connect.ZoneOrName;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -45,7 +45,7 @@ public final class ListFreezes extends ClusterCommand {
       description = "List only the freezes at, below and above this name, such as a zone.")
   private Optional<String> under = Optional.empty();
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {

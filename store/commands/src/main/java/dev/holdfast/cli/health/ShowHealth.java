@@ -7,7 +7,7 @@ import com.google.protobuf.MessageOrBuilder;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planner.HealthPreview;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.connect.ZoneOrName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
@@ -61,7 +61,7 @@ public final class ShowHealth extends ClusterCommand {
           "Show only the backends of this zone, or of this name and the names to which its CNAME or ALIAS leads. You need this if you may not read the whole store.")
   private Optional<String> subject = Optional.empty();
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Option(
       names = "--zone",

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.outside;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Table;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
     footer = {"  holdfast target list", "  holdfast target list --output json"})
 final class ListTargets extends ClusterCommand {
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {

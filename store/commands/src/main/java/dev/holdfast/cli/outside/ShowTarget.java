@@ -1,7 +1,7 @@
 package dev.holdfast.cli.outside;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -44,7 +44,7 @@ final class ShowTarget extends ClusterCommand {
       description = "The name under which the store lists the outside target.")
   private String name;
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @ArgGroup(exclusive = false, heading = "Another DNS server:%n")
   private DnsServerOptions server;

@@ -6,7 +6,7 @@ import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.OverrideOptions;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -92,7 +92,7 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
   @Mixin private ResolverOptions resolvers = new ResolverOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   private long generation;
 

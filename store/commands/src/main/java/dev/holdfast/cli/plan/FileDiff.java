@@ -3,7 +3,7 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.endpoint.HandEdits;
+import dev.holdfast.endpoint.ManualChanges;
 import dev.holdfast.mapping.DefinitionMessages;
 import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.mapping.RecordSetMessages;
@@ -81,7 +81,7 @@ final class FileDiff {
       diff.getLiveBuilder().clearRecordSets();
     }
     Wanted stated =
-        HandEdits.completed(desired.contents(), desired.intent().orElse(Intent.NONE), before)
+        ManualChanges.completed(desired.contents(), desired.intent().orElse(Intent.NONE), before)
             .orElseThrow(() ->
                 CommandException.refused(
                     "%s keeps live record sets that the files do not replace, and a CNAME must be alone."

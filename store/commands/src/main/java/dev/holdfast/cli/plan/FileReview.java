@@ -44,7 +44,7 @@ record FileReview(DiffPlanResponse diff, Optional<String> unjudged) {
             .collect(Collectors.toSet());
 
     try {
-      LackingNames lacking = LackingNames.of(files, zones, source, read, client);
+      OrphanedNames lacking = OrphanedNames.of(files, zones, source, read, client);
       DiffPlanResponse judged =
           client
               .plans()

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.plan;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Table;
@@ -39,7 +39,7 @@ final class ShowPlan extends ClusterCommand {
   @Option(names = "--contents", description = "Also show the records of the plan.")
   private boolean contents;
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {

@@ -16,7 +16,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.mapping.VersionMessages;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.v1.AcceptVersionsRequest;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -71,7 +71,7 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
   }
 
   private static boolean canGoBack(List<SourceSubmission.Refused> zones) {
-    return !zones.isEmpty() && zones.stream().noneMatch(it -> it.standing() == Standing.FORBIDDEN);
+    return !zones.isEmpty() && zones.stream().noneMatch(it -> it.standing() == VersionComparison.FORBIDDEN);
   }
 
   private void accept(List<SourceSubmission.Refused> zones) {

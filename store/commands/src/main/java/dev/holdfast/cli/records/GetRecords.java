@@ -1,7 +1,7 @@
 package dev.holdfast.cli.records;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
@@ -46,7 +46,7 @@ final class GetRecords extends ClusterCommand {
           "Show the values that a client with this address or subnet gets, and the rule that selects them. The called node looks up the client's place.")
   private String address = "";
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {

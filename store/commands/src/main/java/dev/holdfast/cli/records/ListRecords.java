@@ -1,7 +1,7 @@
 package dev.holdfast.cli.records;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Limited;
@@ -41,7 +41,7 @@ final class ListRecords extends ClusterCommand {
           "List at most this many endpoints. A note reports if there are more. Default:" + " all.")
   private long limit = Long.MAX_VALUE;
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {

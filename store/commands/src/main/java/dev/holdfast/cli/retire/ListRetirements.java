@@ -1,7 +1,7 @@
 package dev.holdfast.cli.retire;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.NameFilter;
@@ -29,7 +29,7 @@ final class ListRetirements extends ClusterCommand {
       description = "List only the permissions at, below and above this name.")
   private Optional<String> subject = Optional.empty();
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {

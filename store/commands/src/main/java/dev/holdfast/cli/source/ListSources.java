@@ -1,7 +1,7 @@
 package dev.holdfast.cli.source;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.connect.ConsistencyOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
@@ -28,7 +28,7 @@ final class ListSources extends ClusterCommand {
   @Option(names = "--source", paramLabel = "NAME", description = "Show only this source.")
   private String source = "";
 
-  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {

@@ -91,10 +91,10 @@ public final class AnswerCache {
     changed.resigned().forEach(apex -> replace(signingVersions.remove(apex)));
     for (ChangedNames.Changed name : changed.names()) {
       for (RecordSet set : name.before()) {
-        byte[] question = UsualQuery.question(name.name(), set.type());
-        int hash = UsualQuery.hash(question, question.length);
+        byte[] question = FastPathQuery.question(name.name(), set.type());
+        int hash = FastPathQuery.hash(question, question.length);
         current.answers.remove(question, hash);
-        current.answers.remove(question, UsualQuery.withDnssec(hash));
+        current.answers.remove(question, FastPathQuery.withDnssec(hash));
       }
     }
     return true;
@@ -131,7 +131,7 @@ public final class AnswerCache {
   /// Adds the answer for one variant to `all`, unless that has left the cache or the zones have
   /// changed since `version`.
   synchronized void addVariant(
-      Version version, UsualQuery query, CompiledAnswer all, int variant, CompiledAnswer answer) {
+      Version version, FastPathQuery query, CompiledAnswer all, int variant, CompiledAnswer answer) {
     AnswerTable answers = current.answers;
     CompiledVariants variants = all.variants().orElseThrow();
     if (version != current

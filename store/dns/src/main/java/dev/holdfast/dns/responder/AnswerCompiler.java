@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// Compiles the response to a [UsualQuery], and adds it to the cache if it is likely to be needed
+/// Compiles the response to a [FastPathQuery], and adds it to the cache if it is likely to be needed
 /// again.
 record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) {
 
@@ -47,7 +47,7 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
 
   /// The answer to `query`, or null if it cannot be compiled. If it depends on the client, the
   /// result only has [CompiledAnswer#variants], which [#compileVariant] fills.
-  CompiledAnswer compile(AnswerCache.Version version, UsualQuery query) {
+  CompiledAnswer compile(AnswerCache.Version version, FastPathQuery query) {
     Zones zones = version.zones().get();
     if (zones == null) {
       return null;
@@ -75,7 +75,7 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
   }
 
   private static CompiledAnswer withVariants(
-      Asked asked, UsualQuery query, RecordSet set, ZoneVersion dependency) {
+      Asked asked, FastPathQuery query, RecordSet set, ZoneVersion dependency) {
     return new CompiledAnswer(
         query.hash(),
         0,
@@ -93,7 +93,7 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
   /// The answer to `query` for the clients of one variant of `all`, or null if it cannot be
   /// compiled.
   CompiledAnswer compileVariant(
-      AnswerCache.Version version, UsualQuery query, CompiledAnswer all, int variant) {
+      AnswerCache.Version version, FastPathQuery query, CompiledAnswer all, int variant) {
     Zones zones = version.zones().get();
     if (zones == null) {
       return null;
@@ -113,7 +113,7 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
   }
 
   private CompiledAnswer compile(
-      Asked asked, UsualQuery query, Answer answer, boolean cacheable, ZoneVersion dependency) {
+      Asked asked, FastPathQuery query, Answer answer, boolean cacheable, ZoneVersion dependency) {
     Optional<RecordSet> weighted = trailingWeightedSet(answer);
     if (weighted.isEmpty() && WeightedDraw.applies(answer)) {
       return null;
@@ -214,7 +214,7 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
         : Optional.of(sets.getLast().set()).filter(RecordSet::isWeighted);
   }
 
-  private ZoneVersion dependency(Answer answer, Zone zone, UsualQuery query) {
+  private ZoneVersion dependency(Answer answer, Zone zone, FastPathQuery query) {
     if (!dependsOnNameAlone(answer)) {
       return cache.zoneVersion(zone.name());
     }
@@ -232,7 +232,7 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
   }
 
   private record Asked(Zones zones, Question question, RecordType type, FixedChoice choice) {
-    static Asked of(Zones zones, UsualQuery query, int variant) {
+    static Asked of(Zones zones, FastPathQuery query, int variant) {
       byte[] wire = Arrays.copyOf(query.question(), query.nameOctets());
       Question question = new Question(DomainName.fromWire(wire), wire, query.type(), 1);
       return new Asked(zones, question, new RecordType(query.type()), new FixedChoice(variant));

@@ -2,11 +2,11 @@ package dev.holdfast.dns.responder;
 
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.subnet.ClientSubnet;
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.dns.subnet.VariantSelector;
 import java.util.function.Supplier;
 
-/// The fast path for UDP. It answers a [UsualQuery] by copying a [CompiledAnswer], and sends
+/// The fast path for UDP. It answers a [FastPathQuery] by copying a [CompiledAnswer], and sends
 /// exactly the octets that a [Responder] would send. It leaves all other queries to the responder.
 ///
 /// Each thread has its own instance, and all instances share one [AnswerCache].
@@ -24,8 +24,8 @@ public final class CachedResponder {
   private final WeightedDraw draw;
   private final ServerCookies cookies;
   private final RateLimit limit;
-  private final Supplier<Places> places;
-  private final UsualQuery query = new UsualQuery();
+  private final Supplier<GeoIpTable> places;
+  private final FastPathQuery query = new FastPathQuery();
   private Rcode rcode = Rcode.NOERROR;
   private int scopeBits;
   private int zoneNumber;

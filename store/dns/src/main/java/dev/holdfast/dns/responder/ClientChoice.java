@@ -3,7 +3,7 @@ package dev.holdfast.dns.responder;
 import dev.holdfast.dns.message.Edns;
 import dev.holdfast.dns.message.EdnsOption;
 import dev.holdfast.dns.subnet.ClientSubnet;
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.dns.subnet.VariantSelector;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
@@ -15,11 +15,11 @@ import java.util.function.UnaryOperator;
 final class ClientChoice implements UnaryOperator<RecordSet> {
   private final Optional<byte[]> option;
   private final Client sender;
-  private final Places places;
+  private final GeoIpTable places;
   private final WeightedDraw draw;
   private int scopeBits;
 
-  ClientChoice(Edns edns, Client sender, Places places, WeightedDraw draw) {
+  ClientChoice(Edns edns, Client sender, GeoIpTable places, WeightedDraw draw) {
     this.option =
         edns instanceof Edns.Offered offered
             ? offered.option(EdnsOption.CLIENT_SUBNET).map(EdnsOption::data)

@@ -47,19 +47,19 @@ record CompiledAnswer(
 
   /// Whether this answers the question in the first `length` octets of `question`.
   boolean answers(byte[] question, int length, int hash) {
-    int end = UsualQuery.HEADER_OCTETS + length;
+    int end = FastPathQuery.HEADER_OCTETS + length;
     return this.hash == hash
         && end <= message.length
-        && Arrays.equals(message, UsualQuery.HEADER_OCTETS, end, question, 0, length);
+        && Arrays.equals(message, FastPathQuery.HEADER_OCTETS, end, question, 0, length);
   }
 
   /// Whether the response fits into the datagram size that the client accepts.
-  boolean fits(UsualQuery query) {
+  boolean fits(FastPathQuery query) {
     return message.length + query.optOctets() <= query.limit();
   }
 
   /// Writes the response to `request`, which `query` has read, and returns its length.
-  int write(byte[] request, UsualQuery query, WeightedDraw draw, byte[] response) {
+  int write(byte[] request, FastPathQuery query, WeightedDraw draw, byte[] response) {
     int length = message.length;
     boolean hasSignedDraws = weighted.isPresent() && signed;
     byte[] template = hasSignedDraws ? signedDraws.get(draw.index(weighted.get())) : message;
@@ -68,7 +68,7 @@ record CompiledAnswer(
     response[1] = request[1];
     response[2] |= (byte) (request[2] & 1);
     System.arraycopy(
-        request, UsualQuery.HEADER_OCTETS, response, UsualQuery.HEADER_OCTETS, query.nameOctets());
+        request, FastPathQuery.HEADER_OCTETS, response, FastPathQuery.HEADER_OCTETS, query.nameOctets());
     rotation.apply(template, draw.random(), response);
     if (weighted.isPresent() && !hasSignedDraws) {
       var address = draw.one(weighted.get());

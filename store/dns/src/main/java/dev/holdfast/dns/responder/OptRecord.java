@@ -17,7 +17,7 @@ final class OptRecord {
   /// record's length includes the echo of the client subnet, which the caller must append.
   ///
   /// @param cookies for the client; empty if it sent none
-  static int append(byte[] response, int length, Rcode rcode, UsualQuery query, byte[] cookies) {
+  static int append(byte[] response, int length, Rcode rcode, FastPathQuery query, byte[] cookies) {
     // A datagram has no room for 255 additional records, so the count stays within its low octet.
     response[11]++;
     response[length] = 0;

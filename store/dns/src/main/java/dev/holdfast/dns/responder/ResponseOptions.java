@@ -3,8 +3,8 @@ package dev.holdfast.dns.responder;
 import dev.holdfast.dns.lookup.Answer;
 import dev.holdfast.dns.message.Edns;
 import dev.holdfast.dns.message.EdnsOption;
-import dev.holdfast.dns.subnet.PlaceFile;
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpFile;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,17 +16,17 @@ public final class ResponseOptions {
 
   private final Optional<EdnsOption> serverId;
   private final ServerCookies cookies;
-  private final Supplier<Places> places;
+  private final Supplier<GeoIpTable> places;
 
   /// For a server without a table of places.
   public ResponseOptions(Optional<String> serverId, ServerCookies cookies) {
-    this(serverId, cookies, PlaceFile.of(Optional.empty()));
+    this(serverId, cookies, GeoIpFile.of(Optional.empty()));
   }
 
   /// @param serverId sent to clients that ask which server answers (NSID, RFC 5001)
   /// @param places called for each query that needs a variant; must be quick and must not block
   public ResponseOptions(
-      Optional<String> serverId, ServerCookies cookies, Supplier<Places> places) {
+      Optional<String> serverId, ServerCookies cookies, Supplier<GeoIpTable> places) {
     this.places = places;
     this.serverId =
         serverId.map(
@@ -39,7 +39,7 @@ public final class ResponseOptions {
     return new ResponseOptions(Optional.empty(), ServerCookies.random());
   }
 
-  Supplier<Places> places() {
+  Supplier<GeoIpTable> places() {
     return places;
   }
 

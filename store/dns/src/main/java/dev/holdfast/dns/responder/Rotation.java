@@ -70,7 +70,7 @@ record Rotation(int start, int stride, int addressOctets, int count) {
   }
 
   private static int valueOffset(byte[] message, int record) {
-    int questionEnd = endOfName(message, UsualQuery.HEADER_OCTETS) + 4;
+    int questionEnd = endOfName(message, FastPathQuery.HEADER_OCTETS) + 4;
     int at = endOfName(message, questionEnd) + FIELDS_OCTETS;
     for (int i = 0; i < record; i++) {
       int length = (message[at - 2] & 0xff) << 8 | message[at - 1] & 0xff;

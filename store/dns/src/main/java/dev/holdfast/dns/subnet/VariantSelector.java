@@ -1,7 +1,7 @@
 package dev.holdfast.dns.subnet;
 
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.RecordSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class VariantSelector {
   private final long[] places;
 
   /// The finest kind of place that a variant names. Coarser kinds give shorter scopes.
-  private final Places.Detail detail;
+  private final GeoIpTable.Detail detail;
 
   /// @param variant its number; 0 for the catch-all
   /// @param scopeBits the prefix length of the network around the client in which all addresses get
@@ -51,17 +51,17 @@ public final class VariantSelector {
     List<long[]> four = new ArrayList<>();
     List<long[]> six = new ArrayList<>();
     List<long[]> named = new ArrayList<>();
-    Places.Detail finest = Places.Detail.CONTINENT;
+    GeoIpTable.Detail finest = GeoIpTable.Detail.CONTINENT;
     for (int i = 0; i < set.variants().size(); i++) {
       for (Network network : set.variants().get(i).clients().subnets()) {
         ClientSubnet subnet = ClientSubnet.of(network);
         (subnet.isV6() ? six : four)
             .add(new long[] {subnet.high(), subnet.low(), subnet.bits(), i + 1});
       }
-      for (Place place : set.variants().get(i).clients().places()) {
-        Places.Detail own = Places.Detail.of(place);
+      for (GeoLocation place : set.variants().get(i).clients().places()) {
+        GeoIpTable.Detail own = GeoIpTable.Detail.of(place);
         finest = own.compareTo(finest) > 0 ? own : finest;
-        named.add(new long[] {Places.code(place), own.compared(), i + 1});
+        named.add(new long[] {GeoIpTable.code(place), own.compared(), i + 1});
       }
     }
     this.v4 = packed(four, SUBNET_WORDS);
@@ -92,7 +92,7 @@ public final class VariantSelector {
   /// scope 0 for the other address family too.
   ///
   /// @param resolver the sender of the query, in 4 or 16 octets
-  public Choice choose(ClientSubnet client, byte[] resolver, Places table) {
+  public Choice choose(ClientSubnet client, byte[] resolver, GeoIpTable table) {
     long[] subnets = client.isV6() ? v6 : v4;
     int scope = 1;
     for (int at = 0; at < subnets.length; at += SUBNET_WORDS) {
@@ -109,7 +109,7 @@ public final class VariantSelector {
     if (places.length == 0) {
       return new Choice(0, scope);
     }
-    Places.Found found = table.find(client, detail);
+    GeoIpTable.Found found = table.find(client, detail);
     scope = Math.max(scope, found.scopeBits());
     return found.code() == 0 && table.builtAt().isPresent()
         ? withoutPlace(client, resolver, table, scope)
@@ -117,13 +117,13 @@ public final class VariantSelector {
   }
 
   /// The choice for a client that asks without a resolver.
-  public Choice choose(Network client, Places table) {
+  public Choice choose(Network client, GeoIpTable table) {
     return choose(ClientSubnet.of(client), client.base().toBytes(), table);
   }
 
   /// An unroutable client has the place of its resolver (RFC 7871, section 11.3). Any other client
   /// gets the catch-all, with a scope that excludes the unroutable networks.
-  private Choice withoutPlace(ClientSubnet client, byte[] resolver, Places table, int leastScope) {
+  private Choice withoutPlace(ClientSubnet client, byte[] resolver, GeoIpTable table, int leastScope) {
     int scope = leastScope;
     for (ClientSubnet network : UNROUTABLE) {
       if (network.isV6() == client.isV6()) {
@@ -148,7 +148,7 @@ public final class VariantSelector {
   }
 
   /// The subnet or place by which `client` gets the variant of `choice`; empty for the catch-all.
-  public String matched(Choice choice, Network client, Places table) {
+  public String matched(Choice choice, Network client, GeoIpTable table) {
     if (choice.variant() == 0) {
       return "";
     }
@@ -160,7 +160,7 @@ public final class VariantSelector {
     }
     long code = table.find(ClientSubnet.of(client), detail).code();
     return clients.places().stream()
-        .filter(it -> ((code ^ Places.code(it)) & Places.Detail.of(it).compared()) == 0)
+        .filter(it -> ((code ^ GeoIpTable.code(it)) & GeoIpTable.Detail.of(it).compared()) == 0)
         .findFirst()
         .orElseThrow()
         .code();

@@ -3,7 +3,7 @@ package dev.holdfast.dns.text;
 import dev.holdfast.drain.NetworkText;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import java.util.Locale;
 import java.util.Set;
 
@@ -32,8 +32,8 @@ public final class ConditionText {
   /// that, because the list of countries depends on the version of Java.
   ///
   /// @throws InvalidRecordException if `text` is not a place
-  public static Place place(String text) {
-    Place place = new Place(text);
+  public static GeoLocation place(String text) {
+    GeoLocation place = new GeoLocation(text);
     String country = place.country();
     if (!country.isEmpty() && !COUNTRIES.contains(country) && !country.equals(KOSOVO)) {
       throw new InvalidRecordException(

@@ -16,20 +16,20 @@ final class CollectedSet {
 
   private static final int INDEX_FROM = 16;
 
-  private final Place place;
+  private final FilePosition place;
   private final RecordType type;
   private final List<Rdata> rdata = new ArrayList<>(1);
   private int ttlSeconds;
   private Set<Rdata> index = Set.of();
 
-  CollectedSet(Place place, RecordType type, int ttlSeconds, Rdata first) {
+  CollectedSet(FilePosition place, RecordType type, int ttlSeconds, Rdata first) {
     this.place = place;
     this.type = type;
     this.ttlSeconds = ttlSeconds;
     rdata.add(first);
   }
 
-  Place place() {
+  FilePosition place() {
     return place;
   }
 
@@ -69,7 +69,7 @@ final class CollectedSet {
   ///   this one
   /// @return the TTL that the record gets
   /// @throws InvalidRecordException if the type permits only one record
-  int add(Place where, int ttlSeconds, Rdata next, boolean apart, Remarks remarks) {
+  int add(FilePosition where, int ttlSeconds, Rdata next, boolean apart, Remarks remarks) {
     boolean known = contains(next);
     if (!known && (type.equals(RecordType.CNAME) || type.equals(RecordType.DNAME))) {
       throw new InvalidRecordException(
@@ -89,7 +89,7 @@ final class CollectedSet {
 
   /// Chooses the one TTL of the set, as BIND does. It is the TTL of the first record. If the set
   /// continues after records of other names, the first TTL of the continuation replaces it.
-  private int chooseTtl(Place where, int other, boolean apart, Remarks remarks) {
+  private int chooseTtl(FilePosition where, int other, boolean apart, Remarks remarks) {
     if (other == ttlSeconds) {
       return other;
     }

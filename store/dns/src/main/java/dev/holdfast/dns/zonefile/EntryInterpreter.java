@@ -54,7 +54,7 @@ final class EntryInterpreter {
   void readAll(Reader in) throws IOException {
     EntryReader entries = new EntryReader(in);
     for (Optional<Entry> entry = entries.next(); entry.isPresent(); entry = entries.next()) {
-      Place place = new Place(file, entry.get().line());
+      FilePosition place = new FilePosition(file, entry.get().line());
       switch (entry.get()) {
         case Entry.Broken broken -> reading.problems().add(place, broken.reason());
         case Entry.Whole whole -> read(place, whole);
@@ -62,7 +62,7 @@ final class EntryInterpreter {
     }
   }
 
-  private void read(Place place, Entry.Whole entry) {
+  private void read(FilePosition place, Entry.Whole entry) {
     for (AmbiguousSpelling oddity : entry.oddities()) {
       remarks.addOnce(place, oddity.remark());
     }
@@ -83,7 +83,7 @@ final class EntryInterpreter {
     }
   }
 
-  private void readDirective(Place place, Words words) {
+  private void readDirective(FilePosition place, Words words) {
     String directive = words.take("the directive");
     switch (directive.toUpperCase(Locale.ROOT)) {
       case "$ORIGIN" -> {
@@ -111,14 +111,14 @@ final class EntryInterpreter {
   }
 
   /// Returns the zone's name, with a remark, if `text` is that name without its final dot.
-  private Optional<DomainName> zoneName(Place place, String text) {
+  private Optional<DomainName> zoneName(FilePosition place, String text) {
     Optional<DomainName> name = origin.wholeName(text);
     name.ifPresent(whole ->
         remarks.add(place, "'%s' has no final dot and is taken for '%s'", Excerpt.of(text), whole));
     return name;
   }
 
-  private void readOwner(Place place, Words words) {
+  private void readOwner(FilePosition place, Words words) {
     owner = Optional.empty();
     ownerIsBad = true;
     String text = words.take("the owner");
@@ -130,7 +130,7 @@ final class EntryInterpreter {
     ownerIsBad = false;
   }
 
-  private DomainName owner(Place place, String text, Words words) {
+  private DomainName owner(FilePosition place, String text, Words words) {
     if (!reading.zone().hasSoa() && SOA.matcher(words.rest()).matches()) {
       Optional<DomainName> apex = zoneName(place, text);
       if (apex.isPresent()) {
@@ -145,7 +145,7 @@ final class EntryInterpreter {
     return origin.resolve(text);
   }
 
-  private void readRecord(Place place, Words words) {
+  private void readRecord(FilePosition place, Words words) {
     DomainName name =
         owner.orElseThrow(() ->
             new InvalidRecordException(
@@ -164,7 +164,7 @@ final class EntryInterpreter {
     }
   }
 
-  private void readSoa(Place place, DomainName name, RecordLine line) {
+  private void readSoa(FilePosition place, DomainName name, RecordLine line) {
     reading.zone().attemptSoa();
     origin = origin.atSoa(name);
     if (apexIsDotless && !originIsStated && Origin.isDotless(new Words(line.rdata()).peek())) {
@@ -183,7 +183,7 @@ final class EntryInterpreter {
         line.type(), line.type().equals(RecordType.TXT) ? AsciiText.of(text) : text);
   }
 
-  private void remarkOnTtl(Place place, boolean isBeyond) {
+  private void remarkOnTtl(FilePosition place, boolean isBeyond) {
     if (isBeyond) {
       remarks.add(place, "a TTL above %d seconds counts as 0", Integer.MAX_VALUE);
     }
@@ -210,7 +210,7 @@ final class EntryInterpreter {
     return quoted ? word.substring(1, word.length() - 1) : word;
   }
 
-  private void generate(Place place, Words words) {
+  private void generate(FilePosition place, Words words) {
     GenerateDirective directive = GenerateDirective.parse(words);
     RecordLine line = directive.line();
     remarkOnTtl(place, line.ttlIsBeyond());

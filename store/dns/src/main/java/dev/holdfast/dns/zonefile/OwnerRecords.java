@@ -20,7 +20,7 @@ final class OwnerRecords {
   private final List<CollectedSet> sets = new ArrayList<>(2);
 
   /// Where the owner was named first.
-  Place place() {
+  FilePosition place() {
     return sets.getFirst().place();
   }
 

@@ -3,7 +3,7 @@ package dev.holdfast.dns.zonefile;
 /// A problem in one line of a zone file.
 ///
 /// @param reason shortened if it is long, because it may quote a whole line of any length
-public record Problem(Place place, String reason) {
+public record Problem(FilePosition place, String reason) {
 
   private static final int MAX_CHARACTERS = 500;
 

@@ -12,7 +12,7 @@ final class Problems {
   private final List<Problem> kept = new ArrayList<>();
   private long total;
 
-  void add(Place place, String reason) {
+  void add(FilePosition place, String reason) {
     total++;
     if (kept.size() < LIMIT) {
       kept.add(new Problem(place, reason));

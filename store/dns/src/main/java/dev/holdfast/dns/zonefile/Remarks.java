@@ -18,7 +18,7 @@ final class Remarks {
 
   private static final class Kind {
     private long total;
-    private Place last = new Place("", 0);
+    private FilePosition last = new FilePosition("", 0);
   }
 
   private final List<Problem> kept = new ArrayList<>();
@@ -26,7 +26,7 @@ final class Remarks {
   private final Set<String> once = new HashSet<>();
 
   /// Adds a remark. Remarks with the same `format` are of the same kind.
-  void add(Place place, String format, Object... values) {
+  void add(FilePosition place, String format, Object... values) {
     Kind kind = kinds.computeIfAbsent(format, _ -> new Kind());
     kind.total++;
     kind.last = place;
@@ -36,7 +36,7 @@ final class Remarks {
   }
 
   /// Adds a remark that concerns the whole file, unless the file has it already.
-  void addOnce(Place place, String text) {
+  void addOnce(FilePosition place, String text) {
     if (once.add(place.file() + text)) {
       kept.add(new Problem(place, text));
     }

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
 /// added, and the whole zone at the end.
 final class ZoneCollector {
 
-  private record Apex(Place place, DomainName name, Soa soa, long serial) {}
+  private record Apex(FilePosition place, DomainName name, Soa soa, long serial) {}
 
   private final Optional<DomainName> wanted;
   private final Problems problems;
@@ -40,7 +40,7 @@ final class ZoneCollector {
     this.remarks = remarks;
   }
 
-  void places(BiConsumer<DomainName, Place> receiver) {
+  void places(BiConsumer<DomainName, FilePosition> receiver) {
     owners.forEach((owner, records) -> {
       if (!records.sets().isEmpty()) {
         receiver.accept(owner, records.place());
@@ -58,7 +58,7 @@ final class ZoneCollector {
   }
 
   /// Gives a file that has records but no SOA one for `owner`.
-  void assumeSoa(Place place, DomainName owner) {
+  void assumeSoa(FilePosition place, DomainName owner) {
     if (!soaAttempted && !owners.isEmpty()) {
       addSoa(place, owner, new SoaText(owner, owner, 0, 0, 0, 0, 0), 0);
     }
@@ -79,7 +79,7 @@ final class ZoneCollector {
   /// Adds the SOA. It may be repeated at the end of the file, as in a zone transfer.
   ///
   /// @throws InvalidRecordException if it differs from an earlier SOA
-  void addSoa(Place place, DomainName owner, SoaText text, int ttlSeconds) {
+  void addSoa(FilePosition place, DomainName owner, SoaText text, int ttlSeconds) {
     Apex next = new Apex(place, owner, text.soa(ttlSeconds), text.serial());
     if (apex.isEmpty()) {
       apex = Optional.of(next);
@@ -121,7 +121,7 @@ final class ZoneCollector {
   ///
   /// @return the TTL that it gets, which is that of its set
   /// @throws InvalidRecordException if it conflicts with other records of its owner
-  int add(Place place, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
+  int add(FilePosition place, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
     if (isOutside(place, name)) {
       endOwner();
       return ttlSeconds;
@@ -151,7 +151,7 @@ final class ZoneCollector {
   }
 
   /// Like [#add], for a record of `$GENERATE`. Such a record does not interrupt a run.
-  void addGenerated(Place place, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
+  void addGenerated(FilePosition place, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
     if (isOutside(place, name)) {
       return;
     }
@@ -164,7 +164,7 @@ final class ZoneCollector {
     }
   }
 
-  private boolean isOutside(Place place, DomainName name) {
+  private boolean isOutside(FilePosition place, DomainName name) {
     boolean outside = apex.isPresent() && !name.isWithin(apex.get().name());
     if (outside) {
       remarkOnOutside(place, name, apex.get());
@@ -172,7 +172,7 @@ final class ZoneCollector {
     return outside;
   }
 
-  private void remarkOnOutside(Place place, DomainName name, Apex apex) {
+  private void remarkOnOutside(FilePosition place, DomainName name, Apex apex) {
     remarks.add(place, "%s lies outside the zone %s and is left out", name, apex.name());
   }
 
@@ -180,10 +180,10 @@ final class ZoneCollector {
   Optional<ZoneFile> finish(String file) {
     if (apex.isEmpty()) {
       if (!soaAttempted && owners.isEmpty() && problems.isEmpty()) {
-        problems.add(new Place(file, 1), "the file holds no records");
+        problems.add(new FilePosition(file, 1), "the file holds no records");
       } else if (!soaAttempted) {
         problems.add(
-            new Place(file, 1),
+            new FilePosition(file, 1),
             "the file has no SOA; write one at the zone's name, such as:"
                 + " @ 3600 IN SOA ns1 hostmaster 1 7200 900 1209600 300");
       }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /// together; it is used whole or not at all.
 public final class ZoneFileReader {
 
-  private record Planned(DomainName zone, BiConsumer<DomainName, Place> places) {}
+  private record Planned(DomainName zone, BiConsumer<DomainName, FilePosition> places) {}
 
   private ZoneFileReader() {}
 
@@ -52,7 +52,7 @@ public final class ZoneFileReader {
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
   public static ZoneFile readPlan(
-      Path file, DomainName zone, Consumer<Path> included, BiConsumer<DomainName, Place> places)
+      Path file, DomainName zone, Consumer<Path> included, BiConsumer<DomainName, FilePosition> places)
       throws IOException {
     return read(file, new Origin.Known(zone), Optional.of(new Planned(zone, places)), included);
   }
@@ -86,15 +86,15 @@ public final class ZoneFileReader {
       new EntryInterpreter(name, origin, Optional.empty(), includes, reading)
           .readAll(characters(in));
       planned.ifPresent(plan -> {
-        zone.assumeSoa(new Place(name, 1), plan.zone());
+        zone.assumeSoa(new FilePosition(name, 1), plan.zone());
         zone.places(plan.places());
       });
       return zone.finish(name).orElseThrow(() -> problems.toException(name));
     } catch (InvalidRecordException noText) {
-      problems.add(new Place(name, 1), noText.getMessage());
+      problems.add(new FilePosition(name, 1), noText.getMessage());
       throw problems.toException(name);
     } catch (OutOfHeapException | OutOfMemoryError _) {
-      problems.add(new Place(name, 1), OutOfHeapException.reason());
+      problems.add(new FilePosition(name, 1), OutOfHeapException.reason());
       throw problems.toException(name);
     }
   }

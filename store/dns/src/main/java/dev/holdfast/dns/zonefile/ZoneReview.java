@@ -103,7 +103,7 @@ final class ZoneReview implements DelegationReview.Subject<OwnerRecords> {
 
   @Override
   public void report(DelegationReview.Finding finding) {
-    Place place = owners.get(finding.owner()).find(finding.type()).orElseThrow().place();
+    FilePosition place = owners.get(finding.owner()).find(finding.type()).orElseThrow().place();
     remarks.add(place, finding.format(), finding.values().toArray());
   }
 }

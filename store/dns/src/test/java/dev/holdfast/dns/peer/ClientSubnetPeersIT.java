@@ -9,7 +9,7 @@ import dev.holdfast.dns.responder.ServerCookies;
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.server.DnsServerListener;
 import dev.holdfast.dns.server.DnsServerOptions;
-import dev.holdfast.dns.subnet.PlaceFile;
+import dev.holdfast.dns.subnet.GeoIpFile;
 import dev.holdfast.dns.subnet.Varied;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.lab.FreePorts;
@@ -17,7 +17,7 @@ import dev.holdfast.lab.ZoneFileServer;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.testing.dns.PlaceDatabaseFile;
+import dev.holdfast.testing.dns.GeoIpDatabaseFile;
 import dev.holdfast.zone.Zones;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -135,7 +135,7 @@ class ClientSubnetPeersIT {
           text(subnet(i % 2 == 0, i % 2 == 0 ? 43 : 19)),
           PLACES.get(random.nextInt(PLACES.size())));
     }
-    places = PlaceDatabaseFile.write(folder.resolve("places.mmdb"), 1000, world);
+    places = GeoIpDatabaseFile.write(folder.resolve("places.mmdb"), 1000, world);
     Zones zones =
         Zones.NONE.with(
             TestZones.enact(
@@ -149,7 +149,7 @@ class ClientSubnetPeersIT {
                     new ResponseOptions(
                         Optional.empty(),
                         ServerCookies.random(),
-                        PlaceFile.of(Optional.of(places))))
+                        GeoIpFile.of(Optional.of(places))))
                 .build(),
             () -> zones,
             () -> queries.incrementAndGet() > 0,

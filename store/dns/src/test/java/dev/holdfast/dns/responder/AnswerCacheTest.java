@@ -122,10 +122,10 @@ class AnswerCacheTest {
     CompiledAnswer answer = null;
     for (int i = 1; i <= names; i++) {
       byte[] question =
-          UsualQuery.question(DomainName.of("n%d.many.example.".formatted(i)), RecordType.A);
+          FastPathQuery.question(DomainName.of("n%d.many.example.".formatted(i)), RecordType.A);
       answer =
           new CompiledAnswer(
-              UsualQuery.hash(question, question.length),
+              FastPathQuery.hash(question, question.length),
               0,
               new byte[40],
               Rcode.NOERROR,

@@ -4,7 +4,7 @@ import dev.holdfast.dns.responder.Messages;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -47,7 +47,7 @@ public final class Varied {
   private static Clients clients(List<String> words) {
     return new Clients(
         words.stream().filter(it -> it.contains("/")).map(Network::of).toList(),
-        words.stream().filter(it -> !it.contains("/")).map(Place::new).toList());
+        words.stream().filter(it -> !it.contains("/")).map(GeoLocation::new).toList());
   }
 
   public static ClientSubnetOption option(String subnet) {

@@ -79,7 +79,7 @@ class ZoneFileProblemsTest {
     assertThat(problems)
         .singleElement()
         .satisfies(problem -> {
-          assertThat(problem.place()).isEqualTo(new Place("test.zone", line));
+          assertThat(problem.place()).isEqualTo(new FilePosition("test.zone", line));
           assertThat(problem.reason()).contains(reason);
         });
   }
@@ -132,7 +132,7 @@ class ZoneFileProblemsTest {
     assertThat(problemsOf("@ 60 NS ns1\n"))
         .containsExactly(
             new Problem(
-                new Place("test.zone", 1),
+                new FilePosition("test.zone", 1),
                 "the file has no SOA; write one at the zone's name, such as:"
                     + " @ 3600 IN SOA ns1 hostmaster 1 7200 900 1209600 300"));
   }
@@ -142,7 +142,7 @@ class ZoneFileProblemsTest {
     assertThat(problemsOf("@ 60 SOA a b 1 2 3 4 5\n"))
         .containsExactly(
             new Problem(
-                new Place("test.zone", 1), "the zone example.com. has no NS record at its apex"));
+                new FilePosition("test.zone", 1), "the zone example.com. has no NS record at its apex"));
   }
 
   @Test

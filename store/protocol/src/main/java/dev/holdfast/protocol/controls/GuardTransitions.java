@@ -1,6 +1,6 @@
 package dev.holdfast.protocol.controls;
 
-import dev.holdfast.guard.Spending;
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
@@ -64,7 +64,7 @@ public final class GuardTransitions {
     }
     Zone changed = zone.with(after);
     if (after.guards().changeWindow().isEmpty()) {
-      changed = changed.with(Spending.NONE);
+      changed = changed.with(BudgetUsage.NONE);
     }
     if (after.historyLimit() == 0 && zone.settings().historyLimit() > 0) {
       // Whoever switches the history off wants no roll-backs, and often needs the room at once.

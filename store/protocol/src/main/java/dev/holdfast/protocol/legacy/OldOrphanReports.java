@@ -6,7 +6,7 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.PlannerStatus.ZoneFiles;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.protocol.sources.OrphanSurvey;
+import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
@@ -58,7 +58,7 @@ public final class OldOrphanReports {
         list.equals(before)
             ? state
             : state.with(state.planners().with(command.planner(), planner.withOrphans(zone, list)));
-    OrphanSurvey survey = OldOrphanVotes.survey(reported, list, change);
+    OrphanScan survey = OldOrphanVotes.survey(reported, list, change);
     Optional<Instant> next =
         survey.dueTimes().filter(state.clock()::isBefore).min(Comparator.naturalOrder());
     if (survey.deletion().isEmpty()) {
@@ -92,7 +92,7 @@ public final class OldOrphanReports {
             .filter(mayPlan)
             .map(state.zones()::at)
             .filter(name ->
-                OrphanSurvey.canBeOrphan(name)
+                OrphanScan.canBeOrphan(name)
                     && report.zone().isWithin(name.zone().orElseThrow().name()))
             .map(name ->
                 before

@@ -9,9 +9,9 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.plans.MissingNames;
-import dev.holdfast.protocol.sources.OrphanSurvey;
-import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
-import dev.holdfast.protocol.sources.OrphanSurvey.Reason;
+import dev.holdfast.protocol.sources.OrphanScan;
+import dev.holdfast.protocol.sources.OrphanScan.Fate;
+import dev.holdfast.protocol.sources.OrphanScan.Reason;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -53,10 +53,10 @@ public final class OldOrphanVotes {
   }
 
   /// Surveys a list that is stored in `state`.
-  public static OrphanSurvey survey(State state, Orphans list, Change change) {
+  public static OrphanScan survey(State state, Orphans list, Change change) {
     OldOrphanVotes votes = new OldOrphanVotes(state);
     votes.judgeAll(list, votes::votes);
-    return new OrphanSurvey(votes.fates).deleting(state, change);
+    return new OrphanScan(votes.fates).deleting(state, change);
   }
 
   /// What would become of the names if all planners reported them, and nothing else changed until
@@ -65,7 +65,7 @@ public final class OldOrphanVotes {
     OldOrphanVotes votes = new OldOrphanVotes(state);
     Orphans list = OldOrphanReports.listed(state, report, Orphans.NONE, _ -> true);
     votes.judgeAll(list, _ -> List.of(new Vote(list, true)));
-    return new OrphanSurvey(votes.fates).afterDelay(state);
+    return new OrphanScan(votes.fates).afterDelay(state);
   }
 
   /// The fates of the names that previewed files lack. Such a planner finds the names that planners
@@ -147,7 +147,7 @@ public final class OldOrphanVotes {
   }
 
   private boolean isOpenToVotes(NameState name) {
-    return OrphanSurvey.canBeOrphan(name)
+    return OrphanScan.canBeOrphan(name)
         && state.sources().over(name).stream().noneMatch(it -> it.hasOrHad(name.owner()));
   }
 

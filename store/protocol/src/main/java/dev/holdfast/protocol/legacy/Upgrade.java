@@ -19,10 +19,10 @@ public final class Upgrade {
   public static State to(int format, State state) {
     State marked =
         Feature.ONE_UNDO.isIn(format) && !state.has(Feature.ONE_UNDO)
-            ? OldHandEdits.withDoubts(state)
+            ? OldManualChanges.withDoubts(state)
             : state;
     State next =
-        (Feature.DEFINITIONS.isIn(format) ? OldHandEdits.withStoredMarks(marked) : marked)
+        (Feature.DEFINITIONS.isIn(format) ? OldManualChanges.withStoredMarks(marked) : marked)
             .reaching(format);
     if (next.has(Feature.VERDICTS) && !state.has(Feature.VERDICTS)) {
       next = Voting.begun(next);

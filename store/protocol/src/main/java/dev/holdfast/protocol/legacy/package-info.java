@@ -10,7 +10,7 @@
 /// | Planners order their files. | [PlannersWithoutSource] | `HeadMoves` |
 /// | Planners vote on orphans. | [OldOrphanReports], [OldOrphanVotes] | `MarkedNames` |
 /// | A roll-back rejects nothing. | [OldRollBacks] | `undo` |
-/// | Changes by hand have no marks. | [OldHandEdits] | `Provenances` |
+/// | Changes by hand have no marks. | [OldManualChanges] | `Provenances` |
 /// | Guards count in simpler ways. | [OldWriteRules] | `WriteGuards` |
 /// | Clean-up keeps live plans. | [OldCleanUp] | `CleanUpTransitions` |
 /// | Refusals are stored as texts. | [OldRefusalTexts] | `Refusal` |

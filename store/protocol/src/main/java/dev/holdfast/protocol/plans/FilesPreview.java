@@ -5,7 +5,7 @@ import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.HandEdits;
+import dev.holdfast.endpoint.ManualChanges;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
@@ -91,7 +91,7 @@ public record FilesPreview(
         .ownerOf(name)
         .filter(it ->
             !it.equals(source)
-                && HandEdits.BY_RECORD_SET
+                && ManualChanges.BY_RECORD_SET
                     .merged(
                         desired.contents(),
                         desired.intent().orElse(Intent.NONE),

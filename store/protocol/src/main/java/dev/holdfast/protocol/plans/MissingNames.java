@@ -6,9 +6,9 @@ import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.protocol.legacy.OldOrphanVotes;
-import dev.holdfast.protocol.sources.OrphanSurvey;
-import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
-import dev.holdfast.protocol.sources.OrphanSurvey.Reason;
+import dev.holdfast.protocol.sources.OrphanScan;
+import dev.holdfast.protocol.sources.OrphanScan.Fate;
+import dev.holdfast.protocol.sources.OrphanScan.Reason;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What would become of the live names that previewed files lack. [OrphanSurvey] has the rules.
+/// What would become of the live names that previewed files lack. [OrphanScan] has the rules.
 /// This class chooses the names that it would be asked about, and the state in which it would be
 /// asked.
 public final class MissingNames {
@@ -114,7 +114,7 @@ public final class MissingNames {
               && (list.names().isEmpty() || owner.compareTo(list.names().last()) > 0)) {
             break;
           }
-          if (OrphanSurvey.canBeOrphan(lookup.at(owner)) && isReadable.test(owner)) {
+          if (OrphanScan.canBeOrphan(lookup.at(owner)) && isReadable.test(owner)) {
             all.merge(stored.source(), 1, Integer::sum);
             if (!list.names().contains(owner)) {
               kept.merge(stored.source(), 1, Integer::sum);
@@ -148,7 +148,7 @@ public final class MissingNames {
     for (DomainName owner : list.names()) {
       NameState name = state.zones().at(owner);
       if (found.containsKey(owner)
-          || !OrphanSurvey.canBeOrphan(name)
+          || !OrphanScan.canBeOrphan(name)
           || stored.filter(it -> it.hasOrHad(owner)).isPresent()) {
         continue;
       }
@@ -180,7 +180,7 @@ public final class MissingNames {
         shared.get(false).size() > Orphans.MAX_LISTED || (isSourceStated && list.unlisted() > 0);
     SortedMap<DomainName, Fate> found =
         new TreeMap<>(
-            OrphanSurvey.preview(
+            OrphanScan.preview(
                 state,
                 stored,
                 list.report(

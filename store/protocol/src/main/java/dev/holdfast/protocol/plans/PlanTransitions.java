@@ -31,11 +31,11 @@ public final class PlanTransitions {
   private PlanTransitions() {}
 
   public static Transition openPlan(State state, Command.OpenPlan command, Change change) {
-    PlanRoom room = new PlanRoom(state, change);
+    PlanQuota room = new PlanQuota(state, change);
     room.giveUpIdle();
-    Optional<Refusal> tooMany = PlanRoom.tooManyOpen(room.state(), change.author());
+    Optional<Refusal> tooMany = PlanQuota.tooManyOpen(room.state(), change.author());
     if (tooMany.isEmpty() && !room.forSealedPlan()) {
-      tooMany = Optional.of(PlanRoom.tooManySealed(state));
+      tooMany = Optional.of(PlanQuota.tooManySealed(state));
     }
     if (tooMany.isPresent()) {
       return Transition.refused(state, tooMany.get());
@@ -93,9 +93,9 @@ public final class PlanTransitions {
               plan.generation(), state.most(Limit.PLAN_ENDPOINTS), contents.endpoints().size()));
     }
     long more = contents.octets() - plan.contents().octets();
-    PlanRoom room = new PlanRoom(state, change);
+    PlanQuota room = new PlanQuota(state, change);
     room.forOctets(plan, more);
-    Optional<Refusal> tooLarge = PlanRoom.tooLarge(room.state(), plan, more);
+    Optional<Refusal> tooLarge = PlanQuota.tooLarge(room.state(), plan, more);
     if (tooLarge.isPresent()) {
       return Transition.refused(state, tooLarge.get());
     }

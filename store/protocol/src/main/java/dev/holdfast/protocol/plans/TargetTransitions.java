@@ -3,7 +3,7 @@ package dev.holdfast.protocol.plans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.outside.Claim;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Report;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.plan.Plan;
@@ -37,10 +37,10 @@ public final class TargetTransitions {
 
   private static Transition claim(State state, Command.ClaimEnactment command, Change change) {
     Targets targets = counted(state);
-    OutsideTarget target =
-        targets.find(command.target()).orElseGet(() -> OutsideTarget.unknown(command.target()));
+    ExternalProvider target =
+        targets.find(command.target()).orElseGet(() -> ExternalProvider.unknown(command.target()));
     Instant expiresAt = state.clock().plus(command.validFor());
-    OutsideTarget claimed = target.with(command.generation(), new Claim(expiresAt, change));
+    ExternalProvider claimed = target.with(command.generation(), new Claim(expiresAt, change));
     Targets after = targets.with(claimed);
     return Limit.TARGETS
         .check(state, after.all().size(), Refusal.TooManyTargets::new)
@@ -73,8 +73,8 @@ public final class TargetTransitions {
   private static Transition report(
       State state, Plan.Sealed plan, Command.ReportEnactment command, Change change) {
     Targets targets = state.targets();
-    OutsideTarget target =
-        targets.find(command.target()).orElseGet(() -> OutsideTarget.unknown(command.target()));
+    ExternalProvider target =
+        targets.find(command.target()).orElseGet(() -> ExternalProvider.unknown(command.target()));
     Report report = new Report(plan.generation(), change);
     List<Refusal> refusals = new ArrayList<>();
     int reported = 0;
@@ -105,7 +105,7 @@ public final class TargetTransitions {
   }
 
   private static Optional<Refusal> problem(
-      OutsideTarget target, Plan.Sealed plan, DomainName owner) {
+      ExternalProvider target, Plan.Sealed plan, DomainName owner) {
     if (!plan.contents().covers(owner)) {
       return Optional.of(new Refusal.NotInPlan(owner, plan.generation()));
     }

@@ -200,7 +200,7 @@ public final class AnswerIndex {
 
   /// The names of each check that has news.
   private List<List<DomainName>> ofReports(State before) {
-    Set<String> checks = CheckNews.touched(before, state);
+    Set<String> checks = CheckChanges.touched(before, state);
     unused.suspect(checks);
     if (before.access().enabled() != state.access().enabled()
         || before.access().grants() != state.access().grants()
@@ -208,7 +208,7 @@ public final class AnswerIndex {
       return List.of(defined.where(_ -> true), List.copyOf(undefined.keySet()));
     }
     return checks.stream()
-        .filter(it -> CheckNews.matters(it, before, state))
+        .filter(it -> CheckChanges.matters(it, before, state))
         .flatMap(it -> Stream.of(defined.checkedBy(it), onTrial.checkedBy(it)))
         .toList();
   }

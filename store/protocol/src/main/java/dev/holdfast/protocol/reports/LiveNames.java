@@ -1,7 +1,7 @@
 package dev.holdfast.protocol.reports;
 
 import dev.holdfast.protocol.legacy.OldOrphanVotes;
-import dev.holdfast.protocol.sources.OrphanSurvey;
+import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameLookup;
@@ -54,7 +54,7 @@ public record LiveNames(
     NameLookup lookup = new NameLookup(state.zones());
     for (DomainName owner : page) {
       NameState name = lookup.at(owner);
-      if (!OrphanSurvey.canBeOrphan(name) || !top.isWithin(name.zone().orElseThrow().name())) {
+      if (!OrphanScan.canBeOrphan(name) || !top.isWithin(name.zone().orElseThrow().name())) {
         continue;
       }
       if (isPlanned.test(name)) {

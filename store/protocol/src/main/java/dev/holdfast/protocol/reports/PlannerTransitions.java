@@ -3,7 +3,7 @@ package dev.holdfast.protocol.reports;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.backend.Reporter;
-import dev.holdfast.backend.Voter;
+import dev.holdfast.backend.ReporterSession;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.PlannerStatus.Drifting;
@@ -126,7 +126,7 @@ public final class PlannerTransitions {
     String key = command.planner();
     // A peer that has the same zones removes the report of a lost planner.
     boolean isLost =
-        Optional.ofNullable(state.verdicts().voters().get(key)).filter(Voter::isLost).isPresent();
+        Optional.ofNullable(state.verdicts().voters().get(key)).filter(ReporterSession::isLost).isPresent();
     if (!isLost && !state.planners().byKey().containsKey(key)) {
       return unknown(state, key);
     }

@@ -26,7 +26,7 @@ import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Sources;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
@@ -86,8 +86,8 @@ public final class HeadMoves {
     HeadMoves moves = new HeadMoves(state, offer, change);
     int refused = 0;
     for (Offer.OfZone zone : offer.zones()) {
-      Standing standing = VersionOrder.judge(state, change.author(), offer, zone);
-      if (standing == Standing.FORBIDDEN || standing == Standing.HEAD_MOVED) {
+      VersionComparison standing = VersionOrder.judge(state, change.author(), offer, zone);
+      if (standing == VersionComparison.FORBIDDEN || standing == VersionComparison.HEAD_MOVED) {
         refused++;
       } else if (zone.move().isPresent() && standing.mayPlan()) {
         moves.move(zone, standing, 0, List.of());
@@ -130,7 +130,7 @@ public final class HeadMoves {
     }
     HeadMoves moves = new HeadMoves(state, offer, change);
     for (Offer.OfZone zone : offer.zones()) {
-      Standing standing = VersionOrder.judge(state, change.author(), offer, zone);
+      VersionComparison standing = VersionOrder.judge(state, change.author(), offer, zone);
       if (!standing.mayPlan()) {
         return Transition.refused(
             state, new Refusal.NotNewer(zone.zone(), offer.source(), standing));
@@ -185,7 +185,7 @@ public final class HeadMoves {
   }
 
   /// Stores which version the planner has.
-  private void note(Offer.OfZone zone, Standing standing) {
+  private void note(Offer.OfZone zone, VersionComparison standing) {
     sources
         .find(offer.source(), zone.zone())
         .filter(_ -> !offer.planner().isEmpty())
@@ -197,7 +197,7 @@ public final class HeadMoves {
                   offer.planner(),
                   version,
                   standing,
-                  standing == Standing.AT_HEAD
+                  standing == VersionComparison.AT_HEAD
                       || new VersionOrder(state, offer, zone, head).hadHead(),
                   head.copyOf(offer.planner())
                       .filter(it -> it.version().isSameAs(version))
@@ -225,7 +225,7 @@ public final class HeadMoves {
   /// @param generation of the plan, or 0
   /// @param planned the plan's names in this zone
   private void move(
-      Offer.OfZone zone, Standing standing, long generation, List<DomainName> planned) {
+      Offer.OfZone zone, VersionComparison standing, long generation, List<DomainName> planned) {
     Offer.Move move = zone.move().orElseThrow();
     Optional<SourceZone> before = sources.find(offer.source(), zone.zone());
     if (move.extent() == Extent.NO_FILES) {
@@ -247,15 +247,15 @@ public final class HeadMoves {
                   Collections.nCopies(stored.names().size(), change.revision())));
     }
     Head head = stored.head();
-    if (standing != Standing.AT_HEAD) {
-      replaced.merge(head.version().checkout(), standing == Standing.CHOSEN, Boolean::logicalOr);
+    if (standing != VersionComparison.AT_HEAD) {
+      replaced.merge(head.version().checkout(), standing == VersionComparison.CHOSEN, Boolean::logicalOr);
       if (head.accepted().filter(version::isSameAs).isPresent()) {
         // The operator prefers this version to what planners of an earlier release have written.
         head = head.with(head.progress().mixed(false));
         stored = stored.with(head, change);
       }
       head = head.followedBy(version, change);
-      chosen += standing == Standing.CHOSEN ? 1 : 0;
+      chosen += standing == VersionComparison.CHOSEN ? 1 : 0;
     }
     stored =
         stored.with(
@@ -275,7 +275,7 @@ public final class HeadMoves {
               .filter(it -> !left.contains(it)));
       left.forEach(owner -> mark(sources.find(offer.source(), zone.zone()).orElseThrow(), owner));
     }
-    note(zone, Standing.AT_HEAD);
+    note(zone, VersionComparison.AT_HEAD);
   }
 
   private void loseFiles(SourceZone stored) {

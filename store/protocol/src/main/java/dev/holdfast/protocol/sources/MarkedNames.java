@@ -4,15 +4,15 @@ import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.guard.Retirement;
-import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
-import dev.holdfast.protocol.sources.OrphanSurvey.Reason;
+import dev.holdfast.protocol.sources.OrphanScan.Fate;
+import dev.holdfast.protocol.sources.OrphanScan.Reason;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.HeadProgress.Extent;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.SourceZone;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
@@ -60,7 +60,7 @@ final class MarkedNames {
   }
 
   static boolean isOrphan(SourceZone stored, NameState name) {
-    return OrphanSurvey.canBeOrphan(name)
+    return OrphanScan.canBeOrphan(name)
         && stored.zone().isWithin(name.zone().orElseThrow().name());
   }
 
@@ -146,7 +146,7 @@ final class MarkedNames {
                 || own.get()
                     .head()
                     .copyOf(planner)
-                    .filter(it -> it.standing() == Standing.CONTESTED)
+                    .filter(it -> it.standing() == VersionComparison.CONTESTED)
                     .isPresent()));
   }
 

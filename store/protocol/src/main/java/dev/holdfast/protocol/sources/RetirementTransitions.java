@@ -4,7 +4,7 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.Retirement;
-import dev.holdfast.guard.Spending;
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -39,7 +39,7 @@ public final class RetirementTransitions {
     if (before.map(Retirement::terms).equals(command.terms())) {
       return Transition.of(state, set);
     }
-    Spending spent = before.map(Retirement::spent).orElse(Spending.NONE);
+    BudgetUsage spent = before.map(Retirement::spent).orElse(BudgetUsage.NONE);
     ZoneSettings after =
         zone.settings()
             .withRetirement(
@@ -80,8 +80,8 @@ public final class RetirementTransitions {
     String reason =
         "no longer in the plan files"
             + (version.checkout().isOrdered() ? " at " + version.text() : "");
-    OrphanSurvey survey =
-        OrphanSurvey.of(
+    OrphanScan survey =
+        OrphanScan.of(
             started, stored, new Change(change.author(), reason, change.at(), change.revision()));
     if (survey.deletion().isEmpty()) {
       return Transition.of(started, new Outcome.Retired(List.of(), 0));

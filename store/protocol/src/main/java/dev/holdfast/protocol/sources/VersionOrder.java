@@ -12,7 +12,7 @@ import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceZone;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
 import java.time.Duration;
 import java.util.List;
@@ -47,22 +47,22 @@ public final class VersionOrder {
     this.reported = head.copyOf(offer.planner()).filter(it -> it.version().isSameAs(version));
   }
 
-  public static Standing judge(State state, String caller, Offer offer, Offer.OfZone offered) {
+  public static VersionComparison judge(State state, String caller, Offer offer, Offer.OfZone offered) {
     Optional<SourceZone> stored = state.sources().find(offer.source(), offered.zone());
     if (!PlannerScope.ofCaller(state, caller).reachesFilesOf(offered.zone())
         || stored.filter(it -> !plansAll(state, caller, it)).isPresent()) {
-      return Standing.FORBIDDEN;
+      return VersionComparison.FORBIDDEN;
     }
     if (isOutdatedElsewhere(state, offer, offered.zone(), stored)) {
-      return Standing.BEHIND;
+      return VersionComparison.BEHIND;
     }
     if (stored.isEmpty()) {
-      return Standing.NEWER;
+      return VersionComparison.NEWER;
     }
     Head head = stored.get().head();
     // A base in the future was read from another cluster.
     return head.movedAt() > offer.base() || offer.base() > state.revision()
-        ? Standing.HEAD_MOVED
+        ? VersionComparison.HEAD_MOVED
         : new VersionOrder(state, offer, offered, head).standing();
   }
 
@@ -95,27 +95,27 @@ public final class VersionOrder {
                 .isEmpty());
   }
 
-  private Standing standing() {
+  private VersionComparison standing() {
     Checkout ofHead = head.version().checkout();
     if (version.isSameAs(head.version())) {
-      return Standing.AT_HEAD;
+      return VersionComparison.AT_HEAD;
     }
     boolean isComparable = !ofHead.isOrdered() || ofHead.isComparableWith(version.checkout());
-    Standing byItself =
-        !isComparable ? Standing.NOT_COMPARABLE : isOrdered() ? byHistory() : byDigest();
-    if (byItself == Standing.NEWER) {
+    VersionComparison byItself =
+        !isComparable ? VersionComparison.NOT_COMPARABLE : isOrdered() ? byHistory() : byDigest();
+    if (byItself == VersionComparison.NEWER) {
       return byItself;
     }
     if (head.accepted().filter(version::isSameAs).isPresent()) {
-      return Standing.CHOSEN;
+      return VersionComparison.CHOSEN;
     }
     if (!isComparable) {
       return byItself;
     }
     if (haveAllLeftTheHead()) {
-      return Standing.CHOSEN;
+      return VersionComparison.CHOSEN;
     }
-    return byItself == Standing.CONTESTED || hadHead() ? contested() : byItself;
+    return byItself == VersionComparison.CONTESTED || hadHead() ? contested() : byItself;
   }
 
   /// Whether commits or numbers decide. They do not between two edits of one commit.
@@ -124,42 +124,42 @@ public final class VersionOrder {
     return ofHead.isOrdered() && !ofHead.key().equals(version.checkout().key());
   }
 
-  private Standing byHistory() {
+  private VersionComparison byHistory() {
     Checkout own = version.checkout();
     Checkout ofHead = head.version().checkout();
     Source source = state.sources().byName().get(offer.source());
     if (source.ancestorsOf(ofHead).contains(own.key())) {
-      return Standing.BEHIND;
+      return VersionComparison.BEHIND;
     }
     if (source.rejected().contains(own.key())) {
-      return Standing.DIVERGED;
+      return VersionComparison.DIVERGED;
     }
     if (own.commit().isEmpty()) {
-      return own.number() > ofHead.number() ? Standing.NEWER : Standing.BEHIND;
+      return own.number() > ofHead.number() ? VersionComparison.NEWER : VersionComparison.BEHIND;
     }
     return switch (offered.ancestry()) {
-      case AFTER -> Standing.NEWER;
-      case BEFORE -> Standing.BEHIND;
-      case APART -> Standing.DIVERGED;
+      case AFTER -> VersionComparison.NEWER;
+      case BEFORE -> VersionComparison.BEHIND;
+      case APART -> VersionComparison.DIVERGED;
       case UNKNOWN ->
           own.commit().get().time().isAfter(ofHead.commit().orElseThrow().time())
-              ? Standing.NEWER
-              : Standing.BEHIND;
+              ? VersionComparison.NEWER
+              : VersionComparison.BEHIND;
     };
   }
 
   /// Files that the store has never accepted are an edit if their planner had the head. Otherwise
   /// they may be an old copy, and pass only if no other planner could bring the edit.
-  private Standing byDigest() {
+  private VersionComparison byDigest() {
     if (version.digest() == head.version().digest()) {
-      return Standing.NEWER;
+      return VersionComparison.NEWER;
     }
     if (head.formerDigests().contains(version.digest())) {
-      return Standing.BEHIND;
+      return VersionComparison.BEHIND;
     }
     boolean isUncontested =
         !isOutvoted() && others().stream().allMatch(it -> it.isPresent() && !it.get().hadHead());
-    return hadHead() || isUncontested ? Standing.NEWER : Standing.CONTESTED;
+    return hadHead() || isUncontested ? VersionComparison.NEWER : VersionComparison.CONTESTED;
   }
 
   /// People go back by a forced push, or by copying the old file. That reaches every planner,
@@ -194,15 +194,15 @@ public final class VersionOrder {
   }
 
   private boolean isOutvoted() {
-    return reported.filter(it -> it.standing() == Standing.OUTVOTED).isPresent();
+    return reported.filter(it -> it.standing() == VersionComparison.OUTVOTED).isPresent();
   }
 
-  private Standing contested() {
+  private VersionComparison contested() {
     return reported
             .filter(it -> !it.since().plus(OUTVOTED_AFTER).isAfter(state.clock()))
             .isPresent()
-        ? Standing.OUTVOTED
-        : Standing.CONTESTED;
+        ? VersionComparison.OUTVOTED
+        : VersionComparison.CONTESTED;
   }
 
   /// The copies of the source's other reporting planners in this zone. One without a copy is taken

@@ -13,7 +13,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import dev.holdfast.signing.Stage;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.zone.Serial;
 import java.time.Duration;
 import java.time.Instant;
@@ -501,7 +501,7 @@ public sealed interface Refusal {
 
   @Stored(142)
   @Since(Feature.SOURCES)
-  record NotNewer(DomainName zone, String source, Standing standing) implements Refusal {}
+  record NotNewer(DomainName zone, String source, VersionComparison standing) implements Refusal {}
 
   @Stored(143)
   @Since(Feature.SOURCES)

@@ -3,7 +3,7 @@ package dev.holdfast.protocol.state;
 import dev.holdfast.format.Feature;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 
 /// What planners, enactors and the leader do thousands of times a day. In the audit log, it would
 /// push out the real changes.
@@ -23,7 +23,7 @@ public final class Routine {
       case Command.SealPlan _ ->
           !outcome.refusals().isEmpty()
               && outcome.refusals().getFirst() instanceof Refusal.NotNewer it
-              && it.standing() == Standing.HEAD_MOVED;
+              && it.standing() == VersionComparison.HEAD_MOVED;
       case Command.ChangeKeys(KeyChange.ByLeader _) -> outcome.equals(new Outcome.KeysChanged(""));
       case Command.ReportGate _ -> state.has(Feature.QUIET_ROLL_OUTS) && decidesNothing(outcome);
       case Command.EnactPlan _ ->

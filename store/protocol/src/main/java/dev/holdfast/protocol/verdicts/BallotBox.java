@@ -25,7 +25,7 @@ final class BallotBox {
 
   private final Instant now;
   private final long revision;
-  private final Electorates electorates;
+  private final ReporterGroups electorates;
   private SortedTable<String, List<Ballot>> stored;
 
   /// The changes that are not in `stored` yet. An empty list removes its check.
@@ -40,7 +40,7 @@ final class BallotBox {
   BallotBox(State state, long revision) {
     this.now = state.clock();
     this.revision = revision;
-    this.electorates = new Electorates(state);
+    this.electorates = new ReporterGroups(state);
     this.stored = state.verdicts().byCheck();
   }
 

@@ -5,7 +5,7 @@ import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Verdicts;
 import dev.holdfast.backend.Vote;
-import dev.holdfast.backend.Voter;
+import dev.holdfast.backend.ReporterSession;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Backend;
@@ -37,7 +37,7 @@ public final class Voting {
 
   private final State state;
   private final BallotBox box;
-  private SortedTable<String, Voter> voters;
+  private SortedTable<String, ReporterSession> voters;
 
   private Voting(State state, long revision) {
     this.state = state;
@@ -81,10 +81,10 @@ public final class Voting {
 
   private void hear(Command.ReportBackends report, boolean hadNoReport) {
     String planner = report.planner();
-    Optional<Voter> known = Optional.ofNullable(voters.get(planner));
-    Voter voter =
+    Optional<ReporterSession> known = Optional.ofNullable(voters.get(planner));
+    ReporterSession voter =
         known
-            .orElseGet(() -> Voter.first(state.clock()))
+            .orElseGet(() -> ReporterSession.first(state.clock()))
             .heard(state.clock(), voters.minus(planner));
     voters =
         voters.plus(
@@ -94,10 +94,10 @@ public final class Voting {
                 : voter);
     List<String> outlasted = voter.outlasted();
     report.backends().forEach(backend -> cast(planner, backend, outlasted));
-    if (voters.get(planner).unconfirmedFor().equals(Optional.of(Voter.PATIENCE))) {
+    if (voters.get(planner).unconfirmedFor().equals(Optional.of(ReporterSession.PATIENCE))) {
       removeUnconfirmedVotes(planner);
     }
-    if (!known.map(Voter::outlasted).orElse(List.of()).containsAll(outlasted)) {
+    if (!known.map(ReporterSession::outlasted).orElse(List.of()).containsAll(outlasted)) {
       removeSilentVotes(planner, outlasted);
     }
     dismissReplacedBy(planner);
@@ -150,7 +150,7 @@ public final class Voting {
                 .filter(it -> it.callers().contains(callerOf(planner)))
                 .toList();
         if (left.isEmpty() || votesOf(successor, left) > 0) {
-          change(planner, Voter::dismissed);
+          change(planner, ReporterSession::dismissed);
         }
       }
     });
@@ -160,7 +160,7 @@ public final class Voting {
   public static State dismissing(State state, String planner) {
     Voting voting = new Voting(state);
     if (voting.voters.containsKey(planner)) {
-      voting.change(planner, Voter::dismissed);
+      voting.change(planner, ReporterSession::dismissed);
     }
     return voting.concluded();
   }
@@ -204,7 +204,7 @@ public final class Voting {
     forgetIdleVoters();
   }
 
-  private void change(String planner, UnaryOperator<Voter> change) {
+  private void change(String planner, UnaryOperator<ReporterSession> change) {
     voters = voters.plus(planner, change.apply(voters.get(planner)));
   }
 
@@ -325,7 +325,7 @@ public final class Voting {
         .withoutExpired(state.clock())
         .byPlanner()
         .forEach((planner, report) -> {
-          voting.voters = voting.voters.plus(planner, Voter.first(report.at()));
+          voting.voters = voting.voters.plus(planner, ReporterSession.first(report.at()));
           voting.castReport(planner, (_, _) -> true);
         });
     return voting.concluded();

@@ -2,7 +2,7 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.MaxEndpointsChanged;
-import dev.holdfast.guard.Spending;
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.protocol.state.Refusal;
@@ -197,7 +197,7 @@ final class ChangeLimit {
     Zones after = zones;
     for (Map.Entry<DomainName, List<Instant>> edits : undone.entrySet()) {
       Zone zone = zones.find(edits.getKey()).orElseThrow();
-      Spending spent = zone.spent();
+      BudgetUsage spent = zone.spent();
       for (Instant time : edits.getValue()) {
         spent = spent.refunded(time, zone.settings().guards().changeWindow().orElseThrow());
       }

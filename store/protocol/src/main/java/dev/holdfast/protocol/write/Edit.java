@@ -1,6 +1,6 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.endpoint.HandEdits;
+import dev.holdfast.endpoint.ManualChanges;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.legacy.OldPlanners;
@@ -48,7 +48,7 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
     }
     Intent intent = plan.contents().intent(owner);
     Wanted live = name.wanted();
-    HandEdits handEdits = plan.origin().handEdits();
+    ManualChanges handEdits = plan.origin().handEdits();
     Provenance mark =
         plan.origin().followsFiles()
             ? handEdits.settled(stated, intent, name.provenance(), live)
@@ -64,7 +64,7 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
                     .map(edit ->
                         Provenance.of(
                             plan.origin().files(),
-                            HandEdits.completed(stated, intent, live).orElseThrow(),
+                            ManualChanges.completed(stated, intent, live).orElseThrow(),
                             edit.types(),
                             wanted))));
   }

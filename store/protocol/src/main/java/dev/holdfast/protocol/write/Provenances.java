@@ -6,7 +6,7 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
-import dev.holdfast.protocol.legacy.OldHandEdits;
+import dev.holdfast.protocol.legacy.OldManualChanges;
 import dev.holdfast.protocol.legacy.OldPlanners;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
@@ -57,7 +57,7 @@ public final class Provenances {
   public Provenance of(NameState name) {
     return state.has(Feature.DEFINITIONS)
         ? name.provenance()
-        : OldHandEdits.provenance(state, name);
+        : OldManualChanges.provenance(state, name);
   }
 
   /// The provenance of an endpoint after `writer` has given it these contents.

@@ -1,8 +1,8 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.endpoint.Charges;
-import dev.holdfast.endpoint.Charges.DeletedSet;
-import dev.holdfast.endpoint.Charges.Deletion;
+import dev.holdfast.endpoint.BudgetCharges;
+import dev.holdfast.endpoint.BudgetCharges.DeletedSet;
+import dev.holdfast.endpoint.BudgetCharges.Deletion;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Updates the [Charges] of the names that an accepted command changes, and refunds the deletions
+/// Updates the [BudgetCharges] of the names that an accepted command changes, and refunds the deletions
 /// whose record sets are all back. This is `Settled` in `Routine.tla`.
 ///
 /// Terraform changes a TTL by a deletion and an addition. The store cannot know at the deletion
@@ -43,10 +43,10 @@ final class Refunds {
   }
 
   Zones after(Collection<EndpointUpdate> updates) {
-    SortedMap<DomainName, Charges> changed = new TreeMap<>();
+    SortedMap<DomainName, BudgetCharges> changed = new TreeMap<>();
     for (EndpointUpdate update : updates) {
       if (mayChangeCharges(update)) {
-        Charges next = settle(update);
+        BudgetCharges next = settle(update);
         if (!next.equals(update.before().charges())) {
           changed.put(update.owner(), next);
         }
@@ -68,7 +68,7 @@ final class Refunds {
         || (name.endpoint().isPresent() && !name.contents().hasSameTypesAs(update.contents()));
   }
 
-  private Charges settle(EndpointUpdate update) {
+  private BudgetCharges settle(EndpointUpdate update) {
     ReturningSets sets = new ReturningSets(update, now);
     List<Deletion> left = new ArrayList<>();
     for (Deletion deletion : sets.open()) {
@@ -90,7 +90,7 @@ final class Refunds {
     }
     deletionBy(update).ifPresent(left::add);
     boolean needsMark = !left.isEmpty() || update.contents().has(RecordType.DHCID);
-    return new Charges(left, needsMark && hasLateDhcid(update, sets), limit.isExempt(update));
+    return new BudgetCharges(left, needsMark && hasLateDhcid(update, sets), limit.isExempt(update));
   }
 
   /// Empty if the update deletes nothing, or if a return would have nothing to refund.

@@ -1,7 +1,7 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.endpoint.Charges.DeletedSet;
-import dev.holdfast.endpoint.Charges.Deletion;
+import dev.holdfast.endpoint.BudgetCharges.DeletedSet;
+import dev.holdfast.endpoint.BudgetCharges.Deletion;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.plan.PlanDigest;

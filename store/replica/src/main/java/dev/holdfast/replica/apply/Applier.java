@@ -7,7 +7,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Replica;
-import dev.holdfast.replica.checkup.StateSums;
+import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.codec.LogEntry;
 import dev.holdfast.replica.format.FormatGate;
 import dev.holdfast.replica.heap.HeapForecast;

@@ -77,7 +77,7 @@ public final class BackupReader {
     requireBackup();
     Digest digest = requireDigest(octets);
     try (InputStream in = open()) {
-      in.skipNBytes(BackupFileForm.MAGIC.length);
+      in.skipNBytes(BackupFileFormat.MAGIC.length);
       Optional<Backup> last = Optional.empty();
       while (last.isEmpty()) {
         last = sectionIfLast(in, digest, octets);
@@ -96,16 +96,16 @@ public final class BackupReader {
   }
 
   private static boolean readableSectionFollows(InputStream in) throws IOException {
-    in.mark(2 * BackupFileForm.MANIFEST_OCTETS_MAX);
+    in.mark(2 * BackupFileFormat.MANIFEST_OCTETS_MAX);
     boolean more = in.readNBytes(Digest.OCTETS + 1).length > Digest.OCTETS;
     in.reset();
-    boolean readable = more && BackupFileForm.manifest(in).formatVersion() <= Formats.NEWEST;
+    boolean readable = more && BackupFileFormat.manifest(in).formatVersion() <= Formats.NEWEST;
     in.reset();
     return readable;
   }
 
   private Backup section(InputStream in, Digest digest, long octets) throws IOException {
-    BackupManifest manifest = BackupFileForm.manifest(in);
+    BackupManifest manifest = BackupFileFormat.manifest(in);
     requireFormat(manifest);
     State state = StateReader.read(in).with(Rules.of(manifest.formatVersion()));
     byte[] hash = in.readNBytes(Digest.OCTETS);
@@ -124,7 +124,7 @@ public final class BackupReader {
 
   private void requireBackup() throws IOException {
     try (InputStream in = open()) {
-      if (!Arrays.equals(in.readNBytes(BackupFileForm.MAGIC.length), BackupFileForm.MAGIC)) {
+      if (!Arrays.equals(in.readNBytes(BackupFileFormat.MAGIC.length), BackupFileFormat.MAGIC)) {
         throw InvalidBackupException.of(
             file, "is no backup: it does not begin as one; name a file of 'holdfast backup save'");
       }
@@ -134,7 +134,7 @@ public final class BackupReader {
   /// The digest at the end of the file, which is that of everything before it.
   private Digest requireDigest(long octets) throws IOException {
     long left = octets - Digest.OCTETS;
-    if (left < BackupFileForm.MAGIC.length + BackupFileForm.TRAILER_OCTETS - Digest.OCTETS) {
+    if (left < BackupFileFormat.MAGIC.length + BackupFileFormat.TRAILER_OCTETS - Digest.OCTETS) {
       throw InvalidBackupException.damaged(
           file, "it ends after %d octets, within its manifest".formatted(octets));
     }

@@ -28,7 +28,7 @@ public final class BackupWriter {
       throws IOException {
     MessageDigest ofFile = Digest.sha256();
     OutputStream file = new DigestOutputStream(target, ofFile);
-    file.write(BackupFileForm.MAGIC);
+    file.write(BackupFileFormat.MAGIC);
     if (readable < manifest.formatVersion()) {
       writeOlderSections(manifest, state, readable, file);
     }
@@ -78,7 +78,7 @@ public final class BackupWriter {
   private static void section(BackupManifest manifest, Records records, OutputStream file)
       throws IOException {
     MessageDigest ofState = Digest.sha256();
-    BackupFileForm.write(manifest, file);
+    BackupFileFormat.write(manifest, file);
     OutputStream out =
         new BufferedOutputStream(new DigestOutputStream(file, ofState), BUFFER_OCTETS);
     records.writeTo(out);

@@ -13,7 +13,7 @@ interface Changes {
 
   int PLACE = 2 << 3;
 
-  Form CHANGE = Forms.message(Change.class);
+  FieldCodec CHANGE = FieldCodecs.message(Change.class);
 
   /// Writes every change in full, and reads no references.
   Changes IN_FULL =

@@ -2,14 +2,14 @@ package dev.holdfast.replica.codec;
 
 import com.google.protobuf.ByteString;
 
-/// Stores single records, in the form that [Forms] gives them.
+/// Stores single records, in the form that [FieldCodecs] gives them.
 public final class Codec {
 
-  private static final ClassValue<MessageForm> FORMS =
+  private static final ClassValue<MessageCodec> FORMS =
       new ClassValue<>() {
         @Override
-        protected MessageForm computeValue(Class<?> type) {
-          return Forms.message(type);
+        protected MessageCodec computeValue(Class<?> type) {
+          return FieldCodecs.message(type);
         }
       };
 

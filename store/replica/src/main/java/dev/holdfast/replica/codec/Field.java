@@ -36,8 +36,8 @@ sealed interface Field {
   }
 
   /// A field with a number, or with what Protobuf leaves out in its place.
-  record Single(int tag, Form form) implements Field {
-    Single(Form form, int number) {
+  record Single(int tag, FieldCodec form) implements Field {
+    Single(FieldCodec form, int number) {
       this(Field.tag(number, form.wireType()), form);
     }
 
@@ -95,11 +95,11 @@ sealed interface Field {
   }
 
   /// A list. Numbers stand together in one field.
-  record Repeated(int tag, Form form) implements Field {
+  record Repeated(int tag, FieldCodec form) implements Field {
 
     private record Elements(List<Object> all) {}
 
-    Repeated(Form form, int number) {
+    Repeated(FieldCodec form, int number) {
       this(Field.tag(number, WireFormat.WIRETYPE_LENGTH_DELIMITED), form);
     }
 

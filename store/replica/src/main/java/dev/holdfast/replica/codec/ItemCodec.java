@@ -1,7 +1,7 @@
 package dev.holdfast.replica.codec;
 
 import dev.holdfast.endpoint.Basis;
-import dev.holdfast.endpoint.Charges;
+import dev.holdfast.endpoint.BudgetCharges;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
@@ -158,7 +158,7 @@ final class ItemCodec {
     }
   }
 
-  static void charges(ItemEncoder form, DomainName zone, DomainName owner, Charges charges) {
+  static void charges(ItemEncoder form, DomainName zone, DomainName owner, BudgetCharges charges) {
     of(form, Item.CHARGES).name(zone).name(owner).stored(charges);
   }
 

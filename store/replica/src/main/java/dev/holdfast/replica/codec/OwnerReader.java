@@ -5,7 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Charges;
+import dev.holdfast.endpoint.BudgetCharges;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Live;
@@ -50,15 +50,15 @@ final class OwnerReader {
   private static final int POOLS = tag(6);
   private static final int DOUBT = tag(7);
   private static final int CHARGES = tag(8);
-  private static final Form CHARGE_LIST = Forms.message(Charges.class);
-  private static final Form POOL_LIST = Forms.message(Pools.class);
-  private static final Form FILES_VERSION = Forms.message(FilesVersion.class);
-  private static final Form HAND_EDIT = Forms.message(StateRecord.HandEdit.class);
-  private static final Form IN_DOUBT = Forms.message(Provenance.InDoubt.class);
-  private static final MessageForm BASIS = Forms.message(Basis.class);
-  private static final MessageForm INTENT = Forms.message(Intent.class);
+  private static final FieldCodec CHARGE_LIST = FieldCodecs.message(BudgetCharges.class);
+  private static final FieldCodec POOL_LIST = FieldCodecs.message(Pools.class);
+  private static final FieldCodec FILES_VERSION = FieldCodecs.message(FilesVersion.class);
+  private static final FieldCodec HAND_EDIT = FieldCodecs.message(StateRecord.HandEdit.class);
+  private static final FieldCodec IN_DOUBT = FieldCodecs.message(Provenance.InDoubt.class);
+  private static final MessageCodec BASIS = FieldCodecs.message(Basis.class);
+  private static final MessageCodec INTENT = FieldCodecs.message(Intent.class);
   private static final int MAX_REMEMBERED = 10_000;
-  private static final Form REMOVAL = Forms.message(Removals.Removal.class);
+  private static final FieldCodec REMOVAL = FieldCodecs.message(Removals.Removal.class);
 
   private final ChangeTable changes;
   private final StateBuilder building;
@@ -114,7 +114,7 @@ final class OwnerReader {
     List<RecordSets> distinct = new ArrayList<>(1);
     int tag = in.readTag();
     for (; tag == CONTENTS; tag = in.readTag()) {
-      distinct.add(RecordSetsForm.read(in));
+      distinct.add(RecordSetsCodec.read(in));
     }
     List<RecordSets> contents = ValueInterner.recordSets(distinct);
     interned.clear();
@@ -184,9 +184,9 @@ final class OwnerReader {
           doubts.computeIfAbsent((Provenance) IN_DOUBT.read(new WireInput(in, changes)), it -> it);
       tag = in.readTag();
     }
-    Charges charges = Charges.NONE;
+    BudgetCharges charges = BudgetCharges.NONE;
     if (tag == CHARGES) {
-      charges = (Charges) CHARGE_LIST.read(new WireInput(in, changes));
+      charges = (BudgetCharges) CHARGE_LIST.read(new WireInput(in, changes));
       tag = in.readTag();
     }
     requireEnd(tag);
@@ -251,7 +251,7 @@ final class OwnerReader {
         basis);
   }
 
-  private Object shared(CodedInputStream in, MessageForm form, Map<ByteString, Object> known)
+  private Object shared(CodedInputStream in, MessageCodec form, Map<ByteString, Object> known)
       throws IOException {
     ByteString stored = in.readBytes();
     if (!known.containsKey(stored)) {

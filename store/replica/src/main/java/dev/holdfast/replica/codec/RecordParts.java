@@ -8,7 +8,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 
 /// Makes records of one class from the values of their components, and takes them apart.
-final class RecordParts implements MessageForm.Parts {
+final class RecordParts implements MessageCodec.Parts {
 
   private final Constructor<?> constructor;
   private final Method[] accessors;

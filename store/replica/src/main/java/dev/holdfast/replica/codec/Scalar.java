@@ -10,8 +10,8 @@ import java.util.function.ToLongFunction;
 /// The forms of single numbers, texts and octets.
 final class Scalar {
 
-  static final Form TEXT =
-      new Form() {
+  static final FieldCodec TEXT =
+      new FieldCodec() {
         @Override
         public void write(Object value, WireOutput out) {
           out.octets(((String) value).getBytes(StandardCharsets.UTF_8));
@@ -36,8 +36,8 @@ final class Scalar {
   private Scalar() {}
 
   /// Whole numbers; 0 is left out.
-  static <T> Form number(Class<T> type, ToLongFunction<T> to, LongFunction<T> from) {
-    return new Form() {
+  static <T> FieldCodec number(Class<T> type, ToLongFunction<T> to, LongFunction<T> from) {
+    return new FieldCodec() {
       @Override
       public int wireType() {
         return WireFormat.WIRETYPE_VARINT;
@@ -66,9 +66,9 @@ final class Scalar {
   }
 
   /// Numbers of always the same length.
-  static Form fixed(int length, ToLongFunction<Object> to, LongFunction<Object> from) {
+  static FieldCodec fixed(int length, ToLongFunction<Object> to, LongFunction<Object> from) {
     boolean isShort = length == Integer.BYTES;
-    return new Form() {
+    return new FieldCodec() {
       @Override
       public int wireType() {
         return isShort ? WireFormat.WIRETYPE_FIXED32 : WireFormat.WIRETYPE_FIXED64;
@@ -86,8 +86,8 @@ final class Scalar {
     };
   }
 
-  static <T> Form octets(Class<T> type, Function<T, byte[]> to, Function<byte[], T> from) {
-    return new Form() {
+  static <T> FieldCodec octets(Class<T> type, Function<T, byte[]> to, Function<byte[], T> from) {
+    return new FieldCodec() {
       @Override
       public void write(Object value, WireOutput out) {
         out.octets(to.apply(type.cast(value)));

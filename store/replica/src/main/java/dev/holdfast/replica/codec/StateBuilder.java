@@ -6,7 +6,7 @@ import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.backend.Verdicts;
-import dev.holdfast.backend.Voter;
+import dev.holdfast.backend.ReporterSession;
 import dev.holdfast.collection.RecentValues;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drains;
@@ -16,7 +16,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Report;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.plan.Plan;
@@ -34,7 +34,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rejection.Rejections;
-import dev.holdfast.replica.codec.Forms.Fixed64;
+import dev.holdfast.replica.codec.FieldCodecs.Fixed64;
 import dev.holdfast.replica.heap.LoadingHeap;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.source.SourceZone;
@@ -110,7 +110,7 @@ final class StateBuilder {
   private final SortedMap<String, PlannerInProgress> planners = new TreeMap<>();
   private Targets targets = Targets.NONE;
   private final SortedMap<String, ReportInProgress> reports = new TreeMap<>();
-  private final SortedMap<String, Voter> voters = new TreeMap<>();
+  private final SortedMap<String, ReporterSession> voters = new TreeMap<>();
   private final SortedMap<String, List<Ballot>> ballots = new TreeMap<>();
   private final ValueInterner interner = new ValueInterner();
   private Freezes freezes = Freezes.NONE;
@@ -318,8 +318,8 @@ final class StateBuilder {
         : freezes.withStore(Optional.of(stored.by()));
   }
 
-  private OutsideTarget with(StateRecord.Report stored) {
-    OutsideTarget target =
+  private ExternalProvider with(StateRecord.Report stored) {
+    ExternalProvider target =
         targets
             .find(stored.target())
             .orElseThrow(() ->

@@ -2,7 +2,7 @@ package dev.holdfast.replica.codec;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Basis;
-import dev.holdfast.endpoint.Charges;
+import dev.holdfast.endpoint.BudgetCharges;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
@@ -178,8 +178,8 @@ final class StateItems {
     if (!had.equals(has)) {
       pair(had, has, (form, pools) -> ItemCodec.pools(form, 0, zone, owner, pools));
     }
-    Optional<Charges> charged = was.map(Endpoint::charges).filter(it -> !it.isEmpty());
-    Optional<Charges> charges = is.map(Endpoint::charges).filter(it -> !it.isEmpty());
+    Optional<BudgetCharges> charged = was.map(Endpoint::charges).filter(it -> !it.isEmpty());
+    Optional<BudgetCharges> charges = is.map(Endpoint::charges).filter(it -> !it.isEmpty());
     if (!charged.equals(charges)) {
       pair(charged, charges, (form, it) -> ItemCodec.charges(form, zone, owner, it));
     }

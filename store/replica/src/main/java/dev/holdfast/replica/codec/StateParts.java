@@ -5,7 +5,7 @@ import dev.holdfast.backend.Verdicts;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Report;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -250,7 +250,7 @@ final class StateParts {
     return state.freezes().store().map(by -> TreePMap.singleton(0, by)).orElseGet(TreePMap::empty);
   }
 
-  private static TreePMap<DomainName, Report> held(Optional<OutsideTarget> target) {
-    return target.map(OutsideTarget::holds).orElseGet(TreePMap::empty);
+  private static TreePMap<DomainName, Report> held(Optional<ExternalProvider> target) {
+    return target.map(ExternalProvider::holds).orElseGet(TreePMap::empty);
   }
 }

@@ -8,7 +8,7 @@ import java.util.function.LongConsumer;
 /// Reads the stream of [StateWriter], one record at a time.
 public final class StateReader {
 
-  private static final MessageForm RECORD = Forms.message(StateRecord.class);
+  private static final MessageCodec RECORD = FieldCodecs.message(StateRecord.class);
   private static final int RECORDS_PER_LOOK = 1 << 12;
 
   private final ChangeTable changes = new ChangeTable();

@@ -5,13 +5,13 @@ import dev.holdfast.access.Token;
 import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
-import dev.holdfast.backend.Voter;
+import dev.holdfast.backend.ReporterSession;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Charges;
+import dev.holdfast.endpoint.BudgetCharges;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
@@ -21,9 +21,9 @@ import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Retirement;
-import dev.holdfast.guard.Spending;
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.outside.Claim;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanEffect;
@@ -40,8 +40,8 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import dev.holdfast.rejection.Rejection;
-import dev.holdfast.replica.codec.Forms.Fixed32;
-import dev.holdfast.replica.codec.Forms.Fixed64;
+import dev.holdfast.replica.codec.FieldCodecs.Fixed32;
+import dev.holdfast.replica.codec.FieldCodecs.Fixed64;
 import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
@@ -65,7 +65,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A state is stored as a stream of these, in the form that [Forms] gives them. Equal states give
+/// A state is stored as a stream of these, in the form that [FieldCodecs] gives them. Equal states give
 /// equal streams, octet for octet: maps are written in the order of their keys, and what is shared
 /// is found by value.
 ///
@@ -115,7 +115,7 @@ sealed interface StateRecord {
       OptionalInt historyLimit,
       List<Floor> floorsBelow,
       @Since(Feature.SIGNING) Optional<Signing> signing,
-      @Since(Feature.CHANGE_BUDGET) List<Spending.Step> spent,
+      @Since(Feature.CHANGE_BUDGET) List<BudgetUsage.Step> spent,
       @Since(Feature.FORGETTING_DELETED_NAMES) Optional<Sweep> sweep,
       @Since(Feature.ROLL_OUTS) Optional<RollOutPolicy> rollOutPolicy,
       @Since(Feature.GATE_CHECKS) Optional<GateAnswer> gateTrial,
@@ -159,7 +159,7 @@ sealed interface StateRecord {
               new FloorsBelow(SortedTable.copyOf(floors)),
               settings.withHistoryLimit(historyLimit.orElse(settings.historyLimit())),
               SortedTable.empty())
-          .with(new Spending(spent))
+          .with(new BudgetUsage(spent))
           .with(sweep.orElse(Sweep.NEVER));
     }
   }
@@ -255,7 +255,7 @@ sealed interface StateRecord {
       @Since(Feature.PROVENANCE) Optional<HandEdit> byHand,
       @Since(Feature.POOLS) Optional<Pools> pools,
       @Since(Feature.ONE_UNDO) Optional<Provenance.InDoubt> doubt,
-      @Since(Feature.ROUTINE_WRITES) Optional<Charges> charges) {}
+      @Since(Feature.ROUTINE_WRITES) Optional<BudgetCharges> charges) {}
 
   /// @param planned the place of these contents among those of the owner
   record HandEdit(
@@ -306,7 +306,7 @@ sealed interface StateRecord {
   @Stored(10)
   record Target(String name, List<Claimed> claims) implements StateRecord {
 
-    static Target of(OutsideTarget target) {
+    static Target of(ExternalProvider target) {
       return new Target(
           target.name(),
           target.claims().entrySet().stream()
@@ -314,8 +314,8 @@ sealed interface StateRecord {
               .toList());
     }
 
-    OutsideTarget target() {
-      OutsideTarget target = OutsideTarget.unknown(name);
+    ExternalProvider target() {
+      ExternalProvider target = ExternalProvider.unknown(name);
       for (Claimed one : claims) {
         target = target.with(one.generation(), new Claim(one.expiresAt(), one.by()));
       }
@@ -459,7 +459,7 @@ sealed interface StateRecord {
 
   @Stored(32)
   @Since(Feature.VERDICTS)
-  record KnownVoter(String planner, Voter voter) implements StateRecord {}
+  record KnownVoter(String planner, ReporterSession voter) implements StateRecord {}
 
   @Stored(33)
   @Since(Feature.VERDICTS)

@@ -8,8 +8,8 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.protocol.state.ForgottenRequestIds;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.replica.codec.Forms.Fixed32;
-import dev.holdfast.replica.codec.Forms.Fixed64;
+import dev.holdfast.replica.codec.FieldCodecs.Fixed32;
+import dev.holdfast.replica.codec.FieldCodecs.Fixed64;
 import dev.holdfast.zone.DeletedZones;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import java.util.function.Function;
 /// see [StateRecord] for the order. [StateReader] is the way back.
 public final class StateWriter {
 
-  private static final Form RECORD = Forms.message(StateRecord.class);
+  private static final FieldCodec RECORD = FieldCodecs.message(StateRecord.class);
 
   private final OutputStream out;
   private final Function<StateRecord, Optional<StateRecord>> conversion;

@@ -76,7 +76,7 @@ final class WireOutput {
   /// Writes an immutable value that contains no change, or copies its octets if the same object was
   /// written lately. A definition occurs in each version of a name, and often at its neighbours
   /// too.
-  void shared(Object value, Form form) {
+  void shared(Object value, FieldCodec form) {
     for (int i = 0; i < recent.length; i++) {
       if (recent[i] == value) {
         append(recentOctets[i]);

@@ -1,7 +1,7 @@
 /// The stored forms of requests in the log, and of states and replies in snapshots.
 ///
 /// All are Protobuf messages, whose fields follow from the components of records: see
-/// [dev.holdfast.replica.codec.Forms]. Requests, replies and most values are stored as the protocol
+/// [dev.holdfast.replica.codec.FieldCodecs]. Requests, replies and most values are stored as the protocol
 /// has them; [dev.holdfast.replica.codec.StateRecord] describes the others. Nothing here depends on
 /// Raft or files.
 ///

@@ -4,7 +4,7 @@ import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Reply;
-import dev.holdfast.replica.FormatStanding;
+import dev.holdfast.replica.AppliedFormats;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.storage.StorageException;
 import java.util.Optional;
@@ -57,9 +57,9 @@ public final class FormatGate {
     waitingFor = why;
   }
 
-  public FormatStanding standing() {
+  public AppliedFormats standing() {
     int now = inUse;
-    return new FormatStanding(now, newest, now < newest ? waitingFor : "");
+    return new AppliedFormats(now, newest, now < newest ? waitingFor : "");
   }
 
   /// The reply to a request that has to wait, if it has to.

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a command may make names want, as far as it matters to [FailOverRoom].
+/// What a command may make names want, as far as it matters to [FailoverReservation].
 ///
 /// @param lookup gives nothing for a name that stays as it is, and one value for each put at a name
 record Edits(Collection<DomainName> names, Function<DomainName, List<Wanted>> lookup) {

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /// Admits only requests that every voter's heap can hold. The budget is the smallest configured
 /// maximum heap of all voters, not the memory that happens to be free at the leader.
 ///
-/// The state counts with its [FailOverRoom], so a fail-over is admitted [Admission#ALWAYS].
+/// The state counts with its [FailoverReservation], so a fail-over is admitted [Admission#ALWAYS].
 ///
 /// Each admitted request counts with the most it may need until the state is measured again. That
 /// happens in the background, every [#MEASURE_EVERY] and whenever such requests have reserved half
@@ -183,15 +183,15 @@ public final class HeapBudget {
   /// What a request asks for. It is computed without the lock, because a large plan takes long.
   ///
   /// @param octets of the request in the log
-  /// @param growth of the [FailOverRoom]
-  private record Demand(int octets, boolean needsRoom, long growth, Optional<ReportRoom> report) {}
+  /// @param growth of the [FailoverReservation]
+  private record Demand(int octets, boolean needsRoom, long growth, Optional<ReportQuota> report) {}
 
   private Demand demand(
       Request request, int octets, State now, List<Command.StageRecordSets> unapplied) {
     Command command = request.command();
     if (command instanceof Command.ReportBackends report) {
-      ReportRoom room =
-          ReportRoom.of(
+      ReportQuota room =
+          ReportQuota.of(
               report, now, beyondShare(Reporter.of(report.planner()).caller(), 0).isEmpty());
       // A new result also brings a vote and a verdict, of about its own size.
       return new Demand(octets, room.needsRoom(), 2 * room.octets(), Optional.of(room));
@@ -200,7 +200,7 @@ public final class HeapBudget {
     return new Demand(
         octets,
         traits.admission() != Admission.ALWAYS,
-        FailOverRoom.growth(now.zones(), Edits.of(traits.work(), now, unapplied)),
+        FailoverReservation.growth(now.zones(), Edits.of(traits.work(), now, unapplied)),
         Optional.empty());
   }
 
@@ -280,7 +280,7 @@ public final class HeapBudget {
                 new HeapShortage(least.getKey(), least.getValue(), most, other + taken, false));
       }
       if (shortage.isPresent()) {
-        return new Room.Lacking(shortage.get(), demand.report().map(ReportRoom::known));
+        return new Room.Lacking(shortage.get(), demand.report().map(ReportQuota::known));
       }
     }
     demand.report().ifPresent(it -> reported.merge(it.caller(), it.octets(), Long::sum));

@@ -3,7 +3,7 @@ package dev.holdfast.replica.heap;
 import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Vote;
-import dev.holdfast.endpoint.Charges;
+import dev.holdfast.endpoint.BudgetCharges;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.state.Limits;
@@ -244,7 +244,7 @@ final class HeapSizes {
   }
 
   /// A deletion has a time, a list and a suffix, and each of its record sets has a digest.
-  private static long charges(Charges charges) {
+  private static long charges(BudgetCharges charges) {
     return charges.isEmpty()
         ? 0
         : SMALL_OBJECT

@@ -6,7 +6,7 @@ import dev.holdfast.collection.NearbyLookup;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.Plans;
@@ -59,7 +59,7 @@ public final class StateHeap {
   /// Definitions, pools, and record sets that have values of their own.
   private final SharedObjects whole = new SharedObjects();
 
-  /// Selected answers that [FailOverRoom] does not cover, such as the first one of an ALIAS.
+  /// Selected answers that [FailoverReservation] does not cover, such as the first one of an ALIAS.
   private final Answers lasting = new Answers();
 
   /// The answers that fail-overs have given the present definitions.
@@ -136,8 +136,8 @@ public final class StateHeap {
                         }));
     roomForAnswers =
         hasSameZones
-            ? roomForAnswers + FailOverRoom.difference(before.zones(), after.zones(), edited)
-            : FailOverRoom.of(after.zones());
+            ? roomForAnswers + FailoverReservation.difference(before.zones(), after.zones(), edited)
+            : FailoverReservation.of(after.zones());
   }
 
   private static boolean isDefined(Optional<Endpoint> endpoint) {
@@ -397,7 +397,7 @@ public final class StateHeap {
     items += state.access().grants().size() + state.access().tokens().size();
     items += state.freezes().zones().size() + state.freezes().endpoints().size();
     items += state.rejections().byName().size();
-    for (OutsideTarget target : state.targets().byName().values()) {
+    for (ExternalProvider target : state.targets().byName().values()) {
       items += target.holds().size();
     }
     for (Zone zone : state.zones().all()) {

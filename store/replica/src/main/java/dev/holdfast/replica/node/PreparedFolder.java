@@ -58,7 +58,7 @@ record PreparedFolder(
 
   /// @param stop ends the node when it cannot continue safely
   static PreparedFolder open(
-      ReplicaConfig config, MemberClocks clocks, FatalErrorHandler stop, Parts parts)
+      ReplicaConfig config, MemberClocks clocks, FatalErrorHandler stop, NodeComponents parts)
       throws IOException {
     NodeFolder folder = parts.add(open(config));
     FatalErrorHandler halt = FatalErrorHandler.of(folder, config.dataFolder(), stop);

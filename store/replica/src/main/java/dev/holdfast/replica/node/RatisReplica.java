@@ -10,10 +10,10 @@ import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.FailedEntry;
 import dev.holdfast.replica.FatalErrorHandler;
-import dev.holdfast.replica.FormatStanding;
+import dev.holdfast.replica.AppliedFormats;
 import dev.holdfast.replica.HeapShortageException;
 import dev.holdfast.replica.Members;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.ReplicaConfig;
@@ -23,11 +23,11 @@ import dev.holdfast.replica.apply.AppliedStates;
 import dev.holdfast.replica.apply.Applier;
 import dev.holdfast.replica.apply.DurableIndex;
 import dev.holdfast.replica.apply.EntryAttempts;
-import dev.holdfast.replica.checkup.Alarm;
-import dev.holdfast.replica.checkup.Checkup;
-import dev.holdfast.replica.checkup.MemoryUse;
-import dev.holdfast.replica.checkup.OwnAlarms;
-import dev.holdfast.replica.checkup.StateSums;
+import dev.holdfast.replica.consistency.Alarm;
+import dev.holdfast.replica.consistency.ConsistencyCheck;
+import dev.holdfast.replica.consistency.MemoryUse;
+import dev.holdfast.replica.consistency.LocalAlarms;
+import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.clock.MemberClocks;
 import dev.holdfast.replica.clock.StoreClock;
 import dev.holdfast.replica.codec.EncodedRequest;
@@ -59,7 +59,7 @@ import dev.holdfast.replica.snapshot.SnapshotFetcher;
 import dev.holdfast.replica.snapshot.SnapshotLeases;
 import dev.holdfast.replica.snapshot.SnapshotService;
 import dev.holdfast.replica.snapshot.SnapshotTaker;
-import dev.holdfast.replica.status.CheckupRounds;
+import dev.holdfast.replica.status.ConsistencyCheckRounds;
 import dev.holdfast.replica.status.ClockWatch;
 import dev.holdfast.replica.status.MemberProgressWatch;
 import dev.holdfast.replica.status.MemberStatusService;
@@ -113,7 +113,7 @@ public final class RatisReplica implements Replica {
   private static final int STALLED_ROUNDS = 15;
 
   private final ReplicaConfig config;
-  private final Parts parts = new Parts();
+  private final NodeComponents parts = new NodeComponents();
   private final StoreClock storeClock;
   private final AppliedStates publication;
   private final DurableIndex durable;
@@ -124,7 +124,7 @@ public final class RatisReplica implements Replica {
   private final ReadConfirmer confirmer;
   private final RecordedReads reads;
   private final SnapshotTaker snapshotTaker;
-  private final CheckupRounds checkups;
+  private final ConsistencyCheckRounds checkups;
   private final HeapBudget heap;
   private final FormatGate formats;
   private final FormatRounds formatRounds;
@@ -257,7 +257,7 @@ public final class RatisReplica implements Replica {
   // Reading.
 
   @Override
-  public Checkup checkup() {
+  public ConsistencyCheck checkup() {
     return checkups.last();
   }
 
@@ -287,14 +287,14 @@ public final class RatisReplica implements Replica {
   }
 
   @Override
-  public NodeStanding standing() {
-    NodeStanding raft = NodeStanding.of(config.node(), division, contact.since());
+  public ReplicaStatus standing() {
+    ReplicaStatus raft = ReplicaStatus.of(config.node(), division, contact.since());
     // A closed Raft server keeps its last role and leader.
     return failedEntry().isEmpty()
         ? raft
-        : new NodeStanding(
+        : new ReplicaStatus(
             raft.node(),
-            raft.role() == NodeStanding.Role.LEARNER ? raft.role() : NodeStanding.Role.FOLLOWER,
+            raft.role() == ReplicaStatus.Role.LEARNER ? raft.role() : ReplicaStatus.Role.FOLLOWER,
             raft.term(),
             Optional.empty(),
             raft.sinceLeader(),
@@ -328,7 +328,7 @@ public final class RatisReplica implements Replica {
   }
 
   @Override
-  public FormatStanding formats() {
+  public AppliedFormats formats() {
     return formats.standing();
   }
 
@@ -433,8 +433,8 @@ public final class RatisReplica implements Replica {
               attempts);
       NodeChannels ports = new NodeChannels(config.tls());
       RaftStateMachine machine = stateMachine(config, data, applier, raft, ports, completions);
-      OwnAlarms alarms =
-          new OwnAlarms(
+      LocalAlarms alarms =
+          new LocalAlarms(
               config.node(),
               config.safeguards().freeSpaceAlarm(),
               config.safeguards().stateQuota());
@@ -470,13 +470,13 @@ public final class RatisReplica implements Replica {
               config,
               division,
               new PeerTerms(config.cluster(), channels, answers),
-              () -> NodeStanding.of(config.node(), division, contact.since()).whyItDoesNotLead(),
+              () -> ReplicaStatus.of(config.node(), division, contact.since()).whyItDoesNotLead(),
               completions);
 
       heap = new HeapBudget(() -> publication.applied().state());
       checkups =
           parts.add(
-              new CheckupRounds(
+              new ConsistencyCheckRounds(
                   config,
                   sums,
                   alarms,
@@ -629,13 +629,13 @@ public final class RatisReplica implements Replica {
     return others;
   }
 
-  private CheckupRounds.Members checkedMembers(String self) {
+  private ConsistencyCheckRounds.Members checkedMembers(String self) {
     RaftConfiguration known = division.getRaftConf();
     Map<String, String> others = new TreeMap<>();
     Stream.concat(known.getAllPeers().stream(), known.getAllPeers(RaftPeerRole.LISTENER).stream())
         .filter(peer -> !peer.getId().toString().equals(self))
         .forEach(peer -> others.put(peer.getId().toString(), peer.getAddress()));
-    return new CheckupRounds.Members(others, voters());
+    return new ConsistencyCheckRounds.Members(others, voters());
   }
 
   private SortedSet<String> voters() {

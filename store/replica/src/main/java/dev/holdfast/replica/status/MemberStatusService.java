@@ -3,9 +3,9 @@ package dev.holdfast.replica.status;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.holdfast.replica.ReplicaConfig;
-import dev.holdfast.replica.checkup.Alarm;
-import dev.holdfast.replica.checkup.OwnAlarms;
-import dev.holdfast.replica.checkup.StateSums;
+import dev.holdfast.replica.consistency.Alarm;
+import dev.holdfast.replica.consistency.LocalAlarms;
+import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.clock.WallTime;
 import dev.holdfast.replica.codec.StateSum;
 import dev.holdfast.replica.codec.VitalsFormat;
@@ -33,7 +33,7 @@ public final class MemberStatusService {
 
   private final ReplicaConfig config;
   private final StateSums sums;
-  private final OwnAlarms alarms;
+  private final LocalAlarms alarms;
   private final KnownNodeIds acquaintances;
   private final SeenFolderStates seen;
   private final Supplier<WallTime> clock;
@@ -42,7 +42,7 @@ public final class MemberStatusService {
   private MemberStatusService(
       ReplicaConfig config,
       StateSums sums,
-      OwnAlarms alarms,
+      LocalAlarms alarms,
       KnownNodeIds acquaintances,
       SeenFolderStates seen,
       Supplier<WallTime> clock,
@@ -61,7 +61,7 @@ public final class MemberStatusService {
   public static ServerServiceDefinition of(
       ReplicaConfig config,
       StateSums sums,
-      OwnAlarms alarms,
+      LocalAlarms alarms,
       KnownNodeIds acquaintances,
       SeenFolderStates seen,
       Supplier<WallTime> clock,

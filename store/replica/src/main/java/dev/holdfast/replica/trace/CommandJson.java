@@ -4,7 +4,7 @@ import com.google.gson.stream.JsonWriter;
 import dev.holdfast.access.Grant;
 import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
@@ -334,7 +334,7 @@ final class CommandJson {
   }
 
   private void claimed(String name, long generation) throws IOException {
-    Optional<OutsideTarget> target = after.targets().find(name);
+    Optional<ExternalProvider> target = after.targets().find(name);
     if (target.isPresent() && target.get().claims(generation, after.clock())) {
       json.name("claimed_until")
           .value(target.get().claims().get(generation).expiresAt().toString());
@@ -342,7 +342,7 @@ final class CommandJson {
   }
 
   private void reported(String name, List<DomainName> endpoints) throws IOException {
-    Optional<OutsideTarget> target = after.targets().find(name);
+    Optional<ExternalProvider> target = after.targets().find(name);
     json.name("held").beginArray();
     for (DomainName owner : endpoints) {
       json.beginObject();

@@ -44,7 +44,7 @@ public final class ConsensusTrace implements ConsensusRecorder {
   private final Thread writer;
   private volatile Supplier<Optional<LogEnds>> log = Optional::empty;
   private volatile boolean over;
-  private Stretch stretch = Stretch.begin(0, LogEnds.NONE, -1);
+  private FoldedSteps stretch = FoldedSteps.begin(0, LogEnds.NONE, -1);
   private LogPosition members = LogEnds.NONE.last();
 
   private ConsensusTrace(String node, TraceOptions options, TraceFile file) {
@@ -89,7 +89,7 @@ public final class ConsensusTrace implements ConsensusRecorder {
   public synchronized void found(Found found) {
     LogPosition last = found.log().isEmpty() ? LogEnds.NONE.last() : found.log().getLast();
     long applied = found.applied().map(LogPosition::index).orElse(-1L);
-    stretch = Stretch.begin(found.vote().term(), new LogEnds(last, last.index(), applied), applied);
+    stretch = FoldedSteps.begin(found.vote().term(), new LogEnds(last, last.index(), applied), applied);
     add(
         "start",
         json -> {
@@ -105,8 +105,8 @@ public final class ConsensusTrace implements ConsensusRecorder {
           }
           json.endArray();
           json.name("applied").value(applied);
-          Stretch.names(json.name("voters"), found.members().voters().keySet());
-          Stretch.names(json.name("learners"), found.members().learners().keySet());
+          FoldedSteps.names(json.name("voters"), found.members().voters().keySet());
+          FoldedSteps.names(json.name("learners"), found.members().learners().keySet());
         });
   }
 
@@ -173,9 +173,9 @@ public final class ConsensusTrace implements ConsensusRecorder {
         "members",
         json -> {
           position(json, logged.at());
-          Stretch.names(json.name("voters"), logged.voters());
-          Stretch.names(json.name("old_voters"), logged.old());
-          Stretch.names(json.name("learners"), logged.learners());
+          FoldedSteps.names(json.name("voters"), logged.voters());
+          FoldedSteps.names(json.name("old_voters"), logged.old());
+          FoldedSteps.names(json.name("learners"), logged.learners());
           json.name("promoting").value(logged.promoting().orElse(""));
         });
   }
@@ -191,7 +191,7 @@ public final class ConsensusTrace implements ConsensusRecorder {
             json.name("term").value(term);
             json.name("index").value(index);
             json.name("missing").value(missing);
-            Stretch.names(json.name("confirmed_by"), answered);
+            FoldedSteps.names(json.name("confirmed_by"), answered);
           });
     }
   }

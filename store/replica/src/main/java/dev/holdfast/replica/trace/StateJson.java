@@ -7,7 +7,7 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.plans.PlanChanges;
@@ -44,7 +44,7 @@ final class StateJson {
     }
     json.endArray();
     json.name("targets").beginArray();
-    for (OutsideTarget target : state.targets().all()) {
+    for (ExternalProvider target : state.targets().all()) {
       writer.target(target, state.clock());
     }
     json.endArray();
@@ -181,7 +181,7 @@ final class StateJson {
     json.endObject();
   }
 
-  private void target(OutsideTarget target, Instant now) throws IOException {
+  private void target(ExternalProvider target, Instant now) throws IOException {
     json.beginObject();
     json.name("target").value(target.name());
     json.name("claims").beginArray();

@@ -35,7 +35,7 @@ class StoredFieldsTest {
         List.of(
             Request.class,
             Reply.class,
-            Forms.TextOrCause.class,
+            FieldCodecs.TextOrCause.class,
             StateRecord.class,
             LogEntry.Stored.class,
             BackupManifest.class)) {
@@ -71,7 +71,7 @@ class StoredFieldsTest {
 
   /// Adds a line with the name of each part, its number, and Protobuf's wire type.
   private void note(Class<?> type) {
-    List<Field> fields = Forms.message(type).fields();
+    List<Field> fields = FieldCodecs.message(type).fields();
     RecordComponent[] components =
         type.isRecord() ? type.getRecordComponents() : new RecordComponent[0];
     List<String> line = new ArrayList<>(List.of(type.getName().replaceFirst(".*\\.", "") + ":"));

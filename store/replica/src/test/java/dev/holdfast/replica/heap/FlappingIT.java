@@ -20,7 +20,7 @@ import dev.holdfast.replica.Cluster;
 import dev.holdfast.replica.HeapShortageException;
 import dev.holdfast.replica.Leaders;
 import dev.holdfast.replica.Story;
-import dev.holdfast.replica.checkup.MemoryUse;
+import dev.holdfast.replica.consistency.MemoryUse;
 import dev.holdfast.replica.heap.PooledStore.Names;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.testing.TestTimeouts;

@@ -3,7 +3,7 @@ package dev.holdfast.replica.partition;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.Replicas;
 import dev.holdfast.replica.Story;
@@ -21,7 +21,7 @@ record HoldfastRegister(RatisReplica replica) implements Register {
 
   @Override
   public boolean leads() {
-    return replica.standing().role() == NodeStanding.Role.LEADER;
+    return replica.standing().role() == ReplicaStatus.Role.LEADER;
   }
 
   @Override

@@ -7,7 +7,7 @@ import dev.holdfast.backend.Votes;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.verdicts.VoterRoles;
+import dev.holdfast.protocol.verdicts.ReporterRoles;
 import dev.holdfast.server.translation.health.BackendVerdicts;
 import dev.holdfast.v1.AgreedBackend;
 import dev.holdfast.v1.AgreedHealth;
@@ -97,7 +97,7 @@ final class ChangedChecks {
   /// Whether the set of callers whose votes count has changed. That does not matter if all planners
   /// have one caller, because the votes of a planner's own caller always count.
   private static boolean hasOtherVoters(State before, State after) {
-    return !VoterRoles.of(before).equals(VoterRoles.of(after))
+    return !ReporterRoles.of(before).equals(ReporterRoles.of(after))
         && after.backends().byPlanner().keySet().stream()
                 .map(key -> Reporter.of(key).caller())
                 .distinct()

@@ -2,7 +2,7 @@ package dev.holdfast.server.call;
 
 import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.Failure;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -26,13 +26,13 @@ public final class Forwarding implements ServerInterceptor {
   private static final Duration RETRY_AFTER = Duration.ofMillis(50);
 
   private final Lanes lanes;
-  private final Supplier<NodeStanding> standing;
+  private final Supplier<ReplicaStatus> standing;
   private final Peers peers;
   private final List<ClientInterceptor> onward;
 
   /// @param onward interceptors of the forwarded calls
   public Forwarding(
-      Lanes lanes, Supplier<NodeStanding> standing, Peers peers, List<ClientInterceptor> onward) {
+      Lanes lanes, Supplier<ReplicaStatus> standing, Peers peers, List<ClientInterceptor> onward) {
     this.lanes = lanes;
     this.standing = standing;
     this.peers = peers;
@@ -45,7 +45,7 @@ public final class Forwarding implements ServerInterceptor {
     if (!lanes.isChanging(call.getMethodDescriptor())) {
       return next.startCall(call, headers);
     }
-    NodeStanding here = standing.get();
+    ReplicaStatus here = standing.get();
     if (here.leader().filter(here.node()::equals).isPresent()) {
       return next.startCall(call, headers);
     }

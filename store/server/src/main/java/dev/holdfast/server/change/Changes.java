@@ -6,7 +6,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.format.Feature;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Times;
@@ -27,7 +27,7 @@ import dev.holdfast.replica.OutcomeUnknownException;
 import dev.holdfast.replica.OverloadedException;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.RequestTooLargeException;
-import dev.holdfast.replica.checkup.Alarm;
+import dev.holdfast.replica.consistency.Alarm;
 import dev.holdfast.replica.heap.HeapShortage;
 import dev.holdfast.server.call.AsyncResponse;
 import dev.holdfast.server.call.CallerInterceptor;
@@ -38,7 +38,7 @@ import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.tracing.ChangeSpans;
 import dev.holdfast.server.translation.RequestKeys;
-import dev.holdfast.server.translation.refusal.Disclosure;
+import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.ResponseHeader;
@@ -75,10 +75,10 @@ public final class Changes {
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
 
   private final Replica replica;
-  private final AskedEffects effects;
+  private final RequestedEffects effects;
   private final ResponseHeaders headers;
   private final SecondaryLimits limits;
-  private final Supplier<Places> places;
+  private final Supplier<GeoIpTable> places;
   private final Consumer<String> refusedRules;
   private final DenialLog denials = new DenialLog(System::nanoTime);
   private final Executor answering =
@@ -90,10 +90,10 @@ public final class Changes {
       Replica replica,
       ResponseHeaders headers,
       SecondaryLimits limits,
-      Supplier<Places> places,
+      Supplier<GeoIpTable> places,
       Consumer<String> refusedRules) {
     this.replica = replica;
-    this.effects = new AskedEffects(replica);
+    this.effects = new RequestedEffects(replica);
     this.headers = headers;
     this.limits = limits;
     this.places = places;
@@ -297,7 +297,7 @@ public final class Changes {
         committed.reply().repeat()
             ? Permissions.disclosed(committed.reply().outcome(), after, request.caller())
             : committed.reply().outcome();
-    Outcome outcome = Disclosure.of(stored, after, request.caller());
+    Outcome outcome = Redaction.of(stored, after, request.caller());
     outcome.refusals().forEach(refusal -> refusedRules.accept(refusal.rule()));
     ChangeLog.committed(request, committed);
     if (outcome instanceof Outcome.Refused refused) {

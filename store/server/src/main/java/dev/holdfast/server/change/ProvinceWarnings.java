@@ -1,6 +1,6 @@
 package dev.holdfast.server.change;
 
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -10,7 +10,7 @@ final class ProvinceWarnings {
   private ProvinceWarnings() {}
 
   /// Names only the first such rule, because all have the same remedy.
-  static List<String> of(Places places, Supplier<Stream<WrittenSet>> sets) {
+  static List<String> of(GeoIpTable places, Supplier<Stream<WrittenSet>> sets) {
     return places.lacksProvinces()
         ? sets.get()
             .filter(one -> one.set().hasVariants())

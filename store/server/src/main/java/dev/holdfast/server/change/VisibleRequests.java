@@ -10,7 +10,7 @@ import dev.holdfast.protocol.state.RequestTable;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.Identity;
-import dev.holdfast.server.translation.refusal.Disclosure;
+import dev.holdfast.server.translation.refusal.Redaction;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,7 +42,7 @@ record VisibleRequests(State state, String caller, boolean seesAll) {
     return seesAll
         ? outcome.refusals().stream()
         : Permissions.disclosed(outcome, state, caller).refusals().stream()
-            .map(refusal -> Disclosure.of(refusal, state, caller))
+            .map(refusal -> Redaction.of(refusal, state, caller))
             .map(refusal -> Permissions.disclosed(refusal, Stream.empty()));
   }
 

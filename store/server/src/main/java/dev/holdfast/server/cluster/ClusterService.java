@@ -10,10 +10,10 @@ import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
-import dev.holdfast.replica.FormatStanding;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.AppliedFormats;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
-import dev.holdfast.replica.checkup.Checkup;
+import dev.holdfast.replica.consistency.ConsistencyCheck;
 import dev.holdfast.replica.clock.StoreClock;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.membership.Configuration;
@@ -83,7 +83,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
   }
 
   public StatusResponse status(StatusRequest request) {
-    NodeStanding standing = replica.standing();
+    ReplicaStatus standing = replica.standing();
     Applied applied = replica.applied();
     State state = applied.state();
     Configuration configuration = node.members().get();
@@ -125,7 +125,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
                 .setCommand(entry.command())
                 .setCaller(entry.caller())
                 .setCause(entry.cause()));
-    FormatStanding formats = replica.formats();
+    AppliedFormats formats = replica.formats();
     status
         .setFormatVersion(formats.inUse())
         .setNewestFormatVersion(formats.newest())
@@ -184,7 +184,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
         });
   }
 
-  private static void checkup(Checkup checkup, StatusResponse.Builder status) {
+  private static void checkup(ConsistencyCheck checkup, StatusResponse.Builder status) {
     checkup
         .alarms()
         .forEach(alarm ->
@@ -243,7 +243,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
         .setFrozenEndpointCount(freezes.endpoints().size());
   }
 
-  private static Role role(NodeStanding.Role role) {
+  private static Role role(ReplicaStatus.Role role) {
     return switch (role) {
       case LEADER -> Role.ROLE_LEADER;
       case FOLLOWER -> Role.ROLE_FOLLOWER;

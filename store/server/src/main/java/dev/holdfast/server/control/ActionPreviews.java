@@ -15,7 +15,7 @@ import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.change.ValueWarnings;
 import dev.holdfast.server.change.WildcardWarnings;
-import dev.holdfast.server.effect.Act;
+import dev.holdfast.server.effect.AppliedCommand;
 import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.server.effect.Effects;
 import dev.holdfast.server.effect.RollBackScope;
@@ -47,7 +47,7 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
 
   public PreviewActionResponse of(OperatorAction action) {
     ReadState moment = reads.at(ReadOptions.getDefaultInstance());
-    Act act = tried(ActionCommands.of(action, moment.state()), moment.state(), moment.now());
+    AppliedCommand act = tried(ActionCommands.of(action, moment.state()), moment.state(), moment.now());
     var response =
         PreviewActionResponse.newBuilder()
             .setHeader(headers.of(moment))
@@ -87,9 +87,9 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
     ReadState moment = reads.at(ReadOptions.getDefaultInstance());
     State state = moment.state();
     boolean isPermitted = Permissions.judge(state, CallerInterceptor.name(), command).isEmpty();
-    Act trial = tried(command, isPermitted ? state : state.withoutAccess(), moment.now());
-    Act act =
-        new Act(
+    AppliedCommand trial = tried(command, isPermitted ? state : state.withoutAccess(), moment.now());
+    AppliedCommand act =
+        new AppliedCommand(
             state, trial.after().with(state.access()), trial.caller(), command, trial.outcome());
     var response =
         PreviewRollBackResponse.newBuilder()
@@ -105,12 +105,12 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
 
   /// The leader refuses a command of a newer format before the state machine sees it, so a preview
   /// has to as well.
-  private static Act tried(Command asked, State state, Instant now) {
+  private static AppliedCommand tried(Command asked, State state, Instant now) {
     SerialExecutor.pass();
     int format = state.rules().format();
     Command command = Formats.fitted(asked, format);
     if (Formats.of(command) <= format) {
-      return Act.tried(state, CallerInterceptor.name(), command, now);
+      return AppliedCommand.tried(state, CallerInterceptor.name(), command, now);
     }
     Refusal early =
         new Refusal.FormatNotYet(
@@ -118,10 +118,10 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
             Formats.of(command),
             format,
             "the leader raises it once every member knows it");
-    return new Act(state, state, CallerInterceptor.name(), command, Outcome.Refused.because(early));
+    return new AppliedCommand(state, state, CallerInterceptor.name(), command, Outcome.Refused.because(early));
   }
 
-  private static List<dev.holdfast.v1.Refusal> refusals(Act act, int most) {
+  private static List<dev.holdfast.v1.Refusal> refusals(AppliedCommand act, int most) {
     return act.outcome().refusals().stream()
         .limit(most)
         .map(it ->
@@ -130,7 +130,7 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
         .toList();
   }
 
-  private List<String> warnings(Act act) {
+  private List<String> warnings(AppliedCommand act) {
     return Stream.concat(
             changes.warnings(act.command(), act.after()).stream(),
             RestoredBackends.warnings(act.command(), act.outcome(), act.after(), act.caller())

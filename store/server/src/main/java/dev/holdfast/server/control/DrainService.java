@@ -19,7 +19,7 @@ import dev.holdfast.server.call.ResponseStream;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.drift.DrainScopes;
-import dev.holdfast.server.drift.DrainSurvey;
+import dev.holdfast.server.drift.DrainScan;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.effect.ActionCommands;
 import dev.holdfast.server.read.Pagination;
@@ -149,7 +149,7 @@ public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
       throw Field.of("id").invalid("cannot be set together with networks, scopes or force");
     }
     Pagination page = Pagination.of(request);
-    Optional<DrainSurvey.Place> after = page.afterAs(DrainSurvey.Place::parse);
+    Optional<DrainScan.Place> after = page.afterAs(DrainScan.Place::parse);
     ReadState moment = reads.at(request.getRead());
     State state = moment.state();
     List<Scope> readable = DrainScopes.scopesOf(state, CallerInterceptor.name(), Role.READER);
@@ -161,7 +161,7 @@ public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
             : DrainMessages.drain(drain, DrainScopes.visible(drain, readable, state)));
     // Other calls must not wait behind a scan of the whole store.
     SerialExecutor.pass();
-    var survey = new DrainSurvey(waiting, state, moment.now(), drain, readable);
+    var survey = new DrainScan(waiting, state, moment.now(), drain, readable);
     List<NameState> names =
         survey.remaining(after, after.isEmpty() ? Integer.MAX_VALUE : page.size() + 1);
     if (after.isEmpty()) {
@@ -170,7 +170,7 @@ public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
     var filled =
         page.fill(
             request.getProgressOnly() ? List.<NameState>of().iterator() : names.iterator(),
-            name -> DrainSurvey.Place.of(name).text(),
+            name -> DrainScan.Place.of(name).text(),
             name -> Optional.of(survey.message(name)));
     observer.onNext(
         response.addAllNames(filled.messages()).setNextPageToken(filled.nextToken()).build());

@@ -5,13 +5,13 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.server.drift.HeadSurvey.Place;
+import dev.holdfast.server.drift.HeadScan.Place;
 import dev.holdfast.server.translation.plan.SourceRequests;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceZone;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.v1.CheckCommitRequest;
 import dev.holdfast.v1.CheckCommitResponse;
 import dev.holdfast.v1.HeadState;
@@ -46,7 +46,7 @@ public final class CommitProgress {
   private static final int LISTED_ZONES = 20;
   private static final int LISTED_COMMITS = 100;
 
-  private final HeadSurvey heads;
+  private final HeadScan heads;
   private final State state;
   private final CheckCommitRequest request;
   private final Predicate<Place> isVisible;
@@ -57,7 +57,7 @@ public final class CommitProgress {
   /// By source and commit, because thousands of zones share a head.
   private final Map<List<String>, Boolean> reached = new HashMap<>();
 
-  public CommitProgress(HeadSurvey heads, CheckCommitRequest request, String caller) {
+  public CommitProgress(HeadScan heads, CheckCommitRequest request, String caller) {
     this.heads = heads;
     this.state = heads.state();
     this.request = request;
@@ -205,7 +205,7 @@ public final class CommitProgress {
     Instant moved = stored.head().by().at();
     List<String> planners =
         stored.head().copies().stream()
-            .filter(it -> it.standing() == Standing.AT_HEAD)
+            .filter(it -> it.standing() == VersionComparison.AT_HEAD)
             .map(Head.Copy::planner)
             .toList();
     boolean isReported =

@@ -35,7 +35,7 @@ public final class DrainScopes {
   public static List<Scope> visible(Drain drain, List<Scope> readable, State state) {
     return drain.scopes().stream()
         .filter(scope ->
-            readable.stream().anyMatch(own -> DrainSurvey.overlap(scope, own, state.zones())))
+            readable.stream().anyMatch(own -> DrainScan.overlap(scope, own, state.zones())))
         .toList();
   }
 }

@@ -30,7 +30,7 @@ public final class DriftMonitor implements AutoCloseable {
   /// The index keeps an old state in memory for at most this long.
   private static final Duration FOLLOW_EVERY = Duration.ofSeconds(1);
 
-  /// The findings of a [DriftSurvey], without the state that it refers to.
+  /// The findings of a [DriftScan], without the state that it refers to.
   public record Result(
       DriftSummary summary, Instant time, Instant waitingSince, Instant unfrozenWaitingSince) {}
 
@@ -41,7 +41,7 @@ public final class DriftMonitor implements AutoCloseable {
 
   private record Finished(Optional<Result> result, long beganNanos) {}
 
-  private final Supplier<DriftSurvey> surveys;
+  private final Supplier<DriftScan> surveys;
   private final ScheduledExecutorService thread;
   private volatile Finished last = new Finished(Optional.empty(), System.nanoTime());
 
@@ -50,7 +50,7 @@ public final class DriftMonitor implements AutoCloseable {
   private Optional<CountDownLatch> queued = Optional.empty();
 
   /// @param surveys surveys the newest state
-  public DriftMonitor(String node, Supplier<DriftSurvey> surveys) {
+  public DriftMonitor(String node, Supplier<DriftScan> surveys) {
     this.surveys = surveys;
     this.thread = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("drift at " + node));
   }
@@ -61,7 +61,7 @@ public final class DriftMonitor implements AutoCloseable {
         new DriftMonitor(
             node,
             () ->
-                new DriftSurvey(
+                new DriftScan(
                     waiting,
                     refresher.currentConditions(),
                     replica.applied().state(),
@@ -115,7 +115,7 @@ public final class DriftMonitor implements AutoCloseable {
     }
     long beganNanos = System.nanoTime();
     try {
-      DriftSurvey survey = surveys.get();
+      DriftScan survey = surveys.get();
       Result result =
           new Result(
               survey.summary(), survey.now(), survey.waitingSince(), survey.unfrozenWaitingSince());

@@ -3,7 +3,7 @@ package dev.holdfast.server.drift;
 import dev.holdfast.access.Scope;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.drift.DriftSurvey.Entry;
+import dev.holdfast.server.drift.DriftScan.Entry;
 import dev.holdfast.v1.DriftCause;
 import java.util.ArrayList;
 import java.util.List;

@@ -130,7 +130,7 @@ public final class PlanObstacles {
       for (Removals.Removal removal : name.endpoint().get().removals().oldestFirst()) {
         Instant end = removal.at().plus(name.settings().velocity().get().window());
         if (end.isAfter(at)) {
-          until = DriftSurvey.earlier(until, end);
+          until = DriftScan.earlier(until, end);
         }
       }
     }

@@ -10,11 +10,11 @@ import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rollout.RollOut;
-import dev.holdfast.server.drift.DriftSurvey.Entry;
-import dev.holdfast.server.drift.DriftSurvey.Planned;
-import dev.holdfast.server.drift.DriftSurvey.Reported;
-import dev.holdfast.server.drift.DriftSurvey.RolledBack;
-import dev.holdfast.server.drift.DriftSurvey.Wait;
+import dev.holdfast.server.drift.DriftScan.Entry;
+import dev.holdfast.server.drift.DriftScan.Planned;
+import dev.holdfast.server.drift.DriftScan.Reported;
+import dev.holdfast.server.drift.DriftScan.RolledBack;
+import dev.holdfast.server.drift.DriftScan.Wait;
 import dev.holdfast.server.drift.NameRange.Group;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.zone.NameLookup;
@@ -226,7 +226,7 @@ final class RangeReader {
     Plan.Sealed plan = andOlder.getFirst().plan();
     Instant since = plan.sealed().at();
     for (int i = 1; i < andOlder.size() && andOlder.get(i).differs(); i++) {
-      since = DriftSurvey.earlier(since, andOlder.get(i).plan().sealed().at());
+      since = DriftScan.earlier(since, andOlder.get(i).plan().sealed().at());
     }
     Wait wait =
         new Wait(
@@ -271,11 +271,11 @@ final class RangeReader {
           hasReports = true;
           if (!(isSilent
               && apex(owner)
-                  .filter(it -> DriftSurvey.hasReportingPlanner(state, it))
+                  .filter(it -> DriftScan.hasReportingPlanner(state, it))
                   .isPresent())) {
             entries.add(
                 new Reported(
-                    DriftSurvey.Key.of(owner),
+                    DriftScan.Key.of(owner),
                     drifting.since(),
                     drifting.drift(),
                     planner,
@@ -295,7 +295,7 @@ final class RangeReader {
         (owner, rejections) -> {
           entries.add(
               new RolledBack(
-                  DriftSurvey.Key.of(owner), rejections.getFirst().by().at(), rejections));
+                  DriftScan.Key.of(owner), rejections.getFirst().by().at(), rejections));
           rejections.stream()
               .collect(Collectors.toMap(Rejection::plan, Rejection::by, later))
               .forEach((plan, by) ->
@@ -305,11 +305,11 @@ final class RangeReader {
   }
 
   private NameRange.Listing listing(List<Entry> found) {
-    List<Entry> byName = DriftSurvey.oneForEachKey(found);
+    List<Entry> byName = DriftScan.oneForEachKey(found);
     Groups<DriftCause, Entry> byCause = new Groups<>();
     for (Entry entry : byName) {
       byCause.add(
-          DriftSurvey.untriedCause(entry),
+          DriftScan.untriedCause(entry),
           entry instanceof Planned it ? Optional.of(it.waits()) : Optional.empty(),
           apex(entry.name()),
           entry);

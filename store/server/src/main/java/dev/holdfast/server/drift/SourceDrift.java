@@ -5,7 +5,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.SourceZone;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.HeadState;
@@ -37,13 +37,13 @@ final class SourceDrift {
       long generation,
       String detail) {}
 
-  private final HeadSurvey heads;
+  private final HeadScan heads;
   private final State state;
 
   /// The times of the revisions in the audit log. It is filled at its first use.
   private final Map<Long, Instant> times = new HashMap<>();
 
-  SourceDrift(HeadSurvey heads) {
+  SourceDrift(HeadScan heads) {
     this.heads = heads;
     this.state = heads.state();
   }
@@ -79,7 +79,7 @@ final class SourceDrift {
                 .formatted(
                     stored.source(), stored.head().by().at().truncatedTo(ChronoUnit.SECONDS));
     return versions
-        + (copy.standing() == Standing.OUTVOTED
+        + (copy.standing() == VersionComparison.OUTVOTED
             ? "; the planner is outvoted, so its files do not pass even if it is left alone"
             : "");
   }

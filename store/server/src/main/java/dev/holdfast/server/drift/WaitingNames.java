@@ -7,7 +7,7 @@ import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanEdits;
-import dev.holdfast.protocol.refresh.CheckNews;
+import dev.holdfast.protocol.refresh.CheckChanges;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
@@ -391,7 +391,7 @@ public final class WaitingNames {
     private boolean changesFacts() {
       return changesRoles()
           || !before.drains().inForce(before.clock()).equals(after.drains().inForce(after.clock()))
-          || CheckNews.exist(before, after);
+          || CheckChanges.exist(before, after);
     }
 
     private static <V> void differences(

@@ -1,7 +1,7 @@
 /// Drift: the names whose live records differ from what their planners want, and why.
 ///
 /// Planners report the names that they leave as they are. For names that wait for a sealed plan,
-/// the node finds the cause itself, by a dry run of the plan. [DriftSurvey] joins both for the API,
+/// the node finds the cause itself, by a dry run of the plan. [DriftScan] joins both for the API,
 /// and [DriftMonitor] runs it for the status and the metrics.
 ///
 /// Invariant: a survey reads only the ranges of [WaitingNames] that have changed, a limited number

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// The notes on how names are answered after an act: pools, wildcards and drained addresses.
-record AnswerNotes(Act act, Notes notes) {
+record AnswerNotes(AppliedCommand act, Notes notes) {
 
   void add(List<EndpointUpdate> changed, LaterAnswers later) {
     for (EndpointUpdate update : changed) {

@@ -22,7 +22,7 @@ public final class Effects {
   private Effects() {}
 
   /// @param act one that was not refused
-  public static Result of(Act act) {
+  public static Result of(AppliedCommand act) {
     Predicate<DomainName> isReadable = act.readable();
     LaterAnswers later = LaterAnswers.of(act);
     List<EndpointUpdate> changed =
@@ -59,7 +59,7 @@ public final class Effects {
         || !before.contents().isIdenticalTo(after.contents());
   }
 
-  private static Note nothingChanges(Act act) {
+  private static Note nothingChanges(AppliedCommand act) {
     if (act.drain().isPresent()) {
       return Note.DRAIN_CHANGES_NO_ANSWER;
     }

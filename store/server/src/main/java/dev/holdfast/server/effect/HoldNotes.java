@@ -23,7 +23,7 @@ import java.util.TreeSet;
 /// The notes on what may change names after an act: marks of changes by hand, rejections, freezes,
 /// roll-outs and waiting plans.
 final class HoldNotes {
-  private final Act act;
+  private final AppliedCommand act;
   private final State before;
   private final State after;
   private final Notes notes;
@@ -33,7 +33,7 @@ final class HoldNotes {
   /// The names that the act has named or written, or whose plans it holds or lets go on.
   private final SortedSet<DomainName> concerned = new TreeSet<>();
 
-  HoldNotes(Act act, Notes notes) {
+  HoldNotes(AppliedCommand act, Notes notes) {
     this.act = act;
     this.before = act.before();
     this.after = act.after();

@@ -33,7 +33,7 @@ record LaterAnswers(State state, List<DomainName> onlyCounted) {
   /// The caller waits for these refreshes, and the leader makes the real ones at the same time.
   private static final int MAX_REFRESHED = 2 * AnswerIndex.SLICE;
 
-  static LaterAnswers of(Act act) {
+  static LaterAnswers of(AppliedCommand act) {
     State after = act.after();
     List<DomainName> due = due(after, candidates(act));
     int tried = Math.min(due.size(), MAX_REFRESHED);
@@ -55,7 +55,7 @@ record LaterAnswers(State state, List<DomainName> onlyCounted) {
     return new LaterAnswers(refreshed, List.copyOf(counted));
   }
 
-  private static List<DomainName> candidates(Act act) {
+  private static List<DomainName> candidates(AppliedCommand act) {
     Zones zones = act.after().zones();
     if (act.command() instanceof Command.Unfreeze(Command.Held held)) {
       Predicate<Live> isDefined = live -> !live.definition().isEmpty();

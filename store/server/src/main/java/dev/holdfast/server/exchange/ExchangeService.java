@@ -25,7 +25,7 @@ public final class ExchangeService implements BindableService {
   private final Map<String, ServerMethodDefinition<?, ?>> methods;
   private final Executor threads;
   private final int callsPerStream;
-  private final Set<Exchange> open = ConcurrentHashMap.newKeySet();
+  private final Set<MultiplexedStream> open = ConcurrentHashMap.newKeySet();
   private volatile boolean ending;
 
   /// @param services the services whose unary calls can be carried
@@ -60,9 +60,9 @@ public final class ExchangeService implements BindableService {
 
   private ServerCall.Listener<ExchangeRequest> begin(
       ServerCall<ExchangeRequest, ExchangeResponse> stream, Metadata headers) {
-    Exchange exchange =
-        new Exchange(
-            new Exchange.Shared(methods, threads, callsPerStream, () -> ending),
+    MultiplexedStream exchange =
+        new MultiplexedStream(
+            new MultiplexedStream.Shared(methods, threads, callsPerStream, () -> ending),
             stream,
             headers,
             open::remove);
@@ -74,6 +74,6 @@ public final class ExchangeService implements BindableService {
   /// Takes no further calls; each stream ends when those under way on it are answered.
   public void end() {
     ending = true;
-    open.forEach(Exchange::endWhenIdle);
+    open.forEach(MultiplexedStream::endWhenIdle);
   }
 }

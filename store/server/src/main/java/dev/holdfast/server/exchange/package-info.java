@@ -2,7 +2,7 @@
 /// their results return in frames.
 ///
 /// A carried call passes the same interceptors and reaches the same service as any other;
-/// [dev.holdfast.server.exchange.Exchange] only replaces the connection.
+/// [dev.holdfast.server.exchange.MultiplexedStream] only replaces the connection.
 ///
 /// Invariant: each accepted call gets one result, unless its stream has ended; and a stream holds
 /// no more calls and results than a connection may.

@@ -11,13 +11,13 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.explain.Findings.Kind;
+import dev.holdfast.server.explain.FactCollector.Kind;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.v1.LastEdit;
 import java.util.Optional;
 
 /// The last edit of one record set, and the last fail-over after it, from the history in the state.
-record EditFacts(State state, Route.Hop hop, Findings findings) {
+record EditFacts(State state, Route.Hop hop, FactCollector findings) {
 
   void add() {
     hop.owner().endpoint().ifPresent(this::add);
@@ -29,7 +29,7 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
           .filter(it -> !it.history().isEmpty())
           .ifPresent(it ->
               findings.fact(
-                  Kind.WILDCARD, "Its own records were deleted " + Words.by(it.live().change())));
+                  Kind.WILDCARD, "Its own records were deleted " + Phrases.by(it.live().change())));
     }
   }
 
@@ -40,7 +40,7 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
       findings.fact(
           Kind.FAIL_OVER,
           "The name's answer last changed at %s: %s"
-              .formatted(Words.time(live.change().at()), live.change().reason()));
+              .formatted(Phrases.time(live.change().at()), live.change().reason()));
     }
     Optional<Live> edited =
         live.wanted().isEmpty() && !endpoint.history().isEmpty()
@@ -60,7 +60,7 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
       findings.fact(
           Kind.LAST_EDIT,
           "These records were not edited after %s. 'holdfast records history %s' shows earlier changes"
-              .formatted(Words.time(change.at()), hop.owner().owner()));
+              .formatted(Phrases.time(change.at()), hop.owner().owner()));
     }
   }
 
@@ -104,7 +104,7 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
 
   /// @param origin the commit, or else the caller's reason
   static void describe(
-      LastEdit edit, boolean isUndo, String origin, Route.Hop hop, Findings findings) {
+      LastEdit edit, boolean isUndo, String origin, Route.Hop hop, FactCollector findings) {
     String actor =
         edit.getPlan() > 0
             ? "Plan %d of %s".formatted(edit.getPlan(), edit.getCaller())
@@ -113,12 +113,12 @@ record EditFacts(State state, Route.Hop hop, Findings findings) {
     findings.message().setLastEdit(edit);
     findings.fact(
         Kind.LAST_EDIT,
-        Words.sentence(
+        Phrases.sentence(
                 "%s %s the records at %s%s"
                     .formatted(
                         actor,
                         act,
-                        Words.time(edit.getAt()),
+                        Phrases.time(edit.getAt()),
                         origin.isEmpty() ? "" : ": " + origin))
             + (edit.getCanRollBack()
                 ? " 'holdfast plan rollback --plan %d' undoes that plan".formatted(edit.getPlan())

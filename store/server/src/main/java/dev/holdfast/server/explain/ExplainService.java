@@ -1,7 +1,7 @@
 package dev.holdfast.server.explain;
 
 import dev.holdfast.contract.Failure;
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Times;
 import dev.holdfast.record.DomainName;
@@ -35,7 +35,7 @@ public final class ExplainService extends ExplainServiceGrpc.ExplainServiceImplB
   private final Reads reads;
   private final JournalPages journal;
   private final ResponseHeaders headers;
-  private final Supplier<Places> places;
+  private final Supplier<GeoIpTable> places;
   private final Optional<DomainName> catalog;
   private final BooleanSupplier answersDns;
 
@@ -43,7 +43,7 @@ public final class ExplainService extends ExplainServiceGrpc.ExplainServiceImplB
       Reads reads,
       ResponseHeaders headers,
       JournalPages journal,
-      Supplier<Places> places,
+      Supplier<GeoIpTable> places,
       Optional<DomainName> catalog,
       BooleanSupplier answersDns) {
     this.journal = journal;

@@ -10,7 +10,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.explain.Findings.Kind;
+import dev.holdfast.server.explain.FactCollector.Kind;
 import dev.holdfast.server.journal.JournalPages;
 import dev.holdfast.v1.ExplainResponse;
 import dev.holdfast.v1.ExplainedName;
@@ -58,7 +58,7 @@ public final class Explanation {
       nextStep(route).ifPresent(nextSteps::add);
     }
     return response
-        .setSummary(Words.sentence("%s answers with %s".formatted(question(route), result(route))))
+        .setSummary(Phrases.sentence("%s answers with %s".formatted(question(route), result(route))))
         .addAllNextSteps(nextSteps);
   }
 
@@ -77,7 +77,7 @@ public final class Explanation {
           .setUncertain(true)
           .setSummary(
               "The journal does not show what %s answered at %s."
-                  .formatted(question(route), Words.time(time)))
+                  .formatted(question(route), Phrases.time(time)))
           .addAllWarnings(warnings)
           .addNextSteps(
               "'holdfast records history %s' shows the changes that are known."
@@ -89,10 +89,10 @@ public final class Explanation {
         .setUncertain(isUncertain)
         .addAllWarnings(warnings)
         .setSummary(
-            Words.sentence(
+            Phrases.sentence(
                 "At %s, %s %s with %s"
                     .formatted(
-                        Words.time(time),
+                        Phrases.time(time),
                         question(route),
                         isUncertain ? "probably answered" : "answered",
                         result(route))));
@@ -100,7 +100,7 @@ public final class Explanation {
 
   private static List<String> warnings(Collection<JournalGap> gaps) {
     List<String> warnings = new ArrayList<>();
-    gaps.stream().limit(MAX_GAPS).forEach(it -> warnings.add(Words.sentence(Words.gap(it))));
+    gaps.stream().limit(MAX_GAPS).forEach(it -> warnings.add(Phrases.sentence(Phrases.gap(it))));
     if (gaps.size() > MAX_GAPS) {
       warnings.add("These are only the first %d of %d gaps.".formatted(MAX_GAPS, gaps.size()));
     }
@@ -119,11 +119,11 @@ public final class Explanation {
 
   /// @param details adds the facts that the records alone do not show
   private ExplainResponse.Builder describe(
-      Route route, Set<String> nextSteps, BiConsumer<Route.Hop, Findings> details) {
+      Route route, Set<String> nextSteps, BiConsumer<Route.Hop, FactCollector> details) {
     ExplainResponse.Builder response =
         response(route).setRcode(route.rcode().map(Rcode::name).orElse(""));
     for (Route.Hop hop : route.hops()) {
-      Findings findings = new Findings(hop.visit().name(), nextSteps);
+      FactCollector findings = new FactCollector(hop.visit().name(), nextSteps);
       new RecordFacts(query, hop, findings).add();
       details.accept(hop, findings);
       response.addNames(findings.build());
@@ -136,7 +136,7 @@ public final class Explanation {
     }
     route
         .stop()
-        .ifPresent(it -> response.addNames(describe(it, new Findings(it.name(), nextSteps))));
+        .ifPresent(it -> response.addNames(describe(it, new FactCollector(it.name(), nextSteps))));
     route.types().stream()
         .filter(it -> !it.equals(route.type()))
         .map(TypeText::print)
@@ -144,7 +144,7 @@ public final class Explanation {
     return response;
   }
 
-  private static ExplainedName describe(Route.Stop stop, Findings findings) {
+  private static ExplainedName describe(Route.Stop stop, FactCollector findings) {
     switch (stop.cause()) {
       case HIDDEN ->
           findings.fact(
@@ -214,7 +214,7 @@ public final class Explanation {
     return "%s%s (TTL %d)"
         .formatted(
             set.isWeighted() && set.answerable() > 1 ? "one of " : "",
-            Words.values(set.type(), set.answered()),
+            Phrases.values(set.type(), set.answered()),
             set.ttlSeconds());
   }
 

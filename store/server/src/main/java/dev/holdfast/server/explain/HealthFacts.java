@@ -7,7 +7,7 @@ import dev.holdfast.protocol.selection.AliasResolver;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
-import dev.holdfast.server.explain.Findings.Kind;
+import dev.holdfast.server.explain.FactCollector.Kind;
 import dev.holdfast.server.translation.health.BackendVerdicts;
 import dev.holdfast.server.translation.health.ConditionMessages;
 import dev.holdfast.v1.ValueState;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /// The present facts about a record set with pools or an ALIAS: its step of selection, its checks
 /// and its drains.
-record HealthFacts(State state, Query query, Route.Hop hop, Findings findings) {
+record HealthFacts(State state, Query query, Route.Hop hop, FactCollector findings) {
 
   void add() {
     if (hop.owner().definition().has(hop.type())
@@ -45,7 +45,7 @@ record HealthFacts(State state, Query query, Route.Hop hop, Findings findings) {
   private void add(NameCondition condition) {
     var message = ConditionMessages.condition(owner(), condition);
     findings.message().setCondition(message.getKind());
-    findings.next(Words.advice(message.getNextStep(), hop.owner()));
+    findings.next(Phrases.advice(message.getNextStep(), hop.owner()));
     for (int i = 0; i < condition.choices().size(); i++) {
       addStep(condition.choices().get(i), message.getChoices(i).getExplanation());
     }
@@ -135,18 +135,18 @@ record HealthFacts(State state, Query query, Route.Hop hop, Findings findings) {
     byProblem.forEach((problem, values) -> findings.trouble(Kind.CHECK, subject(values) + problem));
     if (!downElsewhere.isEmpty()) {
       findings.trouble(
-          Kind.CHECK, "Checks of other rules or types fail at " + Words.list(downElsewhere));
+          Kind.CHECK, "Checks of other rules or types fail at " + Phrases.list(downElsewhere));
     }
     if (hop.type().isAddress()) {
       addDrains(drained, "");
     } else if (!drained.isEmpty()) {
       findings.trouble(
-          Kind.DRAIN, "Drains cover all addresses of " + Words.values(hop.type(), drained));
+          Kind.DRAIN, "Drains cover all addresses of " + Phrases.values(hop.type(), drained));
     }
   }
 
   private String subject(List<Rdata> values) {
-    return Words.values(hop.type(), values) + (values.size() == 1 ? " is " : " are ");
+    return Phrases.values(hop.type(), values) + (values.size() == 1 ? " is " : " are ");
   }
 
   private Optional<String> problem(Fact fact, Optional<Verdict> failure) {
@@ -155,14 +155,14 @@ record HealthFacts(State state, Query query, Route.Hop hop, Findings findings) {
       case NO_CHECK -> Optional.empty();
       case UNCHECKED -> Optional.of("unchecked: no planner has reported a result");
       case UP -> Optional.of("up." + old).filter(_ -> fact.isOld());
-      case DOWN -> Optional.of(Words.sentence("down" + failure.map(this::cause).orElse("")) + old);
+      case DOWN -> Optional.of(Phrases.sentence("down" + failure.map(this::cause).orElse("")) + old);
     };
   }
 
   private String cause(Verdict failure) {
     HealthCheck.Options check = hop.pooled().orElseThrow().check();
     return " since %s (%s port %d): %s"
-        .formatted(Words.time(failure.since()), check.protocol(), check.port(), failure.problem());
+        .formatted(Phrases.time(failure.since()), check.protocol(), check.port(), failure.problem());
   }
 
   /// The planners' lookups count only for such an ALIAS.
@@ -179,7 +179,7 @@ record HealthFacts(State state, Query query, Route.Hop hop, Findings findings) {
             findings.trouble(
                 Kind.CHECK,
                 "The planners' lookup of %s fails since %s: %s"
-                    .formatted(alias.target(), Words.time(it.since()), it.problem())));
+                    .formatted(alias.target(), Phrases.time(it.since()), it.problem())));
   }
 
   /// A check whose schedule was edited keeps the verdict of its earlier schedule at first.
@@ -199,13 +199,13 @@ record HealthFacts(State state, Query query, Route.Hop hop, Findings findings) {
         .forEach(drain ->
             findings.trouble(
                 Kind.DRAIN,
-                Words.sentence(
+                Phrases.sentence(
                         "%sin drain %d%s, begun %s"
                             .formatted(
                                 subject(addresses.stream().filter(drain::holds).toList()),
                                 drain.id(),
-                                drain.until().map(it -> " until " + Words.time(it)).orElse(""),
-                                Words.by(drain.by())))
+                                drain.until().map(it -> " until " + Phrases.time(it)).orElse(""),
+                                Phrases.by(drain.by())))
                     + remark));
   }
 }

@@ -17,9 +17,9 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
-import dev.holdfast.server.explain.Findings.Kind;
+import dev.holdfast.server.explain.FactCollector.Kind;
 import dev.holdfast.server.translation.plan.DriftMessages;
-import dev.holdfast.server.translation.refusal.Disclosure;
+import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.server.translation.refusal.RefusalText;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.v1.ConditionKind;
@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The facts about what waits or is held at one name.
-record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
+record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findings) {
 
   void add() {
     add(hop.owner());
@@ -64,7 +64,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
             .formatted(
                 freeze.area(),
                 freeze.isOfRollBack() ? "plans, but not fail-overs" : "all changes and fail-overs",
-                Words.by(freeze.by())));
+                Phrases.by(freeze.by())));
     if (freeze.isOfRollBack()) {
       findings.next(
           "When the plans are right again, run 'holdfast unfreeze %s'".formatted(freeze.area()));
@@ -76,9 +76,9 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
         Kind.REJECTED,
         "No plan may bring %s. Plan %d was rolled back %s"
             .formatted(
-                Words.wanted(rejection.type(), rejection.value()),
+                Phrases.wanted(rejection.type(), rejection.value()),
                 rejection.plan(),
-                Words.by(rejection.by())));
+                Phrases.by(rejection.by())));
     findings.next(
         "Correct the plan file. If it is right after all, run 'holdfast records give-back %s'"
             .formatted(name.owner()));
@@ -103,9 +103,9 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
         "Plan %d waits since %s to give %s %s"
             .formatted(
                 plan.generation(),
-                Words.time(plan.sealed().at()),
+                Phrases.time(plan.sealed().at()),
                 name.owner(),
-                Words.list(types.stream().map(it -> Words.wanted(it, after)).toList())),
+                Phrases.list(types.stream().map(it -> Phrases.wanted(it, after)).toList())),
         !refusals.isEmpty());
     refusals.forEach(it -> addRefusal(name, plan, it));
     if (refusals.isEmpty()) {
@@ -126,7 +126,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
       // The rejection has a fact of its own.
       return;
     }
-    Refusal shown = Disclosure.of(refusal, state, caller);
+    Refusal shown = Redaction.of(refusal, state, caller);
     findings.next(RefusalText.nextStep(shown));
     boolean isOfRollOut = refusal.rule().equals(RollOutPolicy.RULE);
     if (!isOfRollOut || name.zone().flatMap(Zone::rollOut).filter(RollOut::isAborted).isEmpty()) {
@@ -144,7 +144,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
               .progress()
               .end()
               .filter(_ -> Permissions.mayRead(state, caller, Area.zone(hop.apex())))
-              .map(it -> " " + Words.by(it.by()))
+              .map(it -> " " + Phrases.by(it.by()))
               .orElse("");
       findings.trouble(
           Kind.ABORT,
@@ -172,9 +172,9 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
       findings.trouble(
           Kind.BY_HAND,
           "%s was changed by hand; its plan file wants %s"
-              .formatted(name.owner(), Words.wanted(hop.type(), edit.wanted())));
+              .formatted(name.owner(), Phrases.wanted(hop.type(), edit.wanted())));
       findings.next(
-          Words.advice(DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND), name));
+          Phrases.advice(DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND), name));
     }
   }
 
@@ -200,7 +200,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
         findings.trouble(
             Kind.FILES,
             "%s has left the plan files of source %s at %s"
-                .formatted(name.owner(), files.source(), Words.time(mark.at())));
+                .formatted(name.owner(), files.source(), Phrases.time(mark.at())));
         findings.next(DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_NOT_IN_FILES));
       }
     }
@@ -215,6 +215,6 @@ record HoldFacts(State state, String caller, Route.Hop hop, Findings findings) {
         Kind.FILES,
         "A planner does not follow its files (%s)%s"
             .formatted(DriftMessages.why(cause), hasDetail ? ": " + drift.detail() : ""));
-    findings.next(Words.advice(DriftMessages.nextStep(cause), name));
+    findings.next(Phrases.advice(DriftMessages.nextStep(cause), name));
   }
 }

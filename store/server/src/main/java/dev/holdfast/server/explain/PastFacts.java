@@ -1,7 +1,7 @@
 package dev.holdfast.server.explain;
 
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.explain.Findings.Kind;
+import dev.holdfast.server.explain.FactCollector.Kind;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.v1.AuditEntry;
@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.stream.Collectors;
 
 /// The last edit and the last fail-over of one record set before an earlier time, from the journal.
-record PastFacts(PastRecords records, Route.Hop hop, Findings findings) {
+record PastFacts(PastRecords records, Route.Hop hop, FactCollector findings) {
 
   void add() {
     DomainName owner = hop.owner().owner();
@@ -32,7 +32,7 @@ record PastFacts(PastRecords records, Route.Hop hop, Findings findings) {
               findings.fact(
                   Kind.WILDCARD,
                   "Its own records were deleted by %s at %s"
-                      .formatted(it.getCaller(), Words.time(it.getAt()))));
+                      .formatted(it.getCaller(), Phrases.time(it.getAt()))));
     }
   }
 
@@ -47,11 +47,11 @@ record PastFacts(PastRecords records, Route.Hop hop, Findings findings) {
   }
 
   private void addGap(JournalGap gap) {
-    findings.fact(Kind.LAST_EDIT, Words.gap(gap) + ", so an earlier change may be missing here");
+    findings.fact(Kind.LAST_EDIT, Phrases.gap(gap) + ", so an earlier change may be missing here");
   }
 
   private void addHealth(PastRecords.Found last) {
-    String time = Words.time(last.entry().getAt());
+    String time = Phrases.time(last.entry().getAt());
     if (isFailOver(last.change())) {
       findings.fact(
           Kind.FAIL_OVER,
@@ -68,7 +68,7 @@ record PastFacts(PastRecords records, Route.Hop hop, Findings findings) {
                 Kind.CHECK,
                 "%s %s down at %s: %s"
                     .formatted(
-                        Words.list(values), values.size() == 1 ? "was" : "were", time, problem)));
+                        Phrases.list(values), values.size() == 1 ? "was" : "were", time, problem)));
   }
 
   private void addEdit(PastRecords.Found found) {

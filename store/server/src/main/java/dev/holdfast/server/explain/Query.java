@@ -1,6 +1,6 @@
 package dev.holdfast.server.explain;
 
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.dns.subnet.VariantSelector;
 import dev.holdfast.dns.text.ConditionText;
 import dev.holdfast.dns.text.TypeText;
@@ -18,9 +18,9 @@ import java.util.Optional;
 /// @param type empty if the caller leaves it to the name's records
 /// @param client empty for a client that no rule matches
 public record Query(
-    DomainName name, Optional<RecordType> type, Optional<Network> client, Places places) {
+    DomainName name, Optional<RecordType> type, Optional<Network> client, GeoIpTable places) {
 
-  public static Query of(ExplainRequest request, Places places) {
+  public static Query of(ExplainRequest request, GeoIpTable places) {
     return new Query(
         Names.read(Field.of("name"), request.getName()),
         given(request.getType()).map(Query::readType),

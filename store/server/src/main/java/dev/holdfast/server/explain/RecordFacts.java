@@ -2,7 +2,7 @@ package dev.holdfast.server.explain;
 
 import dev.holdfast.dns.lookup.NameMatch;
 import dev.holdfast.dns.subnet.ClientSubnet;
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.dns.subnet.VariantSelector;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
@@ -12,7 +12,7 @@ import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.explain.Findings.Kind;
+import dev.holdfast.server.explain.FactCollector.Kind;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 
 /// The facts that follow from the records of one name: how the lookup has found them, and which of
 /// them the client gets.
-record RecordFacts(Query query, Route.Hop hop, Findings findings) {
+record RecordFacts(Query query, Route.Hop hop, FactCollector findings) {
 
   void add() {
     switch (hop.visit().match()) {
@@ -39,12 +39,12 @@ record RecordFacts(Query query, Route.Hop hop, Findings findings) {
       case NameMatch.Delegation(DomainName cut, RecordSet servers) ->
           findings.fact(
               Kind.DELEGATION,
-              "%s is delegated to %s".formatted(cut, Words.values(RecordType.NS, servers.rdata())));
+              "%s is delegated to %s".formatted(cut, Phrases.values(RecordType.NS, servers.rdata())));
       case NameMatch.Redirection(DomainName owner, RecordSet dname) ->
           findings.fact(
               Kind.DNAME,
               "A DNAME redirects all names below %s to %s"
-                  .formatted(owner, Words.values(RecordType.DNAME, dname.rdata())));
+                  .formatted(owner, Phrases.values(RecordType.DNAME, dname.rdata())));
     }
     if (!hop.owner().wanted().isEmpty()) {
       findings.message().setOwner(hop.owner().owner().toString());
@@ -68,7 +68,7 @@ record RecordFacts(Query query, Route.Hop hop, Findings findings) {
           hop.pooled().isPresent());
       return;
     }
-    String values = Words.values(hop.type(), hop.visit().answered().getFirst().set().answered());
+    String values = Phrases.values(hop.type(), hop.visit().answered().getFirst().set().answered());
     if (hop.type().equals(RecordType.CNAME)) {
       findings.fact(Kind.CNAME, "A CNAME leads to " + values);
     } else if (hop.set().isEmpty()) {
@@ -91,10 +91,10 @@ record RecordFacts(Query query, Route.Hop hop, Findings findings) {
   private String rule(RecordSet set) {
     if (query.client().isEmpty()) {
       return "The catch-all answers, because no client is given. Other rules are for "
-          + Words.list(set.conditions().stream().map(it -> Excerpt.of(it.toString())).toList());
+          + Phrases.list(set.conditions().stream().map(it -> Excerpt.of(it.toString())).toList());
     }
     Network client = query.client().get();
-    Places places = query.places();
+    GeoIpTable places = query.places();
     VariantSelector selector = new VariantSelector(set);
     VariantSelector.Choice choice = selector.choose(client, places);
     if (choice.variant() > 0) {
@@ -120,7 +120,7 @@ record RecordFacts(Query query, Route.Hop hop, Findings findings) {
     findings.fact(
         Kind.WEIGHTS,
         "Each response has one value, drawn by weight: "
-            + Words.list(weights)
+            + Phrases.list(weights)
             + (set.type().isAddress() ? "" : ". This explanation follows the likeliest"));
   }
 
@@ -131,8 +131,8 @@ record RecordFacts(Query query, Route.Hop hop, Findings findings) {
           pool.members().stream()
               .map(Pool.Member::value)
               .collect(Collectors.partitioningBy(answered::contains));
-      String used = Words.values(set.type(), byUse.get(true));
-      String unused = Words.values(set.type(), byUse.get(false));
+      String used = Phrases.values(set.type(), byUse.get(true));
+      String unused = Phrases.values(set.type(), byUse.get(false));
       List<Rdata> off =
           pool.members().stream()
               .filter(it -> it.status() == Pool.Status.DOWN)
@@ -144,10 +144,10 @@ record RecordFacts(Query query, Route.Hop hop, Findings findings) {
               : "answers with " + used + (unused.isEmpty() ? "" : ", and not with " + unused);
       findings.fact(
           Kind.POOL,
-          Words.sentence("Pool '%s' %s".formatted(Excerpt.of(pool.name()), use))
+          Phrases.sentence("Pool '%s' %s".formatted(Excerpt.of(pool.name()), use))
               + (off.isEmpty()
                   ? ""
-                  : " The status 'down' switches off " + Words.values(set.type(), off)));
+                  : " The status 'down' switches off " + Phrases.values(set.type(), off)));
     }
   }
 }

@@ -3,9 +3,9 @@ package dev.holdfast.server.metrics;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.Verdicts;
-import dev.holdfast.backend.Voter;
+import dev.holdfast.backend.ReporterSession;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.verdicts.VoterRoles;
+import dev.holdfast.protocol.verdicts.ReporterRoles;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.health.BackendVerdicts;
 import io.micrometer.core.instrument.Gauge;
@@ -29,7 +29,7 @@ public final class BackendMeter {
   private final Set<String> old = new HashSet<>();
   private Verdicts verdicts = Verdicts.NONE;
   private BackendReports reports = BackendReports.NONE;
-  private VoterRoles voters = VoterRoles.of(State.EMPTY);
+  private ReporterRoles voters = ReporterRoles.of(State.EMPTY);
   private int backends;
 
   private BackendMeter(Replica replica) {
@@ -81,7 +81,7 @@ public final class BackendMeter {
   }
 
   private boolean isLost(String planner) {
-    Voter voter = replica.applied().state().verdicts().voters().get(planner);
+    ReporterSession voter = replica.applied().state().verdicts().voters().get(planner);
     return voter != null && voter.isLost();
   }
 
@@ -108,7 +108,7 @@ public final class BackendMeter {
           check,
           !ballots.isEmpty() && ballots.stream().allMatch(it -> it.isOld(check, next, now)));
     }
-    VoterRoles nextVoters = VoterRoles.of(state);
+    ReporterRoles nextVoters = ReporterRoles.of(state);
     if (!nextVoters.equals(voters)) {
       changed.addAll(downAnywhere);
     }

@@ -3,7 +3,7 @@ package dev.holdfast.server.metrics;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Replica;
-import dev.holdfast.server.drift.HeadSurvey;
+import dev.holdfast.server.drift.HeadScan;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -57,7 +57,7 @@ public final class PlannerMeter {
     meter.gauge(
         "holdfast.planner.earlier.release",
         "1 if the planner is of an earlier release, so that its zones are not protected against outdated plan files. Otherwise 0",
-        (status, planner, state) -> HeadSurvey.isOfEarlierRelease(state, planner, status) ? 1 : 0);
+        (status, planner, state) -> HeadScan.isOfEarlierRelease(state, planner, status) ? 1 : 0);
     metrics.beforeScrape(meter::read);
   }
 

@@ -1,9 +1,9 @@
 package dev.holdfast.server.metrics;
 
 import dev.holdfast.replica.FailedEntry;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
-import dev.holdfast.replica.checkup.Alarm;
+import dev.holdfast.replica.consistency.Alarm;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,7 +17,7 @@ public final class ReplicaMeter {
   private ReplicaMeter() {}
 
   public static void bind(Replica replica, MeterRegistry registry) {
-    for (NodeStanding.Role role : NodeStanding.Role.values()) {
+    for (ReplicaStatus.Role role : ReplicaStatus.Role.values()) {
       Gauge.builder("holdfast.role", replica, r -> r.standing().role() == role ? 1 : 0)
           .description("1 for the role that the node has in the cluster, and 0 for the other roles")
           .tag("role", role.name().toLowerCase(Locale.ROOT))

@@ -7,7 +7,7 @@ import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.Merged;
 import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.plan.DriftMessages;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The concerns about drift, and the plans that wait.
-record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
+record DriftConcerns(Viewer viewer, DriftScan survey, Concerns concerns) {
 
   /// Every edit waits for a moment, and that needs nobody.
   private static final Duration USUAL_WAIT = Duration.ofMinutes(1);
@@ -87,13 +87,13 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
 
   /// Adds nothing for names that a roll-out or a roll-back holds, because each has its own concern.
   private Optional<Concern.Builder> add(
-      ConcernKind kind, String title, DriftCause cause, Merged<DriftSurvey.Entry> entries) {
+      ConcernKind kind, String title, DriftCause cause, Merged<DriftScan.Entry> entries) {
     if (cause == DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE
         || cause == DriftCause.DRIFT_CAUSE_ROLLOUT_ABORTED
         || cause == DriftCause.DRIFT_CAUSE_ROLLED_BACK) {
       return Optional.empty();
     }
-    DriftSurvey.Entry first = entries.first();
+    DriftScan.Entry first = entries.first();
     Concern.Builder concern =
         concerns
             .add(kind, severity(cause, first.since()), title)
@@ -127,16 +127,16 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
   }
 
   /// A zone can have several entries.
-  private static Stream<String> names(Merged<DriftSurvey.Entry> entries) {
+  private static Stream<String> names(Merged<DriftScan.Entry> entries) {
     return entries.stream().map(entry -> entry.key().name().toString()).distinct();
   }
 
   /// Names the planners whose files the store does not take, because the next step is about them.
-  private static String planners(Merged<DriftSurvey.Entry> entries) {
+  private static String planners(Merged<DriftScan.Entry> entries) {
     List<String> names =
         entries.stream()
             .takeWhile(entry -> entry.key().isZone())
-            .flatMap(entry -> DriftSurvey.refusedPlanner(entry).stream())
+            .flatMap(entry -> DriftScan.refusedPlanner(entry).stream())
             .distinct()
             .toList();
     return names.isEmpty() ? "" : "This concerns %s. ".formatted(Concerns.few(names));

@@ -4,7 +4,7 @@ import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Routine;
 import dev.holdfast.server.call.MemberReports;
-import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.expiry.Expiries;
 import dev.holdfast.server.refresh.NameConditions;
@@ -63,7 +63,7 @@ public final class Overview {
     DriftConcerns drift =
         new DriftConcerns(
             viewer,
-            new DriftSurvey(
+            new DriftScan(
                 waiting,
                 NameConcerns.withoutListedHolds(conditions),
                 viewer.state(),

@@ -14,7 +14,7 @@ import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.MemberReports;
-import dev.holdfast.server.drift.HeadSurvey;
+import dev.holdfast.server.drift.HeadScan;
 import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.plan.TargetMessages;
 import dev.holdfast.v1.Alarm;
@@ -212,7 +212,7 @@ record Participants(Viewer viewer, Concerns concerns) {
         .planners()
         .byKey()
         .forEach((key, status) -> {
-          if (!state.has(Feature.SOURCES) || HeadSurvey.isOfEarlierRelease(state, key, status)) {
+          if (!state.has(Feature.SOURCES) || HeadScan.isOfEarlierRelease(state, key, status)) {
             status.zones().keySet().stream()
                 .filter(PlannerScope.of(state, key)::reachesFilesOf)
                 .filter(viewer::seesZone)

@@ -17,7 +17,7 @@ import dev.holdfast.server.change.WildcardWarnings;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.translation.plan.DriftMessages;
-import dev.holdfast.server.translation.refusal.Disclosure;
+import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.LiveEndpoint;
@@ -67,7 +67,7 @@ record PlanDiff(
     PlannedChange change = preview.changeAt(owner);
 
     RecordSets shown =
-        Disclosure.previewed(
+        Redaction.previewed(
             change.after(), state.zones().at(owner), state.zones(), Lookups.readable(state));
     EndpointDiff.Builder diff =
         EndpointDiff.newBuilder()

@@ -13,7 +13,7 @@ import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.plans.FilesPreview;
 import dev.holdfast.protocol.plans.MissingNames;
 import dev.holdfast.protocol.plans.PlanPreview;
-import dev.holdfast.protocol.sources.OrphanSurvey;
+import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -183,7 +183,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
                             .filter(it ->
                                 !names.fates().containsKey(it)
                                     && !names.undecided().contains(it)
-                                    && OrphanSurvey.canBeOrphan(state.zones().at(it)))
+                                    && OrphanScan.canBeOrphan(state.zones().at(it)))
                             .count())
                 .sum());
     addEndpoints(files, preview, names, out);

@@ -6,7 +6,7 @@ import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
 import dev.holdfast.mapping.Times;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Rule;
@@ -115,7 +115,7 @@ public final class TargetService extends TargetServiceGrpc.TargetServiceImplBase
     var filled =
         page.fill(
             rest.values().iterator(),
-            OutsideTarget::name,
+            ExternalProvider::name,
             target -> Optional.of(TargetMessages.target(target, moment.now())));
     observer.onNext(
         ListTargetsResponse.newBuilder()
@@ -148,7 +148,7 @@ public final class TargetService extends TargetServiceGrpc.TargetServiceImplBase
     observer.onCompleted();
   }
 
-  private static OutsideTarget find(State state, String name) {
+  private static ExternalProvider find(State state, String name) {
     return state
         .targets()
         .find(name)

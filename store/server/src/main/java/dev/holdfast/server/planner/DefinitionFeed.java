@@ -133,7 +133,7 @@ public final class DefinitionFeed {
   private static final class Cursor {
     private final String caller;
     private final NavigableSet<DomainName> unsent = new TreeSet<>();
-    private final OutsideTargets targets = new OutsideTargets();
+    private final ExternalAliasTargets targets = new ExternalAliasTargets();
     private State seen = State.EMPTY;
     private String position = "";
 

@@ -16,7 +16,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.change.Changes;
-import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.DriftScan;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
@@ -135,10 +135,10 @@ public final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplB
       throw Field.of("zone").invalid("must be the zone of " + owner.get());
     }
     Pagination page = Pagination.of(request);
-    Optional<DriftSurvey.Key> after = page.afterAs(DriftSurvey.Key::parse);
+    Optional<DriftScan.Key> after = page.afterAs(DriftScan.Key::parse);
     ReadState moment = reads.at(request.getRead());
-    DriftSurvey survey =
-        new DriftSurvey(waiting, refresher.currentConditions(), moment.state(), moment.now(), zone);
+    DriftScan survey =
+        new DriftScan(waiting, refresher.currentConditions(), moment.state(), moment.now(), zone);
     var response = ListDriftResponse.newBuilder().setHeader(headers.of(moment));
     if (after.isEmpty()) {
       response

@@ -12,7 +12,7 @@ import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.SourceZone;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
 import dev.holdfast.v1.ComparedCommits;
 import dev.holdfast.v1.GitCommit;
@@ -32,8 +32,8 @@ import java.util.function.Predicate;
 public final class PreviewedVersions {
   /// A contested version is left out, because an edit that is under review has not reached the
   /// planners yet.
-  private static final Set<Standing> OUTDATED =
-      Set.of(Standing.BEHIND, Standing.DIVERGED, Standing.NOT_COMPARABLE);
+  private static final Set<VersionComparison> OUTDATED =
+      Set.of(VersionComparison.BEHIND, VersionComparison.DIVERGED, VersionComparison.NOT_COMPARABLE);
 
   private PreviewedVersions() {}
 
@@ -89,7 +89,7 @@ public final class PreviewedVersions {
               false,
               Optional.empty());
       // As in every preview, the writer is taken to have all roles.
-      Standing standing =
+      VersionComparison standing =
           VersionOrder.judge(
               state,
               "",

@@ -20,7 +20,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.drift.CommitProgress;
-import dev.holdfast.server.drift.HeadSurvey;
+import dev.holdfast.server.drift.HeadScan;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.read.Lookups;
 import dev.holdfast.server.read.Pagination;
@@ -248,10 +248,10 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
     Optional<String> source = SourceRequests.optionalName(request.getSource());
     Optional<DomainName> zone = SourceRequests.optionalZone(request.getZone());
     Pagination page = Pagination.of(request);
-    Optional<HeadSurvey.Place> after = page.afterAs(HeadSurvey.Place::parse);
+    Optional<HeadScan.Place> after = page.afterAs(HeadScan.Place::parse);
     ReadState moment = reads.at(request.getRead());
-    HeadSurvey heads = HeadSurvey.of(waiting, moment.state(), moment.now(), zone);
-    NavigableSet<HeadSurvey.Place> places = heads.places();
+    HeadScan heads = HeadScan.of(waiting, moment.state(), moment.now(), zone);
+    NavigableSet<HeadScan.Place> places = heads.places();
     places.removeIf(
         heads
             .visibleTo(CallerInterceptor.name())
@@ -271,7 +271,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
     var filled =
         page.fill(
             after.map(last -> places.tailSet(last, false)).orElse(places).iterator(),
-            HeadSurvey.Place::text,
+            HeadScan.Place::text,
             it -> Optional.of(heads.message(it)));
     observer.onNext(
         ListHeadsResponse.newBuilder()
@@ -290,7 +290,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
       CheckCommitRequest request, StreamObserver<CheckCommitResponse> observer) {
     Optional<DomainName> zone = SourceRequests.optionalZone(request.getZone());
     ReadState moment = reads.at(request.getRead());
-    HeadSurvey heads = HeadSurvey.of(waiting, moment.state(), moment.now(), zone);
+    HeadScan heads = HeadScan.of(waiting, moment.state(), moment.now(), zone);
     observer.onNext(
         new CommitProgress(heads, request, CallerInterceptor.name())
             .response()

@@ -3,7 +3,7 @@ package dev.holdfast.server.read;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.replica.Applied;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.read.SharedRounds;
@@ -167,7 +167,7 @@ public final class Reads {
 
     @Override
     public CompletableFuture<Long> get() {
-      NodeStanding now = replica.standing();
+      ReplicaStatus now = replica.standing();
       if (now.leader().isEmpty()) {
         return CompletableFuture.failedFuture(new NotLeaderException("no leader is known"));
       }

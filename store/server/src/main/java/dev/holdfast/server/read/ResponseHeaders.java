@@ -2,7 +2,7 @@ package dev.holdfast.server.read;
 
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.replica.Committed;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.v1.ResponseHeader;
 
@@ -32,7 +32,7 @@ public final class ResponseHeaders {
   }
 
   private ResponseHeader.Builder here() {
-    NodeStanding standing = replica.standing();
+    ReplicaStatus standing = replica.standing();
     return ResponseHeader.newBuilder()
         .setNodeId(standing.node())
         .setLeaderId(standing.leader().orElse(""));

@@ -4,7 +4,7 @@ import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.call.ResponseStream;
 import dev.holdfast.server.watch.Change;
@@ -146,7 +146,7 @@ public final class WatchStarter {
     ///   positions
     record Pace(Duration bookmarks, Optional<Duration> outOfTouch) {}
 
-    private final Supplier<NodeStanding> standing;
+    private final Supplier<ReplicaStatus> standing;
     private final RecentChanges changes;
     private final long gaps;
     private final WatchStarter.EventMessages<R> events;
@@ -156,7 +156,7 @@ public final class WatchStarter {
 
     /// @param gaps the number of gaps in `changes` when the watch began
     WatchStream(
-        Supplier<NodeStanding> standing,
+        Supplier<ReplicaStatus> standing,
         RecentChanges changes,
         long gaps,
         WatchStarter.EventMessages<R> events,
@@ -201,7 +201,7 @@ public final class WatchStarter {
 
     /// A bookmark confirms that no change was missed, which a node that is cut off cannot know.
     private void checkTouch(long revision) {
-      NodeStanding now = standing.get();
+      ReplicaStatus now = standing.get();
       if (pace.outOfTouch()
           .filter(longest -> now.sinceLeader().compareTo(longest) > 0)
           .isPresent()) {

@@ -7,7 +7,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.AnswerWriter;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.OutcomeUnknownException;
 import dev.holdfast.replica.OverloadedException;
@@ -95,7 +95,7 @@ public final class Refresher implements AutoCloseable {
     lock.lock();
     try {
       catchUp();
-      return replica.standing().role() == NodeStanding.Role.LEADER
+      return replica.standing().role() == ReplicaStatus.Role.LEADER
           ? index.nextRefresh()
           : Optional.empty();
     } finally {

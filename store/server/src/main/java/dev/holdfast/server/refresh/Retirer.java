@@ -5,7 +5,7 @@ import dev.holdfast.protocol.sources.RetirementTransitions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.write.AnswerWriter;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class Retirer implements AutoCloseable {
   private void run() throws InterruptedException {
     Duration pause = TICK;
     try {
-      if (replica.standing().role() == NodeStanding.Role.LEADER) {
+      if (replica.standing().role() == ReplicaStatus.Role.LEADER) {
         long startNanos = System.nanoTime();
         List<Command.Retire> due =
             RetirementTransitions.due(replica.applied().state(), replica.clock().now());

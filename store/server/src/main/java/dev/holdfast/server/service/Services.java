@@ -1,7 +1,7 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.dns.signer.ClusterSecret;
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.dns.traffic.TrafficLists;
 import dev.holdfast.dns.transfer.Secondary;
 import dev.holdfast.record.DomainName;
@@ -52,7 +52,7 @@ import dev.holdfast.server.read.WatchStarter;
 import dev.holdfast.server.refresh.ConditionService;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.signing.KeyEncryption;
-import dev.holdfast.server.signing.OutsideParents;
+import dev.holdfast.server.signing.ExternalParents;
 import dev.holdfast.server.signing.SigningService;
 import dev.holdfast.server.update.UpdateReports;
 import dev.holdfast.server.watch.AuditSignal;
@@ -135,7 +135,7 @@ public final class Services {
       Optional<DomainName> catalog,
       PrivateZoneMonitor privateZones,
       Supplier<ClusterSecret> secret,
-      Supplier<Places> places) {
+      Supplier<GeoIpTable> places) {
 
     /// Asks all members for their status.
     public MemberReports askMembers() {
@@ -169,7 +169,7 @@ public final class Services {
         List.of(
             new ZoneService(changes, reads, headers, node.secondaries()),
             new SigningService(
-                changes, reads, headers, encryption, new OutsideParents(node.resolver())),
+                changes, reads, headers, encryption, new ExternalParents(node.resolver())),
             new RecordSetService(changes, reads, headers, watches, node.places()),
             new PlanService(changes, reads, headers, watches, enactors, node.waiting()),
             new OverviewService(

@@ -17,7 +17,7 @@ import dev.holdfast.record.Encrypted;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.config.NodeConfig;
@@ -116,7 +116,7 @@ public final class KeyManager implements AutoCloseable {
   /// Only the leader works, and only after it has compared its clock with the others. A wrong clock
   /// would put wrong dates into signatures.
   private boolean mayWork() {
-    return replica.standing().role() == NodeStanding.Role.LEADER
+    return replica.standing().role() == ReplicaStatus.Role.LEADER
         && Feature.SIGNING.isIn(replica.formats().inUse())
         && replica.clock().offset().isPresent();
   }

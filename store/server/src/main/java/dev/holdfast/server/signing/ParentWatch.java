@@ -47,12 +47,12 @@ final class ParentWatch {
     }
   }
 
-  private final OutsideParents parents;
+  private final ExternalParents parents;
   private final Map<DomainName, Entry> entries = new HashMap<>();
   private final Semaphore queries = new Semaphore(ZONES_AT_A_TIME);
 
   ParentWatch(Optional<HostPort> resolver) {
-    this.parents = new OutsideParents(resolver);
+    this.parents = new ExternalParents(resolver);
   }
 
   /// What the parent has answered to a query that began after the first call for this version.

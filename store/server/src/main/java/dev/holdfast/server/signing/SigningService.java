@@ -80,14 +80,14 @@ public final class SigningService extends SigningServiceGrpc.SigningServiceImplB
   private final Reads reads;
   private final ResponseHeaders headers;
   private final KeyEncryption encryption;
-  private final OutsideParents parents;
+  private final ExternalParents parents;
 
   public SigningService(
       Changes changes,
       Reads reads,
       ResponseHeaders headers,
       KeyEncryption encryption,
-      OutsideParents parents) {
+      ExternalParents parents) {
     this.changes = changes;
     this.reads = reads;
     this.headers = headers;

@@ -6,7 +6,7 @@ import dev.holdfast.dns.transfer.SecondaryNotifier;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.config.ForZone;
 import dev.holdfast.server.config.KeyedAddress;
@@ -39,7 +39,7 @@ public final class Secondaries {
     SecondaryNotifier notifier =
         new SecondaryNotifier(
             zones,
-            () -> replica.standing().role() == NodeStanding.Role.LEADER,
+            () -> replica.standing().role() == ReplicaStatus.Role.LEADER,
             secondaries::of,
             new SecondaryClient(own.stream().map(InetSocketAddress::getAddress).toList(), keys));
     return secondaries.addresses.isEmpty() ? notifier : notifier.start();

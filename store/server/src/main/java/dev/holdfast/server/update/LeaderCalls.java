@@ -1,7 +1,7 @@
 package dev.holdfast.server.update;
 
 import dev.holdfast.contract.CallMetadata;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.server.call.Forwarding;
 import dev.holdfast.server.call.Lane;
 import dev.holdfast.server.call.Peers;
@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 /// has identified.
 ///
 /// @param peers the channels to all members, including this node
-public record LeaderCalls(Supplier<NodeStanding> standing, Peers peers) implements Leader {
+public record LeaderCalls(Supplier<ReplicaStatus> standing, Peers peers) implements Leader {
 
   @Override
   public TransactResponse transact(TransactRequest request, String caller, Duration timeout) {
-    NodeStanding here = standing.get();
+    ReplicaStatus here = standing.get();
     Metadata identity = new Metadata();
     identity.put(CallMetadata.CALLER, caller);
     identity.put(CallMetadata.FORWARDED_BY, here.node());

@@ -15,7 +15,7 @@ import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
-import dev.holdfast.server.translation.refusal.Disclosure;
+import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.server.translation.refusal.RefusalText;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.TransactRequest;
@@ -232,7 +232,7 @@ public final class UpdateTransaction {
   }
 
   private static Attempt repeated(Outcome earlier, State state, String caller) {
-    return switch (Disclosure.of(Permissions.disclosed(earlier, state, caller), state, caller)) {
+    return switch (Redaction.of(Permissions.disclosed(earlier, state, caller), state, caller)) {
       case Outcome.Refused refused -> refused(refused.refusals().getFirst());
       case Outcome.Transacted made when !made.held() -> new Attempt.Overtaken();
       default -> new Attempt.Decided(UpdateOutcome.DONE, state.revision());

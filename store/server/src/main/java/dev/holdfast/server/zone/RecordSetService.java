@@ -4,7 +4,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.lookup.LookupPath;
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.freeze.Freezes;
@@ -81,14 +81,14 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
   private final ResponseHeaders headers;
   private final HistoryReads histories;
   private final WatchStarter watches;
-  private final Supplier<Places> places;
+  private final Supplier<GeoIpTable> places;
 
   public RecordSetService(
       Changes changes,
       Reads reads,
       ResponseHeaders headers,
       WatchStarter watches,
-      Supplier<Places> places) {
+      Supplier<GeoIpTable> places) {
     this.changes = changes;
     this.reads = reads;
     this.headers = headers;

@@ -22,7 +22,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.change.Changes;
-import dev.holdfast.server.effect.Act;
+import dev.holdfast.server.effect.AppliedCommand;
 import dev.holdfast.v1.ImportSeal;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.OpenPlanRequest;
@@ -189,7 +189,7 @@ final class ZoneImports {
       if (Formats.of(command) > format) {
         return false;
       }
-      Act act = Act.tried(state, CallerInterceptor.name(), command, changes.now());
+      AppliedCommand act = AppliedCommand.tried(state, CallerInterceptor.name(), command, changes.now());
       if (act.outcome() instanceof Outcome.Refused) {
         return false;
       }

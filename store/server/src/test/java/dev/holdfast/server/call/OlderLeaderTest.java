@@ -7,7 +7,7 @@ import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Failure;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.server.service.Services;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AccessServiceGrpc;
@@ -101,8 +101,8 @@ class OlderLeaderTest {
     return "127.0.0.1:" + server.getPort();
   }
 
-  private static NodeStanding following() {
-    return new NodeStanding(
-        "n2", NodeStanding.Role.FOLLOWER, 1, Optional.of("n1"), Duration.ZERO, 0);
+  private static ReplicaStatus following() {
+    return new ReplicaStatus(
+        "n2", ReplicaStatus.Role.FOLLOWER, 1, Optional.of("n1"), Duration.ZERO, 0);
   }
 }

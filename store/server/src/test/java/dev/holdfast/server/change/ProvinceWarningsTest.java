@@ -2,14 +2,14 @@ package dev.holdfast.server.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.dns.subnet.PlaceFile;
+import dev.holdfast.dns.subnet.GeoIpFile;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.testing.dns.PlaceDatabaseFile;
+import dev.holdfast.testing.dns.GeoIpDatabaseFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,13 +23,13 @@ class ProvinceWarningsTest {
   @TempDir Path folder;
 
   private List<String> warnings(String inFile, String inRule) throws IOException {
-    Path file = PlaceDatabaseFile.write(folder.resolve("places"), 1, Map.of("10.0.0.0/8", inFile));
+    Path file = GeoIpDatabaseFile.write(folder.resolve("places"), 1, Map.of("10.0.0.0/8", inFile));
     RecordSet plain = RecordSet.of(RecordType.A, 60, Rdata.of(new byte[] {10, 0, 0, 1}));
     RecordSet set =
         RecordSet.joined(
-            List.of(plain, plain), List.of(new Clients(List.of(), List.of(new Place(inRule)))));
+            List.of(plain, plain), List.of(new Clients(List.of(), List.of(new GeoLocation(inRule)))));
     return ProvinceWarnings.of(
-        PlaceFile.of(Optional.of(file)).get(),
+        GeoIpFile.of(Optional.of(file)).get(),
         () -> Stream.of(new WrittenSet(DomainName.of("www.example."), set)));
   }
 

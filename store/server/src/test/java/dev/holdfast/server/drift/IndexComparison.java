@@ -43,8 +43,8 @@ final class IndexComparison {
   void compare(State state, Instant now, NameConditions conditions, DomainName top) {
     WaitingNames fresh = new WaitingNames();
     for (Optional<DomainName> zone : List.of(Optional.<DomainName>empty(), Optional.of(top))) {
-      DriftSurvey moved = new DriftSurvey(index, conditions, state, now, zone);
-      DriftSurvey expected = new DriftSurvey(fresh, conditions, state, now, zone);
+      DriftScan moved = new DriftScan(index, conditions, state, now, zone);
+      DriftScan expected = new DriftScan(fresh, conditions, state, now, zone);
       assertThat(results(moved)).isEqualTo(results(expected));
       for (Scope scope : List.of(Scope.STORE, new Scope.OneZone(top), new Scope.Suffix(top))) {
         assertThat(groups(moved, List.of(scope))).isEqualTo(groups(expected, List.of(scope)));
@@ -65,7 +65,7 @@ final class IndexComparison {
     }
   }
 
-  private static List<Object> results(DriftSurvey survey) {
+  private static List<Object> results(DriftScan survey) {
     return List.of(
         survey.summary(),
         survey.sources(),
@@ -75,8 +75,8 @@ final class IndexComparison {
   }
 
   /// Reads each entry as a page of its own.
-  private static Stream<DriftSurvey.Entry> entries(DriftSurvey survey) {
-    List<DriftSurvey.Entry> all = new ArrayList<>();
+  private static Stream<DriftScan.Entry> entries(DriftScan survey) {
+    List<DriftScan.Entry> all = new ArrayList<>();
     for (var page = survey.entries(Optional.empty());
         page.hasNext();
         page = survey.entries(Optional.of(all.getLast().key()))) {
@@ -85,7 +85,7 @@ final class IndexComparison {
     return all.stream();
   }
 
-  private static List<Object> groups(DriftSurvey survey, List<Scope> scopes) {
+  private static List<Object> groups(DriftScan survey, List<Scope> scopes) {
     List<Object> all = new ArrayList<>(List.of(lists(survey.byWaitingPlan(scopes))));
     survey
         .index()
@@ -98,21 +98,21 @@ final class IndexComparison {
     return all;
   }
 
-  private static <K> Map<K, List<DriftSurvey.Entry>> lists(
-      Map<K, Merged<DriftSurvey.Entry>> groups) {
+  private static <K> Map<K, List<DriftScan.Entry>> lists(
+      Map<K, Merged<DriftScan.Entry>> groups) {
     return groups.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().stream().toList()));
   }
 
-  private Map<DriftCause, List<DriftSurvey.Entry>> byCause(
-      State state, DriftSurvey survey, Scope scope) {
+  private Map<DriftCause, List<DriftScan.Entry>> byCause(
+      State state, DriftScan survey, Scope scope) {
     var found =
         entries(survey)
             .filter(it ->
                 it.key().isZone()
                     ? scope.covers(new Scope.OneZone(it.name()))
                     : scope.covers(it.name(), state.zones()))
-            .sorted(Comparator.comparing(DriftSurvey.Entry::since))
+            .sorted(Comparator.comparing(DriftScan.Entry::since))
             .collect(Collectors.groupingBy(it -> survey.message(it).getCause()));
     seen.addAll(found.keySet());
     return found;

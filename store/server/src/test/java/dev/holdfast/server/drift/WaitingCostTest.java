@@ -110,8 +110,8 @@ class WaitingCostTest {
     }
   }
 
-  private DriftSurvey survey() {
-    return new DriftSurvey(index, NameConditions.NONE, store.state, store.now, Optional.empty());
+  private DriftScan survey() {
+    return new DriftScan(index, NameConditions.NONE, store.state, store.now, Optional.empty());
   }
 
   private int drifting(Scope scope) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.transfer.Secondary;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Report;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.record.DomainName;
@@ -72,7 +72,7 @@ class PropagationTest {
     Zones zones =
         Zones.NONE.with(zone).with(Zone.create(DomainName.of("inner.example."), zone.soa(), 0));
     Targets targets =
-        Targets.NONE.with(OutsideTarget.unknown("bind").with(DomainName.of(name), report));
+        Targets.NONE.with(ExternalProvider.unknown("bind").with(DomainName.of(name), report));
 
     assertThat(UnsignedServers.targetWithoutSignatures(targets, zones, zone).isPresent())
         .isEqualTo(waits);

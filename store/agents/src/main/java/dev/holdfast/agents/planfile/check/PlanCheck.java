@@ -8,7 +8,7 @@ import dev.holdfast.agents.planfile.layout.NumberFile;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
-import dev.holdfast.dns.zonefile.Place;
+import dev.holdfast.dns.zonefile.FilePosition;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ public record PlanCheck(
     PlannedContents contents) {
 
   public static PlanCheck of(PlanSource source) throws IOException {
-    Map<DomainName, Map<DomainName, Place>> places = new HashMap<>();
+    Map<DomainName, Map<DomainName, FilePosition>> places = new HashMap<>();
     PlanFolder folder;
     try {
       folder =
@@ -61,7 +61,7 @@ public record PlanCheck(
     PlannedContents files = folder.readSoFar();
     for (DomainName owner : files.pools().keySet()) {
       if (new AliasTargets(files).isLoop(owner)) {
-        Place place = places.get(Delegation.zoneOf(owner, files).orElseThrow()).get(owner);
+        FilePosition place = places.get(Delegation.zoneOf(owner, files).orElseThrow()).get(owner);
         errors.add(
             new PlanProblem(place.file(), place.line(), "", "the ALIAS leads back to " + owner));
       }
@@ -83,7 +83,7 @@ public record PlanCheck(
   }
 
   private static List<PlanProblem> onRecords(
-      PlanFolder folder, PlannedContents files, Map<DomainName, Map<DomainName, Place>> places) {
+      PlanFolder folder, PlannedContents files, Map<DomainName, Map<DomainName, FilePosition>> places) {
     StatedNames names = new StatedNames(files, folder.zones());
     Map<DomainName, DomainName> loops = names.cnameLoops();
     List<PlanProblem> warnings = new ArrayList<>();

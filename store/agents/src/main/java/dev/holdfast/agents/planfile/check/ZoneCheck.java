@@ -8,7 +8,7 @@ import dev.holdfast.dns.review.DelegationReview;
 import dev.holdfast.dns.review.ShadowedName;
 import dev.holdfast.dns.review.Targets;
 import dev.holdfast.dns.text.TypeText;
-import dev.holdfast.dns.zonefile.Place;
+import dev.holdfast.dns.zonefile.FilePosition;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -43,13 +43,13 @@ final class ZoneCheck {
 
   private final DomainName zone;
   private final PlannedContents own;
-  private final Map<DomainName, Place> places;
+  private final Map<DomainName, FilePosition> places;
   private final StatedNames all;
   private final List<PlanProblem> warnings = new ArrayList<>();
   private final Set<DomainName> shadowed = new HashSet<>();
 
   /// @param own the contents of this zone's files alone
-  ZoneCheck(DomainName zone, PlannedContents own, Map<DomainName, Place> places, StatedNames all) {
+  ZoneCheck(DomainName zone, PlannedContents own, Map<DomainName, FilePosition> places, StatedNames all) {
     this.zone = zone;
     this.own = own;
     this.places = places;
@@ -270,7 +270,7 @@ final class ZoneCheck {
 
   /// @param cause warnings with the same format and cause form a group
   private void warn(DomainName owner, Object cause, String format, Object... values) {
-    Place place = places.get(owner);
+    FilePosition place = places.get(owner);
     warnings.add(
         new PlanProblem(place.file(), place.line(), "", format.formatted(values), format + cause));
   }

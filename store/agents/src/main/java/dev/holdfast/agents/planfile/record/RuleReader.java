@@ -8,7 +8,7 @@ import dev.holdfast.dns.text.ConditionText;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.RecordSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,13 +41,13 @@ final class RuleReader {
     }
     List<Rule> rules = new ArrayList<>();
     List<Network> earlierSubnets = new ArrayList<>();
-    List<Place> earlierPlaces = new ArrayList<>();
+    List<GeoLocation> earlierPlaces = new ArrayList<>();
     for (YamlTree item : items) {
       Fields rule = Fields.of(item, YamlPath.item(key, rules.size()));
       rule.allowOnly(List.of(POOL, SUBNETS, GEOS), "a rule");
       List<Network> subnets =
           entries(rule, SUBNETS, ConditionText::subnet, earlierSubnets, RuleReader::holds);
-      List<Place> places = entries(rule, GEOS, ConditionText::place, earlierPlaces, Place::holds);
+      List<GeoLocation> places = entries(rule, GEOS, ConditionText::place, earlierPlaces, GeoLocation::holds);
       if (subnets.isEmpty() && places.isEmpty()) {
         if (rules.size() + 1 < items.size()) {
           throw new YamlProblem(

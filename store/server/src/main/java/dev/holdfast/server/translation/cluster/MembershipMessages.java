@@ -1,7 +1,7 @@
 package dev.holdfast.server.translation.cluster;
 
 import dev.holdfast.contract.TimeMessages;
-import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
 import dev.holdfast.replica.membership.Progress;
@@ -23,7 +23,7 @@ public final class MembershipMessages {
       Configuration configuration,
       List<Progress> progress,
       Map<String, Duration> stalled,
-      NodeStanding standing) {
+      ReplicaStatus standing) {
     Membership.Builder message =
         Membership.newBuilder()
             .setVersion(configuration.version())

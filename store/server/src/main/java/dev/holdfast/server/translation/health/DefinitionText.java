@@ -4,7 +4,7 @@ import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.Place;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Alias;
@@ -53,7 +53,7 @@ public final class DefinitionText {
       String conditions =
           Stream.concat(
                   clients.subnets().stream().map(Network::toString),
-                  clients.places().stream().map(Place::code))
+                  clients.places().stream().map(GeoLocation::code))
               .collect(Collectors.joining(", "));
       texts.add(
           "pools of rule %d (%s): %s"

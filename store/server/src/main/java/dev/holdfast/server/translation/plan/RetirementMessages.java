@@ -7,8 +7,8 @@ import dev.holdfast.guard.Retirement;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
 import dev.holdfast.mapping.Times;
-import dev.holdfast.protocol.sources.OrphanSurvey;
-import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
+import dev.holdfast.protocol.sources.OrphanScan;
+import dev.holdfast.protocol.sources.OrphanScan.Fate;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -107,12 +107,12 @@ public final class RetirementMessages {
       case Fate.Refused(Refusal refusal) ->
           (fate.endsInRetirement() ? "later, because " : "because ")
               + RefusalText.withoutNextStep(refusal);
-      case Fate.Waits(OrphanSurvey.Reason reason) -> circumstance(reason);
-      case Fate.Kept(OrphanSurvey.Reason reason) -> circumstance(reason);
+      case Fate.Waits(OrphanScan.Reason reason) -> circumstance(reason);
+      case Fate.Kept(OrphanScan.Reason reason) -> circumstance(reason);
     };
   }
 
-  private static String circumstance(OrphanSurvey.Reason reason) {
+  private static String circumstance(OrphanScan.Reason reason) {
     return switch (reason) {
       case NO_PERMISSION -> "because no permission to retire names covers it";
       case TOO_MANY -> "because the files lack too many names and may be truncated";

@@ -1,7 +1,7 @@
 package dev.holdfast.server.translation.plan;
 
 import dev.holdfast.contract.TimeMessages;
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Report;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.Claim;
@@ -16,7 +16,7 @@ public final class TargetMessages {
   private TargetMessages() {}
 
   /// @param now the store's clock
-  public static Target target(OutsideTarget target, Instant now) {
+  public static Target target(ExternalProvider target, Instant now) {
     Target.Builder message =
         Target.newBuilder().setName(target.name()).setHeldEndpointCount(target.holds().size());
     target

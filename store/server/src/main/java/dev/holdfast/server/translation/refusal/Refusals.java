@@ -86,7 +86,7 @@ public final class Refusals {
   /// A refusal in a preview, as the caller of the current call may read it.
   public static Refusal previewed(
       dev.holdfast.protocol.state.Refusal refusal, Command command, State state) {
-    return message(Disclosure.of(refusal, state, CallerInterceptor.name()), command, state);
+    return message(Redaction.of(refusal, state, CallerInterceptor.name()), command, state);
   }
 
   /// A refusal whose command is not known.

@@ -1,7 +1,7 @@
 package dev.holdfast.server.translation.zone;
 
 import dev.holdfast.dns.subnet.ClientSubnet;
-import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.dns.subnet.VariantSelector;
 import dev.holdfast.dns.text.ConditionText;
 import dev.holdfast.mapping.Field;
@@ -15,11 +15,11 @@ import dev.holdfast.v1.ClientView;
 /// Collects the answers that one client gets, as the DNS server would choose them.
 public final class ClientViews {
   private final Network client;
-  private final Places places;
+  private final GeoIpTable places;
   private final ClientView.Builder view = ClientView.newBuilder();
 
   /// @param text an address or a subnet
-  public ClientViews(String text, Places places) {
+  public ClientViews(String text, GeoIpTable places) {
     this.client = Field.of("client").read(() -> ConditionText.subnet(text));
     this.places = places;
     view.setHasPlaces(places.builtAt().isPresent())

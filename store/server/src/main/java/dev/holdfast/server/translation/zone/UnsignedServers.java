@@ -1,6 +1,6 @@
 package dev.holdfast.server.translation.zone;
 
-import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Targets;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.ParentDs;
@@ -39,7 +39,7 @@ public final class UnsignedServers {
                 .formatted(target.name()));
   }
 
-  private static boolean holdsNamesOf(OutsideTarget target, Zones zones, Zone zone) {
+  private static boolean holdsNamesOf(ExternalProvider target, Zones zones, Zone zone) {
     return target.holds().tailMap(zone.name(), true).keySet().stream()
         .takeWhile(owner -> owner.isWithin(zone.name()))
         .anyMatch(owner ->

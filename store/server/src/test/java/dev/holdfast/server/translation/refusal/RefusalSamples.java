@@ -17,7 +17,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Stage;
-import dev.holdfast.source.Standing;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.zone.Serial;
 import java.time.Duration;
 import java.time.Instant;
@@ -202,7 +202,7 @@ final class RefusalSamples {
           new Refusal.Unchecked(A, 2),
           new Refusal.Rejected(A, "A", 7, "ada"),
           new Refusal.DeadAnswer(A, List.of("192.0.2.4")),
-          new Refusal.NotNewer(A, "zones", Standing.BEHIND),
+          new Refusal.NotNewer(A, "zones", VersionComparison.BEHIND),
           new Refusal.VersionMissing(7),
           new Refusal.NoSuchSource("zones", Optional.of(A)),
           new Refusal.SourceOfOthers("zones"),

@@ -1,0 +1,33 @@
+package dev.holdfast.chaos.bench;
+
+import dev.holdfast.chaos.cluster.ClusterException;
+import dev.holdfast.process.Program;
+import java.io.IOException;
+
+/// Binds processes to processors with `taskset`.
+final class CpuAffinity {
+
+  /// The processor of the measured server.
+  static final int SERVER = 0;
+
+  /// The processor of the client.
+  static final int CLIENT = 1;
+
+  private CpuAffinity() {}
+
+  /// Binds all threads of a process to `processors`, such as `0` or `0-1`.
+  static void bind(long pid, String processors) throws InterruptedException {
+    try {
+      Program taskset = Program.of("taskset", "-a", "-c", "-p", processors, Long.toString(pid));
+      if (taskset.run().exitCode() != 0) {
+        throw new ClusterException(
+            "taskset could not bind a process to processor %s. This benchmark needs processors 0 and 1."
+                .formatted(processors));
+      }
+    } catch (IOException missing) {
+      throw new ClusterException(
+          "taskset cannot be started: %s. On Debian, install it with 'apt-get install util-linux'."
+              .formatted(missing.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package dev.holdfast.chaos.fault.outside;
+
+import dev.holdfast.chaos.fault.ActiveFault;
+import dev.holdfast.chaos.fault.BackgroundTask;
+import dev.holdfast.chaos.fault.Fault;
+import dev.holdfast.chaos.fault.FaultContext;
+import dev.holdfast.chaos.fault.Need;
+import dev.holdfast.chaos.fault.ProviderDns;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.random.RandomGenerator;
+
+/// A fault of the outside server or of its enactors. It ends only when the server has a newer plan
+/// at every name.
+public record ProviderFault(Kind kind) implements Fault {
+
+  /// What happens.
+  public enum Kind {
+    KILLED_ENACTOR("kill-target-enactor", "an enactor killed before it writes to a target"),
+    DOWN("target-down", "a target that is down"),
+    SLOW("target-slow", "a target that stops again and again"),
+    EDITED("target-edited", "records and markers of a target changed by hand"),
+    RESTORED("target-restored", "a target restored from an old copy");
+
+    private final String fault;
+    private final String words;
+
+    Kind(String fault, String words) {
+      this.fault = fault;
+      this.words = words;
+    }
+  }
+
+  private static final long STOPPED_MILLIS = 400;
+  private static final long RUNNING_MILLIS = 50;
+
+  @Override
+  public String name() {
+    return kind.fault;
+  }
+
+  @Override
+  public String words() {
+    return kind.words;
+  }
+
+  @Override
+  public Set<Need> needs() {
+    return Set.of(Need.BIND);
+  }
+
+  @Override
+  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
+    ProviderDns outside = world.outside();
+    if (!outside.grasp()) {
+      return Optional.empty();
+    }
+    ActiveFault.Cure cure = begin(outside, chance);
+    return Optional.of(
+        new ActiveFault(
+            "BIND",
+            () -> {
+              cure.heal();
+              outside.letGo();
+            }));
+  }
+
+  private ActiveFault.Cure begin(ProviderDns outside, RandomGenerator chance) throws Exception {
+    return switch (kind) {
+      case KILLED_ENACTOR -> {
+        int enactor = chance.nextInt(ProviderDns.ENACTORS);
+        outside.killBeforeWrite(enactor);
+        yield () -> outside.revive(enactor);
+      }
+      case DOWN -> {
+        outside.stopServer();
+        yield outside::startServer;
+      }
+      case SLOW -> slow(outside);
+      case EDITED -> {
+        outside.edit();
+        yield () -> {};
+      }
+      case RESTORED -> {
+        outside.restoreOldCopy();
+        yield () -> {};
+      }
+    };
+  }
+
+  private ActiveFault.Cure slow(ProviderDns outside) {
+    AtomicBoolean going = new AtomicBoolean(true);
+    BackgroundTask pauses =
+        BackgroundTask.start(
+            name(),
+            () -> {
+              while (going.get()) {
+                outside.pauseServer(STOPPED_MILLIS);
+                Thread.sleep(RUNNING_MILLIS);
+              }
+            });
+    return () -> {
+      going.set(false);
+      pauses.await();
+    };
+  }
+}

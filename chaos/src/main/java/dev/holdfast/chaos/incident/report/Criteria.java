@@ -1,0 +1,107 @@
+package dev.holdfast.chaos.incident.report;
+
+import dev.holdfast.chaos.answer.Tally;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The conditions that the replay must meet, each reported on its own.
+final class Criteria {
+
+  private Criteria() {}
+
+  static List<Criterion> findings(IncidentReport report) {
+    HoldfastCounts holdfast = report.holdfast();
+    LegacyCounts legacy = report.legacy();
+    List<Criterion> findings = new ArrayList<>(sides(report, holdfast, legacy));
+    report.target().ifPresent(target -> findings.addAll(outside(target, legacy)));
+    return findings;
+  }
+
+  private static List<Criterion> outside(TargetCounts target, LegacyCounts legacy) {
+    return List.of(
+        new Criterion(
+            target.lateUpdates() > 0 && target.refused() == target.lateUpdates(),
+            "The outside server refused %d of %d late updates"
+                .formatted(target.refused(), target.lateUpdates())),
+        new Criterion(
+            target.liveGeneration() == target.newestGeneration(),
+            "The outside server has plan %d, and plan %d is the newest"
+                .formatted(target.liveGeneration(), target.newestGeneration())),
+        new Criterion(
+            legacy.outsideEmptyAnswers() > 0,
+            "The outside server of the old protocol answered without an address %d times"
+                .formatted(legacy.outsideEmptyAnswers())));
+  }
+
+  private static List<Criterion> sides(
+      IncidentReport report, HoldfastCounts holdfast, LegacyCounts legacy) {
+    return List.of(
+        enough("Holdfast", holdfast.tally(), report.answersRequired()),
+        none(
+            "Holdfast answered without an address",
+            holdfast.tally().emptyAnswers(),
+            holdfast.tally()),
+        none(
+            "Holdfast answered with an older plan than before",
+            holdfast.tally().backwardAnswers(),
+            holdfast.tally()),
+        none(
+            "Holdfast gave an otherwise unexpected answer",
+            holdfast.tally().unexpectedAnswers(),
+            holdfast.tally()),
+        allRefused(holdfast),
+        cleanedUp(holdfast, report.target().isPresent()),
+        new Criterion(
+            holdfast.liveGeneration() == holdfast.newestGeneration(),
+            "Plan %d is live, and plan %d is the newest"
+                .formatted(holdfast.liveGeneration(), holdfast.newestGeneration())),
+        enough("The old protocol", legacy.tally(), report.answersRequired()),
+        new Criterion(
+            legacy.tally().emptyAnswers() > 0,
+            "The old protocol answered without an address %d times"
+                .formatted(legacy.tally().emptyAnswers())),
+        new Criterion(
+            legacy.wedged(),
+            "The old protocol %s: of %d attempts to write %d newer plans, %d were rejected"
+                .formatted(
+                    legacy.wedged() ? "could not recover" : "was not stuck",
+                    legacy.recoveryAttempts(),
+                    legacy.recoveryPlans(),
+                    legacy.recoveryRejected())));
+  }
+
+  /// Clean-up keeps plans that are claimed for an outside server.
+  private static Criterion cleanedUp(HoldfastCounts holdfast, boolean claimed) {
+    return new Criterion(
+        holdfast.heldPlansCleaned() == (claimed ? 0 : holdfast.lateWrites()),
+        "Clean-up deleted %d of the %d plans that were written late%s"
+            .formatted(
+                holdfast.heldPlansCleaned(),
+                holdfast.lateWrites(),
+                claimed ? "; they were claimed for the outside server" : ""));
+  }
+
+  private static Criterion enough(String who, Tally tally, long required) {
+    return new Criterion(
+        tally.fewestOfANode() >= required,
+        "%s gave %d answers, and each node gave at least %d (%d are required)"
+            .formatted(who, tally.answers(), tally.fewestOfANode(), required));
+  }
+
+  private static Criterion none(String what, long count, Tally tally) {
+    return new Criterion(
+        count == 0, "%s %d times in %d answers".formatted(what, count, tally.answers()));
+  }
+
+  private static Criterion allRefused(HoldfastCounts holdfast) {
+    long refused = holdfast.staleRefused() + holdfast.cleanedRefused();
+    return new Criterion(
+        holdfast.staleRefused() > 0 && refused == holdfast.lateWrites(),
+        "Holdfast refused %d of %d late writes: %d as stale, %d because clean-up had deleted the plan"
+            .formatted(
+                refused,
+                holdfast.lateWrites(),
+                holdfast.staleRefused(),
+                holdfast.cleanedRefused()));
+  }
+}

@@ -1,0 +1,34 @@
+package dev.holdfast.chaos.judge;
+
+import java.util.List;
+import java.util.SortedMap;
+
+/// The result of one judge.
+///
+/// @param judge its name
+/// @param counts of what it checked, by name
+/// @param findings the first of them; empty if all was right
+/// @param found how many there were
+public record JudgeResult(
+    String judge, SortedMap<String, Long> counts, List<RuleViolation> findings, long found) {
+
+  public boolean held() {
+    return found == 0;
+  }
+
+  /// How often something was checked; 0 for an unknown name.
+  public long count(String name) {
+    return counts.getOrDefault(name, 0L);
+  }
+
+  @Override
+  public String toString() {
+    StringBuilder text =
+        new StringBuilder(
+            held()
+                ? "%s: held %s".formatted(judge, counts)
+                : "%s: %d findings %s".formatted(judge, found, counts));
+    findings.forEach(finding -> text.append(System.lineSeparator()).append("  ").append(finding));
+    return text.toString();
+  }
+}

@@ -1,0 +1,74 @@
+package dev.holdfast.replica.consistency;
+
+/// A reason to refuse changes that need more room. Fail-over, deletions, roll-back, freezes, reads
+/// and DNS go on: see [AlarmGate].
+///
+/// @param node whose alarm it is; one voter's alarm counts for the whole cluster, because each must
+///   hold what is in the log
+/// @param limit octets, or for [Kind#STATE_DIFFERS] the log index at which copies differ
+/// @param figure octets, or for [Kind#STATE_DIFFERS] how many members reported a sum
+public record Alarm(String node, Kind kind, long limit, long figure) {
+
+  /// The kind of alarm, with the rule that refuses changes.
+  public enum Kind {
+    DISK_SPACE("free-space-alarm"),
+    MEMORY("memory-alarm"),
+    STATE_SIZE("state-quota"),
+    STATE_DIFFERS("state-differs");
+
+    private final String rule;
+
+    Kind(String rule) {
+      this.rule = rule;
+    }
+
+    public String rule() {
+      return rule;
+    }
+  }
+
+  /// The limited resource and its owner, with the rule that refuses changes.
+  public String subject() {
+    String what =
+        switch (kind) {
+          case DISK_SPACE -> "free disk space of node " + node;
+          case MEMORY -> "memory of node " + node;
+          case STATE_SIZE -> "size of the store";
+          case STATE_DIFFERS -> "copies of the store that differ";
+        };
+    return "%s (%s)".formatted(what, kind.rule);
+  }
+
+  public String limitText() {
+    return switch (kind) {
+      case DISK_SPACE -> "%s at least".formatted(octets(limit));
+      case MEMORY -> "%s of its heap in use".formatted(octets(limit));
+      case STATE_SIZE -> octets(limit);
+      case STATE_DIFFERS -> "none";
+    };
+  }
+
+  /// The figure, and the next step.
+  public String figureText() {
+    return switch (kind) {
+      case DISK_SPACE -> "%s; make room on its disk".formatted(octets(figure));
+      case MEMORY -> "%s; clean up, or give it more with -Xmx".formatted(octets(figure));
+      case STATE_SIZE ->
+          "%s; clean up, plans that were left open too, delete, or raise replication.state_quota"
+              .formatted(octets(figure));
+      case STATE_DIFFERS ->
+          "%d at log index %d, and no majority of the members agrees; bring back those that are silent"
+              .formatted(figure, limit);
+    };
+  }
+
+  private static String octets(long octets) {
+    return octets < 10 << 20 ? "%d octets".formatted(octets) : "%d MiB".formatted(octets >> 20);
+  }
+
+  /// A sentence for people.
+  @Override
+  public String toString() {
+    return "%s: the limit is %s, this is %s".formatted(subject(), limitText(), figureText());
+  }
+}

@@ -1,0 +1,781 @@
+package dev.holdfast.server.drift;
+
+import dev.holdfast.access.Area;
+import dev.holdfast.access.Scope;
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.Orphans;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.guard.MaxEndpointsChanged;
+import dev.holdfast.mapping.PlannerMessages;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.legacy.OldOrphanVotes;
+import dev.holdfast.protocol.sources.OrphanScan;
+import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Excerpt;
+import dev.holdfast.rejection.Rejection;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.server.drift.NameRange.Group;
+import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.server.translation.Advice;
+import dev.holdfast.server.translation.health.ConditionMessages;
+import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.server.translation.plan.RetirementMessages;
+import dev.holdfast.server.translation.refusal.Redaction;
+import dev.holdfast.server.translation.refusal.RefusalText;
+import dev.holdfast.source.Membership;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.DriftEntry;
+import dev.holdfast.v1.DriftSummary;
+import dev.holdfast.v1.PlannerState;
+import dev.holdfast.v1.SourceSummary;
+import dev.holdfast.wanted.NameCondition;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The drift in one state, of the whole store or of one zone. For one thread.
+///
+/// Most entries come from the index of [WaitingNames]. The survey adds those of whole zones,
+/// orphans and held answers.
+public final class DriftScan {
+  /// A summary begins no further dry run after this many names, so that it stays cheap while a
+  /// large plan is enacted.
+  private static final int EXAMINED_NAMES = 2_000;
+
+  /// All planners of one response together list this many zones by name.
+  private static final int LISTED_ZONES = 10_000;
+
+  private static final Comparator<Entry> BY_KEY = Comparator.comparing(Entry::key);
+  private static final Comparator<Entry> OLDEST_FIRST =
+      Comparator.comparing(Entry::since).thenComparing(BY_KEY);
+  private static final Comparator<Entry> PREFERRED_FIRST =
+      BY_KEY.thenComparingInt(DriftScan::rank).thenComparing(Entry::since);
+
+  /// What drifts: one name, or all names of a zone. A zone stands before its apex.
+  ///
+  /// @param subject distinguishes the entries of one zone
+  public record Key(DomainName name, boolean isZone, String subject) implements Comparable<Key> {
+    private static final Comparator<Key> ORDER =
+        Comparator.comparing(Key::name)
+            .thenComparing(key -> !key.isZone)
+            .thenComparing(Key::subject);
+
+    static Key of(DomainName owner) {
+      return new Key(owner, false, "");
+    }
+
+    @Override
+    public int compareTo(Key other) {
+      return ORDER.compare(this, other);
+    }
+
+    /// The form for page tokens.
+    public String text() {
+      return isZone ? "z" + name + "\n" + subject : "n" + name;
+    }
+
+    public static Key parse(String text) {
+      String[] parts = text.replaceFirst("^.", "").split("\n", 2);
+      return new Key(
+          DomainName.ofEndpoint(parts[0]), text.startsWith("z"), parts.length == 1 ? "" : parts[1]);
+    }
+  }
+
+  /// A drifting name or zone. [#message] finds its cause.
+  public sealed interface Entry {
+    Key key();
+
+    Instant since();
+
+    default DomainName name() {
+      return key().name();
+    }
+  }
+
+  /// What the names have in common that wait for the same plans.
+  ///
+  /// @param planned the plan that the entry is about. For drift, that is the newest one of a
+  ///   planner or a source
+  /// @param newest the newest plan of anybody, which is the one that enactors write there
+  /// @param obvious a cause that needs no dry run
+  /// @param ofRollOut present if the zone's roll-out decides when the newest plan goes live
+  record Wait(
+      Instant since,
+      long planned,
+      long newest,
+      Optional<DriftCause> obvious,
+      Optional<DriftCause> ofRollOut) {}
+
+  /// @param listedAs the name as the newest plan lists it
+  record Planned(DomainName name, DomainName listedAs, Wait waits) implements Entry {
+    @Override
+    public Key key() {
+      return Key.of(name);
+    }
+
+    @Override
+    public Instant since() {
+      return waits.since();
+    }
+  }
+
+  record Reported(Key key, Instant since, Drift drift, String planner, boolean isSilent)
+      implements Entry {}
+
+  /// A freeze or a guard keeps the answer from following health checks and drains.
+  private record Held(Key key, Instant since, NameCondition condition) implements Entry {}
+
+  /// @param planner of an earlier release that lists the name, if no source has marked it
+  private record Orphaned(
+      Key key, Instant since, OrphanScan.Fate fate, String planner, String source)
+      implements Entry {}
+
+  /// A rejection outlasts its plan, and needs no planner to report it.
+  record RolledBack(Key key, Instant since, List<Rejection> rejections) implements Entry {}
+
+  private record OfSource(Key key, Instant since, SourceDrift.Finding finding) implements Entry {
+    OfSource(SourceDrift.Finding finding) {
+      this(
+          new Key(
+              finding.stored().zone(),
+              true,
+              "source %s %s".formatted(finding.stored().source(), finding.planner())),
+          finding.since(),
+          finding);
+    }
+  }
+
+  private final NameConditions conditions;
+  private final State state;
+  private final Instant now;
+  private final Optional<DomainName> zone;
+  private final PlanTrials trials;
+  private final HeadScan heads;
+  private final NameRanges ranges;
+
+  /// The entries that the index does not have, in their order.
+  private final List<Entry> added = new ArrayList<>();
+
+  /// The names at which an added entry takes the place of the indexed one.
+  private final NavigableSet<DomainName> replaced = new TreeSet<>();
+
+  private long unlistedOrphans;
+
+  /// @param zone the only zone of interest, if there is one
+  public DriftScan(
+      WaitingNames names,
+      NameConditions conditions,
+      State state,
+      Instant now,
+      Optional<DomainName> zone) {
+    this.conditions = conditions;
+    this.ranges = names.at(state, now);
+    this.state = ranges.state();
+    this.now = this.state.clock();
+    this.zone = zone;
+    this.trials =
+        new PlanTrials(ranges, plan -> ranges.partsOf(plan).map(NameRange.OfPlan::own).toList());
+    this.heads = new HeadScan(ranges, zone);
+    List<Entry> found = new ArrayList<>();
+    state.planners().byKey().forEach((planner, status) -> addFileErrors(planner, status, found));
+    addOrphans(found);
+    state
+        .sources()
+        .all()
+        .filter(it -> !it.marks().isEmpty() && heads.isWanted(it.zone()))
+        .forEach(it -> addMarked(it, found));
+    conditions
+        .heldSince()
+        .forEach((owner, since) -> {
+          if (isWanted(owner)) {
+            found.add(
+                new Held(
+                    Key.of(owner), earlier(this.now, since), conditions.abnormal().get(owner)));
+          }
+        });
+    oneForEachKey(found).forEach(this::addIfPreferred);
+    SourceDrift ofSources = new SourceDrift(heads);
+    added.addAll(
+        Stream.concat(ofSources.ofPlanners(), ofSources.ofHeads(this::isExplained))
+            .map(OfSource::new)
+            .toList());
+    added.sort(BY_KEY);
+  }
+
+  /// Sorts `found`, and returns the preferred entry of each key.
+  static List<Entry> oneForEachKey(List<Entry> found) {
+    found.sort(PREFERRED_FIRST);
+    List<Entry> entries = new ArrayList<>(found.size());
+    for (Entry entry : found) {
+      if (entries.isEmpty() || !entries.getLast().key().equals(entry.key())) {
+        entries.add(entry);
+      }
+    }
+    return entries;
+  }
+
+  private void addIfPreferred(Entry entry) {
+    List<Entry> indexed =
+        NameRange.from(entry.name(), listing(ranges.of(entry.name())).byName(), Entry::name);
+    if (indexed.isEmpty() || !indexed.getFirst().key().equals(entry.key())) {
+      added.add(entry);
+    } else if (PREFERRED_FIRST.compare(entry, indexed.getFirst()) < 0) {
+      added.add(entry);
+      replaced.add(entry.name());
+    }
+  }
+
+  private NameRange.Listing listing(NameRange range) {
+    return zone.isPresent() ? range.ofZones() : range.ofStore();
+  }
+
+  private List<NameRange> wantedRanges() {
+    return ranges.within(zone.orElse(DomainName.ROOT));
+  }
+
+  /// The entries of a group that belong to this survey, and lie in `scopes`.
+  private List<Entry> wanted(Group<?, Entry> group, List<Scope> scopes) {
+    if (zone.isEmpty() || zone.equals(group.apex())) {
+      return group.within(scopes, Entry::name);
+    }
+    return group.apex().isPresent()
+        ? List.of()
+        : group.within(scopes, Entry::name).stream()
+            .filter(it -> isWanted(it.name(), group.apex()))
+            .toList();
+  }
+
+  /// The entries from the name `least` on, in their order.
+  ///
+  /// @param some the ranges in which the caller is interested
+  private Stream<Entry> from(DomainName least, List<NameRange> some) {
+    Merged<Entry> all = new Merged<>(BY_KEY);
+    all.add(NameRange.from(least, added, Entry::name));
+    for (NameRange range : some) {
+      if (zone.isEmpty()
+          || listing(range).groups().stream()
+              .anyMatch(it -> it.apex().isEmpty() || it.apex().equals(zone))) {
+        all.add(NameRange.from(least, listing(range).byName(), Entry::name));
+      }
+    }
+    return all.stream()
+        .filter(entry ->
+            switch (entry) {
+              case Planned _, Reported _, RolledBack _ ->
+                  entry.key().isZone()
+                      || (isWanted(entry.name()) && !replaced.contains(entry.name()));
+              case Held _, Orphaned _, OfSource _ -> true;
+            });
+  }
+
+  private static String detail(List<Rejection> rejections) {
+    Change by = rejections.getLast().by();
+    return "%s is rejected after a roll-back by %s%s"
+        .formatted(
+            DriftMessages.rejected(rejections),
+            by.author(),
+            by.reason().isEmpty() ? "" : ": " + by.reason());
+  }
+
+  /// Whether the entry of one of its names shows why a head is not wholly live.
+  private boolean isExplained(SourceZone stored) {
+    return from(stored.zone(), ranges.within(stored.zone()))
+        .takeWhile(entry -> entry.name().isWithin(stored.zone()))
+        .filter(entry -> !entry.key().isZone() && stored.hasOrHad(entry.key().name()))
+        .anyMatch(entry ->
+            switch (entry) {
+              case Planned _, RolledBack _ -> true;
+              case Reported reported ->
+                  switch (reported.drift().cause()) {
+                    case NEWER_FILES, FILE_ERROR, NOT_PROPOSED -> true;
+                    case CHANGED_BY_HAND -> stored.rolledBack().containsKey(entry.key().name());
+                    case HEALTH_UNKNOWN, REMOVAL_LIMITED, LOOKUP_FAILED -> false;
+                  };
+              case Held _, Orphaned _, OfSource _ -> false;
+            });
+  }
+
+  /// A name that has moved to the files of another source is no drift.
+  private void addMarked(SourceZone stored, List<Entry> found) {
+    OrphanScan.of(heads.state(), stored, new Change("", "", now, state.revision() + 1))
+        .fates()
+        .forEach((owner, fate) -> {
+          if (isWanted(owner)
+              && !fate.equals(new OrphanScan.Fate.Kept(OrphanScan.Reason.OTHER_SOURCE))) {
+            found.add(
+                new Orphaned(
+                    Key.of(owner), stored.marks().get(owner).at(), fate, "", stored.source()));
+          }
+        });
+    unlistedOrphans += Math.max(0, stored.marks().size() - Orphans.MAX_LISTED);
+  }
+
+  /// The name of the planner, if the entry is about files that cannot become the head.
+  public static Optional<String> refusedPlanner(Entry entry) {
+    return entry instanceof OfSource it && !it.finding().planner().isEmpty()
+        ? Optional.of(Reporter.of(it.finding().planner()).planner())
+        : Optional.empty();
+  }
+
+  public List<SourceSummary> sources() {
+    return heads.summaries();
+  }
+
+  /// Of several entries for one name, the one with the lowest rank is listed.
+  private static int rank(Entry entry) {
+    return switch (entry) {
+      case Planned _ -> 0;
+      case Held _ -> 1;
+      case Orphaned _, OfSource _ -> 2;
+      case RolledBack _ -> 3;
+      case Reported reported when reported.isSilent() -> 6;
+      case Reported reported ->
+          switch (reported.drift().cause()) {
+            case NEWER_FILES -> 5;
+            case CHANGED_BY_HAND -> 4;
+            case HEALTH_UNKNOWN, REMOVAL_LIMITED, FILE_ERROR, NOT_PROPOSED, LOOKUP_FAILED -> 2;
+          };
+    };
+  }
+
+  static Instant earlier(Instant one, Instant other) {
+    return other.isBefore(one) ? other : one;
+  }
+
+  private void addFileErrors(String planner, PlannerStatus status, List<Entry> found) {
+    boolean isSilent = status.isSilent(now);
+    // The survey of the whole store also shows what a planner wants outside its role, so that
+    // somebody notices.
+    Optional<PlannerScope> scope = zone.map(_ -> PlannerScope.of(state, planner));
+    status
+        .zones()
+        .forEach((apex, files) -> {
+          if (!files.problem().isEmpty()
+              && zone.map(apex::equals).orElse(true)
+              && scope.map(it -> it.reaches(apex)).orElse(true)
+              && !(isSilent && hasReportingPlanner(state, apex))) {
+            Drift drift = new Drift(Drift.Cause.FILE_ERROR, files.problem());
+            found.add(
+                new Reported(
+                    new Key(apex, true, "error " + files.problem()),
+                    files.since(),
+                    drift,
+                    planner,
+                    isSilent));
+          }
+        });
+  }
+
+  /// Planners with the same files have the same lists, of which one is enough.
+  private void addOrphans(List<Entry> found) {
+    Set<List<DomainName>> seen = new HashSet<>();
+    state
+        .planners()
+        .byKey()
+        .forEach((planner, status) ->
+            status
+                .zones()
+                .forEach((top, files) -> {
+                  Orphans list = files.listed();
+                  if (!list.isEmpty()
+                      && isWanted(top)
+                      && seen.add(list.names().stream().map(Orphans.Name::owner).toList())) {
+                    var fates =
+                        OldOrphanVotes.survey(
+                                state, list, new Change("", "", now, state.revision() + 1))
+                            .fates();
+                    fates.forEach((owner, fate) ->
+                        found.add(
+                            new Orphaned(
+                                Key.of(owner),
+                                list.find(owner).orElseThrow().since(),
+                                fate,
+                                planner,
+                                "")));
+                    unlistedOrphans += fates.size() == list.names().size() ? list.unlisted() : 0;
+                  }
+                }));
+  }
+
+  /// The last report of a silent planner only counts for zones that have no other planner.
+  static boolean hasReportingPlanner(State state, DomainName apex) {
+    return PlannerScope.reportsOn(state, apex)
+        .anyMatch(it -> !it.getValue().isSilent(state.clock()));
+  }
+
+  private boolean isWanted(DomainName owner) {
+    return zone.isEmpty() || isWanted(owner, state.zones().enclosing(owner).map(Zone::name));
+  }
+
+  /// A zone that has not been created yet has the names below it that are in no zone.
+  private boolean isWanted(DomainName owner, Optional<DomainName> apex) {
+    return zone.isEmpty() || (apex.isPresent() ? apex.equals(zone) : owner.isWithin(zone.get()));
+  }
+
+  public NameRanges index() {
+    return ranges;
+  }
+
+  /// The time of the survey, which is never before the store's.
+  public Instant now() {
+    return now;
+  }
+
+  /// When the oldest plan of anybody was sealed that would still change a name; else [#now].
+  public Instant waitingSince() {
+    return oldest(_ -> true);
+  }
+
+  /// As [#waitingSince], for names that are not held by a freeze, a rejection or a roll-out.
+  public Instant unfrozenWaitingSince() {
+    return oldest(it ->
+        it.ofRollOut().isEmpty()
+            && it.obvious()
+                .filter(cause -> cause != DriftCause.DRIFT_CAUSE_NO_SUCH_ZONE)
+                .isEmpty());
+  }
+
+  private Instant oldest(Predicate<Wait> counts) {
+    Instant since = now;
+    for (NameRange range : wantedRanges()) {
+      for (Group<Long, Entry> group : range.differing()) {
+        if (group.items().getFirst() instanceof Planned first
+            && first.since().isBefore(since)
+            && counts.test(first.waits())
+            && !wanted(group, List.of(Scope.STORE)).isEmpty()) {
+          since = first.since();
+        }
+      }
+    }
+    return since;
+  }
+
+  /// The entries in their order.
+  public Iterator<Entry> entries(Optional<Key> after) {
+    return from(after.map(Key::name).orElse(DomainName.ROOT), wantedRanges())
+        .dropWhile(entry -> after.isPresent() && entry.key().compareTo(after.get()) <= 0)
+        .iterator();
+  }
+
+  /// The entries about the survey's whole zone, and then the entry of `owner`.
+  public Iterator<Entry> entriesOf(DomainName owner, Optional<Key> after) {
+    return Stream.concat(
+            at(zone.orElseThrow()).filter(it -> it.key().isZone()),
+            at(owner).filter(it -> !it.key().isZone()))
+        .filter(entry -> after.isEmpty() || entry.key().compareTo(after.get()) > 0)
+        .iterator();
+  }
+
+  private Stream<Entry> at(DomainName name) {
+    return from(name, wantedRanges()).takeWhile(entry -> entry.name().equals(name));
+  }
+
+  public DriftEntry message(Entry entry) {
+    DriftCause cause = cause(entry);
+    DriftEntry.Builder message =
+        DriftEntry.newBuilder()
+            .setName(entry.key().name().toString())
+            .setWholeZone(entry.key().isZone())
+            .setSince(TimeMessages.message(entry.since()))
+            .setCause(cause)
+            .setNextStep(
+                Advice.of(DriftMessages.nextStep(cause))
+                    .with(
+                        "ZONE",
+                        state.zones().enclosing(entry.name()).map(Zone::name).orElse(entry.name()))
+                    .text());
+    switch (entry) {
+      case Reported reported ->
+          message
+              .setDetail(reported.drift().detail())
+              .setPlanner(Reporter.of(reported.planner()).planner())
+              .setPlannerSilent(reported.isSilent());
+      case Orphaned orphan ->
+          message
+              .setDetail(RetirementMessages.text(orphan.fate()))
+              .setPlanner(Reporter.of(orphan.planner()).planner())
+              .setSource(orphan.source());
+      case OfSource(_, _, SourceDrift.Finding finding) ->
+          message
+              .setDetail(finding.detail())
+              .setPlanner(Reporter.of(finding.planner()).planner())
+              .setSource(finding.stored().source())
+              .setGeneration(finding.generation());
+      case RolledBack back ->
+          message
+              .setRule(Rule.ROLLED_BACK)
+              .setGeneration(back.rejections().getLast().plan())
+              .setDetail(detail(back.rejections()));
+      case Planned planned -> explain(planned, message);
+      case Held held ->
+          message
+              .setRule(held.condition().guard())
+              .setNextStep(
+                  ConditionMessages.lacksPermissionToFailClosed(held.condition())
+                      ? ConditionMessages.nextStep(held.condition())
+                      : message.getNextStep())
+              .setDetail(
+                  cause == DriftCause.DRIFT_CAUSE_FROZEN
+                      ? "a freeze keeps the answer from following health checks and drains"
+                      : "%s keeps the answer from following health checks and drains"
+                          .formatted(held.condition().guard()));
+    }
+    return message.build();
+  }
+
+  private void explain(Planned entry, DriftEntry.Builder message) {
+    Plan.Sealed plan = ranges.plan(entry.waits().planned());
+    long newest = entry.waits().newest();
+    Optional<Refusal> refusal = trials.refusal(newest, entry.listedAs());
+    String why =
+        refusal.map(found -> sentence(found, state.zones().at(entry.listedAs()))).orElse("");
+    String instead =
+        newest == plan.generation()
+            ? ""
+            : "Plan %d, which no planner made, is newer and is enacted instead. ".formatted(newest);
+    message
+        .setGeneration(plan.generation())
+        .setPlanner(plan.origin().planner())
+        .setRule(refusal.map(Refusal::rule).orElse(""))
+        .setDetail((instead + why + gate(entry)).strip());
+  }
+
+  /// The caller may have no role for another zone, so its names and size are left out.
+  private String sentence(Refusal refusal, NameState name) {
+    if (Redaction.hides(refusal, this::isWanted)) {
+      return "the plan would break a guard at a name of another zone that leads here (%s)"
+          .formatted(refusal.rule());
+    }
+    boolean isOfOtherZone =
+        refusal instanceof Refusal.GuardBroken broken
+            && broken.rule().equals(MaxEndpointsChanged.RULE)
+            && !broken.name().equals(name.zone().orElseThrow().name());
+    return isOfOtherZone
+        ? "the plan changes too many endpoints of another zone at once (%s)"
+            .formatted(refusal.rule())
+        : RefusalText.withoutNextStep(refusal);
+  }
+
+  private DriftCause cause(Entry entry) {
+    return entry instanceof Planned planned && needsTrial(planned)
+        ? triedCause(planned)
+        : untriedCause(entry);
+  }
+
+  private static boolean needsTrial(Planned planned) {
+    return planned.waits().obvious().isEmpty();
+  }
+
+  /// The cause as far as it is known without a dry run.
+  static DriftCause untriedCause(Entry entry) {
+    return switch (entry) {
+      case Reported reported -> PlannerMessages.message(reported.drift().cause());
+      case Held held ->
+          held.condition().obstacle() == NameCondition.Obstacle.FROZEN
+              ? DriftCause.DRIFT_CAUSE_FROZEN
+              : DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED;
+      case Orphaned orphan ->
+          orphan.fate() instanceof OrphanScan.Fate.Due
+                  || orphan.fate() instanceof OrphanScan.Fate.Waits
+              ? DriftCause.DRIFT_CAUSE_RETIRING
+              : DriftCause.DRIFT_CAUSE_NOT_IN_FILES;
+      case RolledBack _ -> DriftCause.DRIFT_CAUSE_ROLLED_BACK;
+      case OfSource ofSource -> ofSource.finding().cause();
+      case Planned planned ->
+          planned
+              .waits()
+              .obvious()
+              .or(planned.waits()::ofRollOut)
+              .orElse(DriftCause.DRIFT_CAUSE_NOT_EXAMINED);
+    };
+  }
+
+  private DriftCause triedCause(Planned planned) {
+    Optional<Refusal> refusal = trials.refusal(planned.waits().newest(), planned.listedAs());
+    if (refusal.filter(Refusal.Unchecked.class::isInstance).isPresent()) {
+      return DriftCause.DRIFT_CAUSE_HEALTH_UNKNOWN;
+    }
+    if (refusal.filter(Refusal.DeadAnswer.class::isInstance).isPresent()) {
+      return DriftCause.DRIFT_CAUSE_DEAD_ANSWER;
+    }
+    if (refusal.filter(it -> !it.rule().equals(RollOutPolicy.RULE)).isPresent()) {
+      return DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD;
+    }
+    if (refusal.isEmpty() && state.zones().contents(planned.listedAs()).isEmpty()) {
+      // Most new names do not count for a stage.
+      return DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR;
+    }
+    // A roll-out that has not begun refuses most of a slice, but it waits for an enactor.
+    return planned.waits().ofRollOut().orElse(DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR);
+  }
+
+  private String gate(Planned entry) {
+    return entry
+        .waits()
+        .ofRollOut()
+        .flatMap(_ -> state.zones().enclosing(entry.listedAs()).flatMap(Zone::rollOut))
+        .flatMap(rollOut -> rollOut.progress().answer())
+        .map(answer -> " [gate: %s]".formatted(Excerpt.of(answer.text())))
+        .orElse("");
+  }
+
+  public DriftSummary summary() {
+    DriftSummary.Builder summary = DriftSummary.newBuilder();
+    byCause(List.of(Scope.STORE))
+        .forEach((cause, found) ->
+            summary
+                .addCausesBuilder()
+                .setCause(cause)
+                .setCount(found.size())
+                .setSince(TimeMessages.message(found.first().since())));
+    List<PlannerStatus> planners = ofZone().map(Map.Entry::getValue).toList();
+    return summary
+        .addAllConditions(
+            ConditionMessages.counts(
+                conditions.abnormal().entrySet().stream()
+                    .filter(it ->
+                        it.getValue().kind() != NameCondition.Kind.NORMAL && isWanted(it.getKey()))
+                    .map(Map.Entry::getValue)))
+        .setConditionsOutdated(conditions.isOutdated())
+        .setPlannerCount(planners.size())
+        .setSilentPlannerCount((int) planners.stream().filter(it -> it.isSilent(now)).count())
+        .setTroubledPlannerCount(
+            (int) planners.stream().filter(it -> !it.summary().trouble().isEmpty()).count())
+        .setUnlistedCount(
+            unlistedOrphans + planners.stream().mapToLong(it -> it.summary().unlisted()).sum())
+        .build();
+  }
+
+  /// The entries in `scopes` by their causes, each group with its oldest entry first.
+  public Map<DriftCause, Merged<Entry>> byCause(List<Scope> scopes) {
+    Map<DriftCause, Merged<Entry>> found = new TreeMap<>();
+    BiConsumer<DriftCause, List<Entry>> add =
+        (cause, entries) ->
+            found.computeIfAbsent(cause, _ -> new Merged<>(OLDEST_FIRST)).add(entries);
+    List<List<Entry>> groups = groups(scopes);
+    tryOldest(groups);
+    for (List<Entry> group : groups) {
+      if (group.getFirst() instanceof Planned first
+          && needsTrial(first)
+          && trials.isAnyTried(first.waits().newest(), first.name(), group.getLast().name())) {
+        group.stream().collect(Collectors.groupingBy(this::affordableCause)).forEach(add);
+      } else {
+        add.accept(untriedCause(group.getFirst()), group);
+      }
+    }
+    added.stream()
+        .filter(it -> isIn(scopes, it.key()))
+        .sorted(OLDEST_FIRST)
+        .collect(Collectors.groupingBy(DriftScan::untriedCause))
+        .forEach(add);
+    return found;
+  }
+
+  private boolean isIn(List<Scope> scopes, Key key) {
+    Area area = key.isZone() ? Area.zone(key.name()) : new Area.Name(key.name());
+    return scopes.stream().anyMatch(it -> area.isCoveredBy(it, state.zones()));
+  }
+
+  /// The indexed entries in `scopes`, in the groups of their ranges. No group is empty.
+  private List<List<Entry>> groups(List<Scope> scopes) {
+    List<List<Entry>> groups = new ArrayList<>();
+    for (NameRange range : wantedRanges()) {
+      for (Group<DriftCause, Entry> group : listing(range).groups()) {
+        List<Entry> entries = wanted(group, scopes);
+        DomainName next = replaced.ceiling(group.lowest());
+        groups.add(
+            next == null || next.compareTo(group.highest()) > 0
+                ? entries
+                : entries.stream().filter(it -> !replaced.contains(it.name())).toList());
+      }
+    }
+    groups.removeIf(List::isEmpty);
+    return groups;
+  }
+
+  /// Old plans are examined first, because they are the ones that are likely to be refused.
+  private void tryOldest(List<List<Entry>> groups) {
+    Merged<Entry> untried = new Merged<>(OLDEST_FIRST);
+    groups.stream()
+        .filter(it -> it.getFirst() instanceof Planned first && needsTrial(first))
+        .forEach(untried::add);
+    untried.stream()
+        .takeWhile(_ -> trials.triedNames() < EXAMINED_NAMES)
+        .map(Planned.class::cast)
+        .forEach(it -> trials.preview(it.waits().newest(), it.listedAs()));
+  }
+
+  /// For each plan of anybody, the names in `scopes` that it would still change and that have no
+  /// newer plan.
+  public Map<Long, Merged<Entry>> byWaitingPlan(List<Scope> scopes) {
+    Map<Long, Merged<Entry>> plans = new TreeMap<>();
+    for (NameRange range : wantedRanges()) {
+      for (Group<Long, Entry> group : range.differing()) {
+        plans.computeIfAbsent(group.key(), _ -> new Merged<>(BY_KEY)).add(wanted(group, scopes));
+      }
+    }
+    plans.values().removeIf(it -> it.size() == 0);
+    return plans;
+  }
+
+  /// The cause of an entry, unless finding it would need too many dry runs.
+  public DriftCause affordableCause(Entry entry) {
+    return entry instanceof Planned planned
+            && trials.triedNames() >= EXAMINED_NAMES
+            && !trials.isTried(planned.waits().newest(), planned.listedAs())
+        ? untriedCause(entry)
+        : cause(entry);
+  }
+
+  /// The planners in the order of their names. For one zone these are its planners, and their other
+  /// zones are left out.
+  public List<PlannerState> planners() {
+    int each = LISTED_ZONES / Math.max(1, state.planners().byKey().size());
+    return ofZone()
+        .map(planner ->
+            DriftMessages.planner(
+                    planner.getKey(),
+                    planner.getValue(),
+                    zone.map(Stream::of)
+                        .orElseGet(() -> planner.getValue().zones().keySet().stream().limit(each)),
+                    now)
+                .setSource(
+                    state
+                        .sources()
+                        .membershipOf(planner.getKey())
+                        .map(Membership::source)
+                        .orElse(""))
+                .setEarlierRelease(
+                    HeadScan.isOfEarlierRelease(state, planner.getKey(), planner.getValue()))
+                .build())
+        .toList();
+  }
+
+  private Stream<Map.Entry<String, PlannerStatus>> ofZone() {
+    return zone.map(apex -> PlannerScope.reportsOn(state, apex))
+        .orElseGet(() -> state.planners().byKey().entrySet().stream());
+  }
+}

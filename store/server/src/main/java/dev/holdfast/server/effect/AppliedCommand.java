@@ -1,0 +1,96 @@
+package dev.holdfast.server.effect;
+
+import dev.holdfast.access.Area;
+import dev.holdfast.drain.Drain;
+import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
+import dev.holdfast.protocol.traits.Traits;
+import dev.holdfast.protocol.traits.Work;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// One command with the states around it.
+public record AppliedCommand(State before, State after, String caller, Command command, Outcome outcome) {
+
+  /// Carries `command` out on a copy of `state`.
+  public static AppliedCommand tried(State state, String caller, Command command, Instant now) {
+    Step step = Protocol.apply(state, Request.of(caller, command), now);
+    return new AppliedCommand(state, step.state(), caller, command, step.reply().outcome());
+  }
+
+  /// The names that the caller may read.
+  public Predicate<DomainName> readable() {
+    return Permissions.mayRead(before, caller, Area.store())
+        ? _ -> true
+        : owner -> Permissions.mayRead(before, caller, new Area.Name(owner));
+  }
+
+  /// The record sets that the command has put.
+  List<Command.Put> puts() {
+    return branch().puts();
+  }
+
+  private Command.Branch branch() {
+    if (Traits.of(command, before).work() instanceof Work.Direct direct) {
+      return hasFailedComparison() ? direct.otherwise() : direct.then();
+    }
+    return new Command.Branch(List.of(), List.of());
+  }
+
+  boolean hasFailedComparison() {
+    return outcome instanceof Outcome.Transacted made && !made.held();
+  }
+
+  /// The names in the command, whether or not they change.
+  List<DomainName> named() {
+    return switch (command) {
+      case Command.GiveBack back -> back.names();
+      case Command.Unfreeze(Command.Held.Endpoints(var names)) -> names;
+      case Command.RollBack back
+          when back.selection() instanceof Command.Selection.Endpoints(var names) ->
+          names;
+      case Command _ -> branch().endpoints(before).toList();
+    };
+  }
+
+  /// The drain that begins or ends.
+  Optional<Drain> drain() {
+    return switch (outcome) {
+      case Outcome.Drained it -> after.drains().find(it.drain());
+      case Outcome.Undrained it -> before.drains().find(it.drain());
+      case Outcome _ -> Optional.empty();
+    };
+  }
+
+  /// The endpoints that `later` stores differently than the state before the act. The cost grows
+  /// with the differences, and not with the store.
+  List<EndpointUpdate> writtenUntil(State later) {
+    List<EndpointUpdate> written = new ArrayList<>();
+    before
+        .zones()
+        .byName()
+        .differences(
+            later.zones().byName(),
+            (apex, zone, changed) ->
+                zone.orElseThrow()
+                    .endpoints()
+                    .differences(
+                        changed.orElseThrow().endpoints(),
+                        (owner, was, is) ->
+                            is.ifPresent(it ->
+                                written.add(
+                                    new EndpointUpdate(new NameState(owner, zone, was), it)))));
+    return written;
+  }
+}

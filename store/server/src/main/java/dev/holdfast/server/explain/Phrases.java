@@ -1,0 +1,97 @@
+package dev.holdfast.server.explain;
+
+import com.google.protobuf.Timestamp;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.record.Excerpt;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.server.translation.Advice;
+import dev.holdfast.v1.JournalGap;
+import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.NameState;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/// The phrases that several kinds of facts share.
+final class Phrases {
+
+  private static final int MAX_LISTED = 8;
+
+  private Phrases() {}
+
+  /// Adds a full stop, unless the text ends with one, as it does after a name.
+  static String sentence(String text) {
+    return text.endsWith(".") ? text : text + ".";
+  }
+
+  static String list(List<String> items) {
+    return items.size() <= MAX_LISTED
+        ? String.join(", ", items)
+        : "%s and %d more"
+            .formatted(list(items.subList(0, MAX_LISTED)), items.size() - MAX_LISTED);
+  }
+
+  /// Long values, such as keys, are cut.
+  static String values(RecordType type, List<Rdata> values) {
+    return list(values.stream().map(it -> Excerpt.of(RdataText.print(type, it))).toList());
+  }
+
+  /// What is wanted for one type, such as `A 192.0.2.1 (TTL 60)`.
+  static String wanted(RecordType type, Wanted wanted) {
+    String name = TypeText.print(type);
+    return wanted
+        .definition()
+        .alias(type)
+        .map(it -> "an ALIAS of " + it.target())
+        .or(() ->
+            wanted
+                .definition()
+                .pooled(type)
+                .map(it ->
+                    "pools of %s (TTL %d)"
+                        .formatted(
+                            values(type, List.copyOf(it.values())), it.lastResort().ttlSeconds())))
+        .or(() ->
+            wanted
+                .contents()
+                .find(type)
+                .map(it ->
+                    "%s %s (TTL %d)".formatted(name, values(type, it.answered()), it.ttlSeconds())))
+        .orElse("no %s records".formatted(name));
+  }
+
+  static String time(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  static String time(Timestamp time) {
+    return time(Instant.ofEpochSecond(time.getSeconds()));
+  }
+
+  static String gap(JournalGap gap) {
+    return "The journal lacks the changes%s until %s"
+        .formatted(
+            gap.hasSince() ? " from " + time(gap.getSince()) : "",
+            gap.hasUntil() ? time(gap.getUntil()) : "the present");
+  }
+
+  /// Such as `by ada at 2026-01-31T12:00:00Z: maintenance`.
+  static String by(Change change) {
+    return "by %s at %s%s"
+        .formatted(
+            change.author(),
+            time(change.at()),
+            change.reason().isEmpty() ? "" : ": " + change.reason());
+  }
+
+  /// Puts a name and its zone into advice that is written for lists of many names.
+  static String advice(String template, NameState name) {
+    return Advice.of(template)
+        .with("ZONE", name.zone().orElseThrow().name())
+        .with("NAME", name.owner())
+        .text();
+  }
+}
