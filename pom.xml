@@ -532,7 +532,7 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- Without "path": it warns of class folders and manifest entries that do not exist (yet), not of code.
+              <!-- Without "path": it warns of class directories and manifest entries that do not exist (yet), not of code.
                    Without "processing": it warns of annotations that no annotation processor claims. -->
               <arg>-Xlint:all,-path,-processing</arg>
               <arg>-Werror</arg>

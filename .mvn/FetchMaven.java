@@ -28,8 +28,8 @@ import java.util.zip.ZipInputStream;
 /// Downloads and unpacks the Maven that `./mvnw` runs, on a machine that has a JDK and nothing
 /// else: no curl, no unzip.
 ///
-/// Started as `java FetchMaven.java URL SHA-512 FOLDER`. An archive with another digest is refused,
-/// and the folder appears in one move, so that neither a broken download nor two builds at once
+/// Started as `java FetchMaven.java URL SHA-512 DIR`. An archive with another digest is refused,
+/// and the directory appears in one move, so that neither a broken download nor two builds at once
 /// leave anything half unpacked.
 void main(String[] args) throws Exception {
   // By default, Java sends no password to a proxy when it asks for a tunnel.
@@ -195,7 +195,7 @@ void requireDigest(String expected, byte[] archive) throws Exception {
   }
 }
 
-/// Unpacks without the archive's own top folder.
+/// Unpacks without the archive's own top directory.
 void unpack(byte[] archive, Path into) throws IOException {
   try (var zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
     for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

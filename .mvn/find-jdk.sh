@@ -1,11 +1,11 @@
 #!/bin/sh
 # Prints the home of a JDK 25 or newer on this machine; shared by ./mvnw, ./holdfast and the distribution's bin/holdfast.
 #
-#   find-jdk.sh [tool]     tool: the program that must be in its bin folder, javac unless told otherwise
+#   find-jdk.sh [tool]     tool: the program that must be in its bin directory, javac unless told otherwise
 #
 # What the user points at comes first: JAVA_HOME, then the java on PATH. Among the rest an exact 25 is taken before anything
 # newer. Versions are read from each JDK's release file, for starting a JVM to ask it would cost more than all of this.
-# HOLDFAST_JDKS_UNDER names a folder to look under in place of the machine's root, for images and tests.
+# HOLDFAST_JDKS_UNDER names a directory to look under in place of the machine's root, for images and tests.
 set -u
 wanted=25
 tool=${1:-javac}

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Prints the home of a JDK that can build Holdfast. If find-jdk.sh finds none, this fetches the one of jdk.properties into the user's cache.
 #
-#   HOLDFAST_JDK_MIRROR   the URL of a folder that has Adoptium's archives under their own names
+#   HOLDFAST_JDK_MIRROR   the URL of a directory that has Adoptium's archives under their own names
 #   HOLDFAST_NO_DOWNLOAD  forbids the download if it is not empty
 set -u
 here=$(dirname -- "$0")

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs Holdfast in the current namespace of kubectl. docs/tasks/kubernetes.md explains the steps.
 #   create IMAGE      starts a new cluster, and writes its certificates into ./certs
-#   plans FOLDER      gives the planners these plan files
+#   plans DIR      gives the planners these plan files
 #   restart [IMAGE]   applies the manifests, and restarts the nodes one after the other
 #   replace OLD NEW   replaces a node, for example one that has lost its volume
 #   force ID [IMAGE]  restarts one node with the manifests, even if it must not stop
@@ -33,12 +33,12 @@ await_pod() { # the node's id, and another condition than readiness
     kubectl wait "pod/holdfast-$1-0" --for="${2:-condition=Ready}" --timeout="${wait_seconds}s"
 }
 
-# Certificates from the folder of another cluster would lock everybody out.
+# Certificates from the directory of another cluster would lock everybody out.
 need_own_certs() {
   local stored
-  [ -e certs/ca.key ] || fail "Run this in the folder that has certs/ca.key."
+  [ -e certs/ca.key ] || fail "Run this in the directory that has certs/ca.key."
   stored=$(kubectl get secret holdfast-admin -o 'jsonpath={.data.tls\.key}')
-  [ "$stored" = "$(openssl base64 -A -in certs/admin.key)" ] || fail "certs/admin.key is not the key in this namespace. Run this in the folder of this cluster."
+  [ "$stored" = "$(openssl base64 -A -in certs/admin.key)" ] || fail "certs/admin.key is not the key in this namespace. Run this in the directory of this cluster."
 }
 
 store_key() { # its owner, and further files
@@ -102,7 +102,7 @@ create() {
 }
 
 # The key of a ConfigMap cannot have a percent sign. Planners read two dots between digits as a slash too.
-copy_as_keys() { # from a folder, to a folder
+copy_as_keys() { # from a directory, to a directory
   local file key
   find "$1/" -mindepth 1 -maxdepth 1 -type f | while IFS= read -r file; do
     key=$(sed 's/\([0-9]\)%2[Ff]\([0-9]\)/\1..\2/g' <<<"${file##*/}")
@@ -116,7 +116,7 @@ copy_as_keys() { # from a folder, to a folder
 plans() {
   local stored revision before number files
   holdfast plan check "$1"
-  [ -z "$(find "$1" -mindepth 1 -maxdepth 1 ! -type f ! -name '.*')" ] || fail "$1 has folders or links, which a ConfigMap would leave out."
+  [ -z "$(find "$1" -mindepth 1 -maxdepth 1 ! -type f ! -name '.*')" ] || fail "$1 has directories or links, which a ConfigMap would leave out."
   keys=$(mktemp -d)
   trap 'rm -r "$keys"' EXIT
   copy_as_keys "$1" "$keys"

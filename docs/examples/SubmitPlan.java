@@ -17,7 +17,7 @@ public class SubmitPlan {
 
   public static void main(String[] args) {
     if (args.length != 2) {
-      System.err.println("usage: SubmitPlan.java CERTIFICATE_FOLDER HOST:PORT[,HOST:PORT...]");
+      System.err.println("usage: SubmitPlan.java CERTIFICATE_DIRECTORY HOST:PORT[,HOST:PORT...]");
       System.exit(2);
     }
     Path certs = Path.of(args[0]);

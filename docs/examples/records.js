@@ -134,7 +134,7 @@ async function main(certificates, addresses, zone) {
 }
 
 if (![4, 5].includes(process.argv.length)) {
-  console.error('usage: records.js CERTIFICATE_FOLDER HOST:PORT[,HOST:PORT...] [ZONE_TO_WATCH]');
+  console.error('usage: records.js CERTIFICATE_DIR HOST:PORT[,HOST:PORT...] [ZONE_TO_WATCH]');
   process.exit(2);
 }
 main(...process.argv.slice(2));

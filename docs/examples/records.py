@@ -160,7 +160,7 @@ def main(certificates, addresses, zone=None):
 
 if __name__ == "__main__":
     if len(sys.argv) not in (3, 4):
-        print("usage: records.py CERTIFICATE_FOLDER HOST:PORT[,HOST:PORT...] [ZONE_TO_WATCH]", file=sys.stderr)
+        print("usage: records.py CERTIFICATE_DIR HOST:PORT[,HOST:PORT...] [ZONE_TO_WATCH]", file=sys.stderr)
         sys.exit(2)
     try:
         main(*sys.argv[1:])

@@ -1,4 +1,4 @@
-# Scrapes the three nodes that `holdfast up` starts in this folder.
+# Scrapes the three nodes that `holdfast up` starts in this directory.
 # A cluster with access control also needs a token with the role reader over the store:
 #   authorization: {credentials_file: prometheus.token}
 global:

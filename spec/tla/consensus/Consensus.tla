@@ -38,7 +38,7 @@ VARIABLES
     synced,         \* up to this index the log survives a power cut
     durable,        \* up to this index the node answers DNS
     (* In its memory                                                       *)
-    role,           \* "follower", "candidate", "leader", "down"; "lost" without its folder
+    role,           \* "follower", "candidate", "leader", "down"; "lost" without its directory
     commit,         \* up to this index it knows the log as committed
     pending,        \* up to which index it still has to acknowledge entries, by leader's term
     (* Facts that stay, whatever becomes of the node                       *)
@@ -156,7 +156,7 @@ Supports(n, candidate, itsLog) ==
 
 (* Ratis alone does not count the vote of a node without entries if the    *)
 (* candidate knows of a committed entry, because that node might have lost *)
-(* its data folder.  Holdfast counts the vote, and checks folders at the   *)
+(* its data directory.  Holdfast counts the vote, and checks directories at the   *)
 (* start instead.                                                          *)
 IsCounted(n, candidate) == NewNodesCount \/ log[n] # <<>> \/ commit[candidate] = -1
 
@@ -460,16 +460,16 @@ RepairVote(n, t) ==
     /\ asked' = (<<t, n>> :> log[n]) @@ asked
     /\ UNCHANGED <<log, synced, durable, commit, votes, sent, announced, acked, members, acknowledged>>
 
-(* The data folder of n is lost or replaced by an old copy, so n has       *)
+(* The data directory of n is lost or replaced by an old copy, so n has       *)
 (* forgotten votes and entries.  The other members have recorded that n    *)
 (* had more, so n refuses to start, as does a node that was removed.  A    *)
 (* new member with another id takes its place.                             *)
-LoseFolder(n, t, last) ==
+LoseDirectory(n, t, last) ==
     /\ IsUp(n)
     /\ t <= term[n]
     /\ last <= LastIndex(log[n])
     /\ pending' = [pending EXCEPT ![n] = <<>>]
-    /\ IF FoldersAreChecked
+    /\ IF DirectoriesAreChecked
        THEN /\ role' = [role EXCEPT ![n] = "lost"]
             /\ UNCHANGED <<diskVars, commit>>
        ELSE /\ role' = [role EXCEPT ![n] = "follower"]
@@ -552,7 +552,7 @@ IsQuiet ==
 
 Has(part) == part \in Parts /\ IsQuiet
 
-(* In a "calm" model, only leaders restart.  With "folders", a minority    *)
+(* In a "calm" model, only leaders restart.  With "directories", a minority    *)
 (* also falls silent for ever, but the last term keeps its leader.  A node *)
 (* stands for election only if the others would vote for it, and a leader  *)
 (* leaves space in the log for the entries of later leaders.               *)
@@ -633,22 +633,22 @@ NewMembers(n)  == /\ Has("members") /\ MayAppend(n) /\ role[n] = "leader"
                               acked[term[n]][m] >= ConfigurationIndex(log[n])
                         /\ ChangeMembers(n, LastIndex(log[n]) + 1, c)
 
-(* A node loses its data folder, or gets an old copy of it.                *)
-LostFolder(n)  == /\ Has("folders")
+(* A node loses its data directory, or gets an old copy of it.                *)
+LostDirectory(n)  == /\ Has("directories")
                   /\ IsCalm => /\ \A m \in Nodes : IsMajority(Remaining \ {n}, Members(m))
                                /\ role[n] = "leader" => term[n] < Terms
-                  /\ IF FoldersAreChecked THEN LoseFolder(n, 0, -1)
-                     ELSE \E t \in 0 .. Terms, last \in {-1} \cup Indices : LoseFolder(n, t, last)
+                  /\ IF DirectoriesAreChecked THEN LoseDirectory(n, 0, -1)
+                     ELSE \E t \in 0 .. Terms, last \in {-1} \cup Indices : LoseDirectory(n, t, last)
 
 (* The file with a node's vote is damaged.                                 *)
-LostVote(n)    == Has("folders") /\ ~IsCalm /\ term[n] < Terms /\ RepairVote(n, term[n] + 1)
+LostVote(n)    == Has("directories") /\ ~IsCalm /\ term[n] < Terms /\ RepairVote(n, term[n] + 1)
 
 Next ==
     \E n \in Nodes :
         \/ Candidacy(n)  \/ Support(n)     \/ Election(n)    \/ LaterTerm(n)
         \/ NewEntry(n)   \/ Replication(n) \/ WrittenLog(n)  \/ Commitment(n)
         \/ HeardCommit(n) \/ NewAnswer(n)  \/ Snapshot(n)    \/ NewMembers(n)
-        \/ OutOfPower(n) \/ LostFolder(n)  \/ LostVote(n)
+        \/ OutOfPower(n) \/ LostDirectory(n)  \/ LostVote(n)
 
 Spec == Init /\ [][Next]_vars
 

@@ -7,7 +7,7 @@ CONSTANT Without    \* the rules switched off; {} is the product as it is
 ASSUME Without \subseteq
     { "longest log wins", "synced counts", "own term commits", "voters count",
       "reads confirmed", "ready leader reads", "new nodes count", "two steps", "one at a time",
-      "folders checked", "votes stay", "damage repaired", "one call at a time",
+      "directories checked", "votes stay", "damage repaired", "one call at a time",
       "longer log stays", "answers durable", "previous entry checked",
       "commit limited", "truncation counts", "newcomers vote", "any candidate",
       "ties broken", "only ties" }
@@ -18,9 +18,9 @@ LongestLogWins == "longest log wins" \notin Without
 \* The vote of a node that never had an entry counts.
 NewNodesCount == "new nodes count" \notin Without
 
-\* A node does not start without what it has promised: with an empty folder, or
+\* A node does not start without what it has promised: with an empty directory, or
 \* an old copy.
-FoldersAreChecked == "folders checked" \notin Without
+DirectoriesAreChecked == "directories checked" \notin Without
 
 \* A vote is synced and never replaced by an older one.
 VotesStay == "votes stay" \notin Without

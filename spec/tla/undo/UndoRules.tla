@@ -1,6 +1,6 @@
 ------------------------------ MODULE UndoRules -----------------------------
 (***************************************************************************)
-(* The rules of this folder's modules, each with a switch, as in Rules.    *)
+(* The rules of this directory's modules, each with a switch, as in Rules.    *)
 (***************************************************************************)
 CONSTANT Without    \* the rules switched off; {} is the store as it is
 

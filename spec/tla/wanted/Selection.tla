@@ -1,7 +1,7 @@
 ------------------------------ MODULE Selection ------------------------------
 (***************************************************************************)
 (* How the answer of a name follows from its definition and from the       *)
-(* facts.  This module has no variables.  The other modules of this folder *)
+(* facts.  This module has no variables.  The other modules of this directory *)
 (* use its operators in every write, undo, refresh and preview.            *)
 (*                                                                         *)
 (* The facts have three fields.  `health` gives each address its verdict,  *)

@@ -7,11 +7,11 @@ target=$2
 sources=$root/store/cli/src/main/debian
 work=$target/debian
 
-put() { # folder, files
-  folder=$work$1
+put() { # directory, files
+  directory=$work$1
   shift
-  mkdir -p "$folder"
-  cp -p "$@" "$folder"
+  mkdir -p "$directory"
+  cp -p "$@" "$directory"
 }
 
 make_package() { # distribution, architecture, sentence on Java, further line of the control file

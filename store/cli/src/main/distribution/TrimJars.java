@@ -8,7 +8,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/// Removes from the jars of a folder what Holdfast never reads on this kind of machine: native
+/// Removes from the jars of a directory what Holdfast never reads on this kind of machine: native
 /// libraries for others, and texts and tables of ICU, of which it uses only the host name rules.
 ///
 /// It also removes the registrations of security providers. A runtime that lacks one of the JDK's
@@ -31,8 +31,8 @@ final class TrimJars {
 
   private TrimJars() {}
 
-  static void main(String[] folders) throws IOException {
-    try (var jars = Files.newDirectoryStream(Path.of(folders[0]), "*.jar")) {
+  static void main(String[] directories) throws IOException {
+    try (var jars = Files.newDirectoryStream(Path.of(directories[0]), "*.jar")) {
       for (Path jar : jars) {
         trim(jar);
       }

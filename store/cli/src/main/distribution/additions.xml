@@ -1,5 +1,5 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <!-- The parts of the distribution that a cluster does not need. They go into the folder that product.xml has filled. -->
+  <!-- The parts of the distribution that a cluster does not need. They go into the directory that product.xml has filled. -->
   <id>additions</id>
   <includeBaseDirectory>false</includeBaseDirectory>
 

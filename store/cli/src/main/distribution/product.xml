@@ -1,5 +1,5 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <!-- One folder with all a machine needs beyond a JDK: bin/holdfast and the jars it runs. -->
+  <!-- One directory with all a machine needs beyond a JDK: bin/holdfast and the jars it runs. -->
   <id>product</id>
   <includeBaseDirectory>false</includeBaseDirectory>
 

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
 
-/// One run of TLC for one check, in a temporary folder that is deleted afterwards.
+/// One run of TLC for one check, in a temporary directory that is deleted afterwards.
 public final class CheckRun {
 
   private CheckRun() {}
 
-  /// A way to run TLC in the folder that has the modules and the configuration.
+  /// A way to run TLC in the directory that has the modules and the configuration.
   private interface Launch {
-    TlcReport in(Path folder) throws IOException, InterruptedException;
+    TlcReport in(Path directory) throws IOException, InterruptedException;
   }
 
   /// The output of a run, and the result read from it.
@@ -54,7 +54,7 @@ public final class CheckRun {
     return of(
         check,
         model,
-        folder -> search(check, model.configuration(), folder, workers, pool, states));
+        directory -> search(check, model.configuration(), directory, workers, pool, states));
   }
 
   /// Takes random walks through `model` until one breaks a property, or the time is over. The walks
@@ -62,7 +62,7 @@ public final class CheckRun {
   static Outcome walks(Model model, Duration time, long seed, TlcPool pool)
       throws InterruptedException {
     List<String> arguments = TlcWalks.arguments(model.check(), time, seed);
-    return of(model.check(), model, folder -> pool.run(folder, arguments, _ -> {}));
+    return of(model.check(), model, directory -> pool.run(directory, arguments, _ -> {}));
   }
 
   private static Outcome of(Check check, Model model, Launch launch) throws InterruptedException {
@@ -80,9 +80,9 @@ public final class CheckRun {
       return withoutTlc(problem.get(), start);
     }
     try (ShutdownGuard _ = new ShutdownGuard();
-        TlcFolder folder =
-            TlcFolder.make(family.get().sources(), check.configuration(), model.configuration())) {
-      TlcReport report = launch.in(folder.path());
+        TlcDirectory directory =
+            TlcDirectory.make(family.get().sources(), check.configuration(), model.configuration())) {
+      TlcReport report = launch.in(directory.path());
       return new Outcome(Diagnosis.of(report, configuration), report, since(start));
     } catch (IOException e) {
       throw new CheckException("Cannot run TLC for %s: %s".formatted(check.configuration(), e), e);
@@ -125,17 +125,17 @@ public final class CheckRun {
   }
 
   private static TlcReport search(
-      Check check, String model, Path folder, int workers, TlcPool pool, LongConsumer states)
+      Check check, String model, Path directory, int workers, TlcPool pool, LongConsumer states)
       throws IOException, InterruptedException {
-    List<String> arguments = arguments(check, model, folder, workers);
+    List<String> arguments = arguments(check, model, directory, workers);
     boolean isFast = check.set() == Check.Set.FAST;
     // TLC reads the option for coverage only once in a JVM.
     if ((isFast || workers == 1) && !needsCoverage(check, model)) {
-      return pool.run(folder, arguments, states);
+      return pool.run(directory, arguments, states);
     }
     List<String> options = workers == 1 ? TlcProcess.LONG_WITH_ONE_THREAD : TlcProcess.LONG;
     try (TlcProcess process = TlcProcess.start(isFast ? TlcProcess.SHORT : options)) {
-      return process.run(folder, arguments, states);
+      return process.run(directory, arguments, states);
     }
   }
 
@@ -145,7 +145,7 @@ public final class CheckRun {
     return check.expected() instanceof Expectation.Holds && model.contains("CONSTRAINT");
   }
 
-  private static List<String> arguments(Check check, String model, Path folder, int workers) {
+  private static List<String> arguments(Check check, String model, Path directory, int workers) {
     List<String> arguments =
         new ArrayList<>(
             List.of("-tool", "-workers", Integer.toString(workers), "-checkpoint", "0"));
@@ -155,9 +155,9 @@ public final class CheckRun {
     arguments.addAll(List.of("-lncheck", "final"));
     // ConsensusInduction draws random states, and must give the same result every time.
     arguments.addAll(List.of("-seed", "1"));
-    arguments.addAll(List.of("-metadir", folder.resolve("states").toString()));
-    arguments.addAll(List.of("-config", folder.resolve(check.configuration() + ".cfg").toString()));
-    arguments.add(folder.resolve(check.module() + ".tla").toString());
+    arguments.addAll(List.of("-metadir", directory.resolve("states").toString()));
+    arguments.addAll(List.of("-config", directory.resolve(check.configuration() + ".cfg").toString()));
+    arguments.add(directory.resolve(check.module() + ".tla").toString());
     return arguments;
   }
 }

@@ -35,30 +35,30 @@ public record Model(String name, String configuration, Map<String, String> modul
     return argument.endsWith(ENDING);
   }
 
-  /// Writes all configurations of the jar and their modules into a folder.
+  /// Writes all configurations of the jar and their modules into a directory.
   ///
   /// @return the number of files
   /// @throws CheckException if one of them exists already. Nothing is written then
-  public static int export(Path folder) throws IOException {
+  public static int export(Path directory) throws IOException {
     Map<Path, String> files = new TreeMap<>();
     for (Check check : Checks.all()) {
       Model model = builtIn(check.configuration()).orElseThrow();
-      files.put(folder.resolve(model.name + ENDING), model.configuration);
-      if (!files.containsKey(folder.resolve(check.module() + ".tla"))) {
+      files.put(directory.resolve(model.name + ENDING), model.configuration);
+      if (!files.containsKey(directory.resolve(check.module() + ".tla"))) {
         model
             .family()
             .orElseThrow()
             .sources()
-            .forEach((module, text) -> files.put(folder.resolve(module + ".tla"), text));
+            .forEach((module, text) -> files.put(directory.resolve(module + ".tla"), text));
       }
     }
     for (Path file : files.keySet()) {
       if (Files.exists(file)) {
         throw new CheckException(
-            "%s exists already, so nothing was written. Choose another folder.".formatted(file));
+            "%s exists already, so nothing was written. Choose another directory.".formatted(file));
       }
     }
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     for (Map.Entry<Path, String> file : files.entrySet()) {
       Files.writeString(file.getKey(), file.getValue());
     }

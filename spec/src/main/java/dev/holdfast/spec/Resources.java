@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Reads the files of `spec/tla`: modules, their models, and the tables of checks. They come from
-/// the jar, unless the variable `HOLDFAST_SPEC` names such a folder. `./holdfast` sets it, so that
+/// the jar, unless the variable `HOLDFAST_SPEC` names such a directory. `./holdfast` sets it, so that
 /// an edited file is checked without a build.
 public final class Resources {
 
-  /// The folder with the models of what only earlier releases need.
+  /// The directory with the models of what only earlier releases need.
   static final String LEGACY = "legacy";
 
-  /// The folders of `spec/tla`, in the order in which their checks are listed.
+  /// The directories of `spec/tla`, in the order in which their checks are listed.
   private static final List<String> SUBJECTS =
       List.of(
           "core",
@@ -34,10 +34,10 @@ public final class Resources {
           "conformance",
           LEGACY);
 
-  private static final Optional<Path> FOLDER =
+  private static final Optional<Path> DIRECTORY =
       Optional.ofNullable(System.getenv("HOLDFAST_SPEC")).filter(it -> !it.isEmpty()).map(Path::of);
 
-  private static final String ORIGIN = FOLDER.map(it -> it + " (HOLDFAST_SPEC)").orElse("the jar");
+  private static final String ORIGIN = DIRECTORY.map(it -> it + " (HOLDFAST_SPEC)").orElse("the jar");
 
   private static Optional<CheckList> checks = Optional.empty();
 
@@ -46,9 +46,9 @@ public final class Resources {
 
   private Resources() {}
 
-  /// Whether this existing file is in the folder from which the specification is read.
+  /// Whether this existing file is in the directory from which the specification is read.
   public static boolean contains(Path file) throws IOException {
-    return FOLDER.isPresent() && file.toRealPath().startsWith(FOLDER.get().toRealPath());
+    return DIRECTORY.isPresent() && file.toRealPath().startsWith(DIRECTORY.get().toRealPath());
   }
 
   /// The text of a module, whichever subject it belongs to.
@@ -88,7 +88,7 @@ public final class Resources {
 
   private static Optional<String> text(String path) {
     try {
-      return FOLDER.isPresent() ? fromFile(FOLDER.get().resolve(path)) : fromJar(path);
+      return DIRECTORY.isPresent() ? fromFile(DIRECTORY.get().resolve(path)) : fromJar(path);
     } catch (IOException e) {
       throw new CheckException("Cannot read %s from %s: %s".formatted(path, ORIGIN, e), e);
     }

@@ -23,16 +23,16 @@ final class Tlc {
 
   /// Returns the exit code of TLC's own main method.
   ///
-  /// @param folder has the modules
+  /// @param directory has the modules
   /// @param arguments TLC's own
-  static int run(String folder, String... arguments) {
+  static int run(String directory, String... arguments) {
     Thread progress = Thread.ofPlatform().daemon().name("progress").start(Tlc::printProgress);
     try {
       TLC tlc = new TLC();
       if (!tlc.handleParameters(arguments)) {
         return EC.ExitStatus.ERROR;
       }
-      tlc.setResolver(new TlcResolver(Path.of(folder)));
+      tlc.setResolver(new TlcResolver(Path.of(directory)));
       ActionCounter counter = ActionCounter.in(tlc);
       int result = tlc.process();
       if (result == EC.NO_ERROR) {

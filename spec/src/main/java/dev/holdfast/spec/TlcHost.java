@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/// The main class of TLC's own JVM. Each line of its input is one run: a folder and TLC's arguments
+/// The main class of TLC's own JVM. Each line of its input is one run: a directory and TLC's arguments
 /// or those of [TlcWalks], separated by tabs.
 final class TlcHost {
 
@@ -41,12 +41,12 @@ final class TlcHost {
   }
 
   /// Each run gets a new thread, because TLC keeps its random numbers in a thread-local variable.
-  private static int run(String folder, String... arguments)
+  private static int run(String directory, String... arguments)
       throws InterruptedException, ExecutionException {
     boolean walks = arguments[0].equals(TlcWalks.MARK);
     FutureTask<Integer> run =
         new FutureTask<>(
-            () -> walks ? TlcWalks.run(folder, arguments) : Tlc.run(folder, arguments));
+            () -> walks ? TlcWalks.run(directory, arguments) : Tlc.run(directory, arguments));
     Thread.ofPlatform().name("TLC").start(run);
     return run.get();
   }

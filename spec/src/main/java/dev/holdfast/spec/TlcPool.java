@@ -39,7 +39,7 @@ public final class TlcPool implements AutoCloseable {
   }
 
   /// As [TlcProcess#run]; an interrupted run ends its JVM.
-  TlcReport run(Path folder, List<String> arguments, LongConsumer states)
+  TlcReport run(Path directory, List<String> arguments, LongConsumer states)
       throws IOException, InterruptedException {
     TlcProcess process = idle.poll();
     if (process == null) {
@@ -47,7 +47,7 @@ public final class TlcPool implements AutoCloseable {
     }
     boolean reusable = false;
     try {
-      TlcReport report = process.run(folder, arguments, states);
+      TlcReport report = process.run(directory, arguments, states);
       reusable = REGULAR_ENDS.contains(report.exitCode());
       return report;
     } finally {

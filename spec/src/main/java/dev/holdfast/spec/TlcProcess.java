@@ -70,17 +70,17 @@ final class TlcProcess implements AutoCloseable {
     return new TlcProcess(Program.of(command(options)).start());
   }
 
-  /// Runs TLC in `folder`, which has the module and the configuration, and waits for its end.
+  /// Runs TLC in `directory`, which has the module and the configuration, and waits for its end.
   ///
   /// @param states receives the number of distinct states now and then
   /// @throws InterruptedException if the caller is interrupted; TLC runs until this is closed
-  TlcReport run(Path folder, List<String> arguments, LongConsumer states)
+  TlcReport run(Path directory, List<String> arguments, LongConsumer states)
       throws IOException, InterruptedException {
     MessageReader messages = new MessageReader();
     FutureTask<OptionalInt> reading = new FutureTask<>(() -> read(messages, states));
     Thread.ofVirtual().start(reading);
     BufferedWriter runs = process.input();
-    runs.write(folder + TlcHost.SEPARATOR + String.join(TlcHost.SEPARATOR, arguments) + "\n");
+    runs.write(directory + TlcHost.SEPARATOR + String.join(TlcHost.SEPARATOR, arguments) + "\n");
     runs.flush();
     try {
       OptionalInt ended = reading.get();

@@ -8,17 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import util.FilenameToStream;
 
-/// Finds the files of a run in its folder, and unpacks TLC's standard modules there. TLC's own
-/// resolver unpacks them into the temporary folder of the machine, where runs overwrite each
+/// Finds the files of a run in its directory, and unpacks TLC's standard modules there. TLC's own
+/// resolver unpacks them into the temporary directory of the machine, where runs overwrite each
 /// other's files.
-record TlcResolver(Path folder) implements FilenameToStream {
+record TlcResolver(Path directory) implements FilenameToStream {
 
   private static final String STANDARD = "/tla2sany/StandardModules/";
 
   @Override
   public File resolve(String name, boolean isModule) {
     String file = isModule && !name.endsWith(".tla") ? name + ".tla" : name;
-    Path path = folder.resolve(file);
+    Path path = directory.resolve(file);
     try (InputStream standard = FilenameToStream.class.getResourceAsStream(STANDARD + file)) {
       if (standard != null && !Files.exists(path)) {
         Files.copy(standard, path);
@@ -31,7 +31,7 @@ record TlcResolver(Path folder) implements FilenameToStream {
 
   @Override
   public String getFullPath() {
-    return folder.toString();
+    return directory.toString();
   }
 
   @Override

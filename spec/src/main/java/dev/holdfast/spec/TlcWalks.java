@@ -40,8 +40,8 @@ final class TlcWalks {
 
   /// Returns the exit code that TLC would have.
   ///
-  /// @param folder has the modules and the configuration
-  static int run(String folder, String... arguments) throws Exception {
+  /// @param directory has the modules and the configuration
+  static int run(String directory, String... arguments) throws Exception {
     long seed = Long.parseLong(arguments[4]);
     TLCGlobals.tool = true;
     FP64.Init(0);
@@ -58,7 +58,7 @@ final class TlcWalks {
               Long.MAX_VALUE,
               new RandomGenerator(seed),
               seed,
-              new TlcResolver(Path.of(folder)),
+              new TlcResolver(Path.of(directory)),
               1);
       result = walk(TLCGlobals.simulator, Duration.parse(arguments[3]));
     } catch (Assert.TLCRuntimeException problem) {

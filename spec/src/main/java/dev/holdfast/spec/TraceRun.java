@@ -41,7 +41,7 @@ public final class TraceRun {
             .replace(ASKED, "")
             .replace(PRINT_NOTHING, "TellAt = " + printAt);
     try (ShutdownGuard _ = new ShutdownGuard();
-        TlcFolder folder = TlcFolder.make(modules, module, model)) {
+        TlcDirectory directory = TlcDirectory.make(modules, module, model)) {
       List<String> arguments =
           List.of(
               "-tool",
@@ -50,15 +50,15 @@ public final class TraceRun {
               "-checkpoint",
               "0",
               "-metadir",
-              folder.path().resolve("states").toString(),
+              directory.path().resolve("states").toString(),
               "-config",
-              folder.path().resolve(module + ".cfg").toString(),
-              folder.path().resolve(module + ".tla").toString());
+              directory.path().resolve(module + ".cfg").toString(),
+              directory.path().resolve(module + ".tla").toString());
       if (data.length() < LONG) {
-        return pool.run(folder.path(), arguments, _ -> {});
+        return pool.run(directory.path(), arguments, _ -> {});
       }
       try (TlcProcess process = TlcProcess.start(TlcProcess.LONG_TRACE)) {
-        return process.run(folder.path(), arguments, _ -> {});
+        return process.run(directory.path(), arguments, _ -> {});
       }
     } catch (IOException e) {
       throw new CheckException("cannot run TLC for a trace", e);

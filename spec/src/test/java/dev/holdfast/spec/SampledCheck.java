@@ -77,15 +77,15 @@ final class SampledCheck {
       throws IOException, InterruptedException {
     Map<String, String> modules = new HashMap<>(ModuleFamily.of(module).orElseThrow().sources());
     modules.put("Sample", SAMPLE.formatted(module));
-    try (TlcFolder folder =
-        TlcFolder.make(modules, "Sample", model + "\nCONSTRAINT IsInSample\n")) {
+    try (TlcDirectory directory =
+        TlcDirectory.make(modules, "Sample", model + "\nCONSTRAINT IsInSample\n")) {
       // The random numbers depend on the seed and on the function for fingerprints.
       List<String> arguments = new ArrayList<>(List.of("-seed", "1", "-fp", "0"));
       arguments.addAll(List.of("-tool", "-workers", "1", "-checkpoint", "0", "-lncheck", "final"));
-      arguments.addAll(List.of("-metadir", folder.path().resolve("states").toString()));
-      arguments.addAll(List.of("-config", folder.path().resolve("Sample.cfg").toString()));
-      arguments.add(folder.path().resolve("Sample.tla").toString());
-      return SharedTlc.POOL.run(folder.path(), arguments, _ -> {});
+      arguments.addAll(List.of("-metadir", directory.path().resolve("states").toString()));
+      arguments.addAll(List.of("-config", directory.path().resolve("Sample.cfg").toString()));
+      arguments.add(directory.path().resolve("Sample.tla").toString());
+      return SharedTlc.POOL.run(directory.path(), arguments, _ -> {});
     }
   }
 }

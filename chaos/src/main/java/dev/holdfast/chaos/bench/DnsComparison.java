@@ -4,7 +4,7 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.ProcessStatus;
-import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.cluster.TemporaryDirectory;
 import dev.holdfast.chaos.measure.Rounds;
 import dev.holdfast.chaos.measure.Series;
 import dev.holdfast.chaos.measure.Table;
@@ -108,7 +108,7 @@ public final class DnsComparison {
     LargeZone plain = LargeZone.generate(options.endpoints(), 1);
     LargeZone zone = options.variants() ? new VariantLoad(options.endpoints()).zone(plain) : plain;
     Map<NameServer, ZoneFileServer> peers = new LinkedHashMap<>();
-    TemporaryFolder folder = TemporaryFolder.create("holdfast-dns-");
+    TemporaryDirectory directory = TemporaryDirectory.create("holdfast-dns-");
     try (Cluster cluster = Cluster.start(NODE);
         HoldfastClient client = cluster.client("dns")) {
       LargeZoneSteps steps = new LargeZoneSteps(client);
@@ -122,7 +122,7 @@ public final class DnsComparison {
         } else if (peer != NameServer.GDNSD && options.variants()) {
           rounds.log("%s is left out, because the rules are written only for gdnsd", peer);
         } else if (peer.isInstalled()) {
-          peers.put(peer, start(peer, folder, text));
+          peers.put(peer, start(peer, directory, text));
         } else {
           rounds.log("%s is not installed and is left out", peer);
         }
@@ -137,7 +137,7 @@ public final class DnsComparison {
       }
     } finally {
       peers.values().forEach(ZoneFileServer::close);
-      folder.delete();
+      directory.delete();
     }
   }
 
@@ -187,11 +187,11 @@ public final class DnsComparison {
     return options.endpoints() * 1e9 / signed.askAll().toNanos();
   }
 
-  private ZoneFileServer start(NameServer peer, TemporaryFolder folder, String text)
+  private ZoneFileServer start(NameServer peer, TemporaryDirectory directory, String text)
       throws IOException, InterruptedException {
     ZoneFileServer server =
         peer.start(
-            folder.path().resolve(peer.toString()),
+            directory.path().resolve(peer.toString()),
             LargeZone.APEX.toString(),
             text,
             options.variants() ? new VariantLoad(options.endpoints()).gdnsdPlugins() : "");

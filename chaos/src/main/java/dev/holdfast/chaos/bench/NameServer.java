@@ -28,21 +28,21 @@ public enum NameServer {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /// Whether the program is in a folder of `PATH`.
+  /// Whether the program is in a directory of `PATH`.
   public boolean isInstalled() {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, kind.program())));
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, kind.program())));
   }
 
   /// Starts the server on processor [CpuAffinity#SERVER].
   ///
   /// @param plugins for the configuration of gdnsd
-  ZoneFileServer start(Path folder, String apex, String zoneText, String plugins) {
+  ZoneFileServer start(Path directory, String apex, String zoneText, String plugins) {
     List<String> launcher = List.of("taskset", "-c", Integer.toString(CpuAffinity.SERVER));
     try {
       return this == GDNSD
-          ? ZoneFileServer.gdnsd(folder, apex, zoneText, plugins, launcher)
-          : ZoneFileServer.start(kind, folder, apex, zoneText, launcher);
+          ? ZoneFileServer.gdnsd(directory, apex, zoneText, plugins, launcher)
+          : ZoneFileServer.start(kind, directory, apex, zoneText, launcher);
     } catch (IOException failed) {
       throw new ClusterException("%s cannot be started: %s".formatted(kind.program(), failed));
     }

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// A running cluster in a temporary folder.
+/// A running cluster in a temporary directory.
 public final class Cluster implements AutoCloseable {
 
   /// The caller that checks the nodes' state.
@@ -33,7 +33,7 @@ public final class Cluster implements AutoCloseable {
 
   private final ClusterOptions options;
   private final NodeHosts ground;
-  private final TemporaryFolder folder;
+  private final TemporaryDirectory directory;
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
   private final List<AgentProcess> agents = new ArrayList<>();
   private final Optional<ClusterCertificates> certificates;
@@ -46,11 +46,11 @@ public final class Cluster implements AutoCloseable {
   private Cluster(ClusterOptions options, NodeHosts ground) throws IOException {
     this.options = options;
     this.ground = ground;
-    this.folder = TemporaryFolder.create("holdfast-" + options.name() + "-");
+    this.directory = TemporaryDirectory.create("holdfast-" + options.name() + "-");
     this.certificates =
         options.isProtected()
             ? Optional.of(
-                ClusterCertificates.create(options.name(), folder.path().resolve("certs")))
+                ClusterCertificates.create(options.name(), directory.path().resolve("certs")))
             : Optional.empty();
     HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2));
     certificates.ifPresent(all -> client.sslContext(all.context(OPERATOR)));
@@ -78,7 +78,7 @@ public final class Cluster implements AutoCloseable {
         throw problem;
       }
     } catch (IOException problem) {
-      throw new UncheckedIOException("cannot create the cluster's folder", problem);
+      throw new UncheckedIOException("cannot create the cluster's directory", problem);
     }
   }
 
@@ -91,14 +91,14 @@ public final class Cluster implements AutoCloseable {
     nodes.forEach(NodeProcess::start);
     awaitReady();
     for (NodeProcess node : nodes) {
-      // Later an empty data folder means lost data.
+      // Later an empty data directory means lost data.
       node.writeConfig(members, NodeFile.Start.AGAIN, options);
     }
   }
 
   private NodeProcess process(String id, NodePorts ports) {
     return new NodeProcess(
-        id, folder.path().resolve(id), ports, options, ground, http, certificates);
+        id, directory.path().resolve(id), ports, options, ground, http, certificates);
   }
 
   /// Starts a node that waits to be added as a member, and adds it to [#nodes]. The other nodes'
@@ -156,14 +156,14 @@ public final class Cluster implements AutoCloseable {
     });
     AgentProcess agent =
         AgentProcess.start(
-            caller, NodeCommand.holdfast(jvm, all), folder.path().resolve(caller + ".log"));
+            caller, NodeCommand.holdfast(jvm, all), directory.path().resolve(caller + ".log"));
     agents.add(agent);
     return agent;
   }
 
-  /// A new folder that is deleted with the cluster.
-  public Path createFolder(String name) throws IOException {
-    return Files.createDirectory(folder.path().resolve(name));
+  /// A new directory that is deleted with the cluster.
+  public Path createDirectory(String name) throws IOException {
+    return Files.createDirectory(directory.path().resolve(name));
   }
 
   /// Waits until all nodes are ready.
@@ -222,7 +222,7 @@ public final class Cluster implements AutoCloseable {
     // peers.
     ClusterOptions restored = options.named("%s-%d".formatted(options.name(), ++restorations));
     for (NodeProcess node : nodes) {
-      new TemporaryFolder(node.dataFolder()).delete();
+      new TemporaryDirectory(node.dataDirectory()).delete();
       node.writeConfig(members, NodeFile.Start.AGAIN, restored);
       NewMember.plant(seed, EffectiveConfig.load(ConfigSources.of(node.configFile())).config());
     }
@@ -246,7 +246,7 @@ public final class Cluster implements AutoCloseable {
       closed = true;
       agents.parallelStream().forEach(AgentProcess::kill);
       nodes.parallelStream().forEach(NodeProcess::kill);
-      folder.delete();
+      directory.delete();
     }
   }
 }

@@ -18,14 +18,14 @@ import javax.net.ssl.TrustManager;
 /// The certificates of a cluster's nodes and callers, each made when it is first needed.
 ///
 /// @param cluster its name
-record ClusterCertificates(String cluster, Path folder) {
+record ClusterCertificates(String cluster, Path directory) {
 
   private static final Duration VALIDITY = Duration.ofDays(1);
 
-  static ClusterCertificates create(String cluster, Path folder) throws IOException {
-    Files.createDirectories(folder);
-    CertificateAuthority.create(cluster, VALIDITY).write(folder);
-    return new ClusterCertificates(cluster, folder);
+  static ClusterCertificates create(String cluster, Path directory) throws IOException {
+    Files.createDirectories(directory);
+    CertificateAuthority.create(cluster, VALIDITY).write(directory);
+    return new ClusterCertificates(cluster, directory);
   }
 
   Path authority() {
@@ -49,16 +49,16 @@ record ClusterCertificates(String cluster, Path folder) {
   private synchronized TlsFiles.Own make(String name, Signing signing) {
     try {
       if (!Files.exists(certificate(name))) {
-        signing.by(CertificateAuthority.load(folder)).write(folder, name);
+        signing.by(CertificateAuthority.load(directory)).write(directory, name);
       }
-      return new TlsFiles.Own(certificate(name), folder.resolve(name + IssuedCertificate.KEY));
+      return new TlsFiles.Own(certificate(name), directory.resolve(name + IssuedCertificate.KEY));
     } catch (IOException problem) {
       throw new UncheckedIOException("cannot write a certificate", problem);
     }
   }
 
   private Path certificate(String name) {
-    return folder.resolve(name + IssuedCertificate.CERTIFICATE);
+    return directory.resolve(name + IssuedCertificate.CERTIFICATE);
   }
 
   /// For HTTP calls in the name of this caller.

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// @param name of the cluster and of its folder
+/// @param name of the cluster and of its directory
 /// @param nodes ids
 /// @param jvm further options for the nodes' JVMs
 /// @param timeout how long the nodes may take to become ready
 /// @param settings lines added to the nodes' configuration files
-/// @param traces the folder for the nodes' traces; empty for none
-/// @param classes by node, folders of classes that take precedence over the product's
+/// @param traces the directory for the nodes' traces; empty for none
+/// @param classes by node, directories of classes that take precedence over the product's
 /// @param isProtected whether nodes use TLS and know their callers by certificates
 public record ClusterOptions(
     String name,
@@ -83,9 +83,9 @@ public record ClusterOptions(
     return with(options, settings, traces, classes, isProtected);
   }
 
-  /// Lets each node write a trace to `folder`, in a file named after the node.
-  public ClusterOptions withTraces(Path folder) {
-    return with(jvm, settings, Optional.of(folder), classes, isProtected);
+  /// Lets each node write a trace to `directory`, in a file named after the node.
+  public ClusterOptions withTraces(Path directory) {
+    return with(jvm, settings, Optional.of(directory), classes, isProtected);
   }
 
   /// Adds a line to each node's configuration file; one that begins with `replication.` goes to
@@ -95,12 +95,12 @@ public record ClusterOptions(
     return with(jvm, more, traces, classes, isProtected);
   }
 
-  /// Puts a folder of modified classes before the product's on a node's class path.
-  public ClusterOptions withClasses(String node, Path folder) {
+  /// Puts a directory of modified classes before the product's on a node's class path.
+  public ClusterOptions withClasses(String node, Path directory) {
     Map<String, List<Path>> changed = new TreeMap<>(classes);
     changed.merge(
         node,
-        List.of(folder),
+        List.of(directory),
         (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
     return with(jvm, settings, traces, changed, isProtected);
   }

@@ -33,7 +33,7 @@ final class NodeCommand {
 
   private NodeCommand() {}
 
-  /// @param classes folders that come before this JVM's class path
+  /// @param classes directories that come before this JVM's class path
   static List<String> of(Path config, List<Path> classes, List<String> jvm) {
     return holdfast(classes, jvm, List.of("node", "--config", config.toString()));
   }
@@ -45,7 +45,7 @@ final class NodeCommand {
 
   private static List<String> holdfast(
       List<Path> classes, List<String> jvm, List<String> arguments) {
-    // With a class cache, the JVM ignores classes in folders.
+    // With a class cache, the JVM ignores classes in directories.
     Stream<String> inherited =
         JavaCommand.ownOptions(option -> INHERITED.stream().anyMatch(option::startsWith)).stream()
             .filter(option -> classes.isEmpty() || !option.startsWith(CLASS_CACHE));

@@ -11,7 +11,7 @@ final class NodeFile {
 
   private NodeFile() {}
 
-  /// Whether a node may start with an empty data folder.
+  /// Whether a node may start with an empty data directory.
   enum Start {
     /// Yes, as a member of a new cluster.
     INITIALISE,
@@ -54,8 +54,8 @@ final class NodeFile {
     members.forEach((member, ports) -> text.append(member(member, ports)));
     options
         .traces()
-        .ifPresent(folder ->
-            text.append("trace: {file: '%s'}%n".formatted(folder.resolve(id + ".jsonl"))));
+        .ifPresent(directory ->
+            text.append("trace: {file: '%s'}%n".formatted(directory.resolve(id + ".jsonl"))));
     certificates.ifPresent(all -> text.append(tls(all, all.node(id, members.get(id).host()))));
     lines(options, false).forEach(text::append);
     return text.toString();

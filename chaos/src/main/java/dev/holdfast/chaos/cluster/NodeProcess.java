@@ -28,7 +28,7 @@ public final class NodeProcess {
   private static final Duration GRACE = Duration.ofSeconds(20);
 
   private final String id;
-  private final Path folder;
+  private final Path directory;
   private final NodePorts ports;
   private final List<String> command;
   private final HttpClient http;
@@ -38,20 +38,20 @@ public final class NodeProcess {
 
   NodeProcess(
       String id,
-      Path folder,
+      Path directory,
       NodePorts ports,
       ClusterOptions options,
       NodeHosts ground,
       HttpClient http,
       Optional<ClusterCertificates> certificates) {
     this.id = id;
-    this.folder = folder;
+    this.directory = directory;
     this.ports = ports;
     this.command =
         ground.at(
             id,
             NodeCommand.of(
-                folder.resolve("node.yaml"),
+                directory.resolve("node.yaml"),
                 options.classes().getOrDefault(id, List.of()),
                 options.jvm()));
     this.http = http;
@@ -80,25 +80,25 @@ public final class NodeProcess {
   }
 
   public Path logFile() {
-    return folder.resolve("log");
+    return directory.resolve("log");
   }
 
-  public Path dataFolder() {
-    return folder.resolve("data");
+  public Path dataDirectory() {
+    return directory.resolve("data");
   }
 
   /// The file with the cluster's secret. A test may remove it.
   public Path secretFile() {
-    return folder.resolve("secret");
+    return directory.resolve("secret");
   }
 
   public Path configFile() {
-    return folder.resolve("node.yaml");
+    return directory.resolve("node.yaml");
   }
 
   void writeConfig(Map<String, NodePorts> members, NodeFile.Start start, ClusterOptions options)
       throws IOException {
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     // All nodes need the same secret. It may be guessable, because its keys end with the cluster.
     Files.writeString(
         secretFile(), Digest.ofContent(options.name().getBytes(StandardCharsets.UTF_8)) + "\n");

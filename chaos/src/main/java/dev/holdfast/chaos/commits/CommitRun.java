@@ -52,7 +52,7 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
 
   private final Cluster cluster;
   private final Clients clients;
-  private final Path folder;
+  private final Path directory;
   private final Duration bound;
   private final PlanRepository repository;
   private final CommitAnswers answers;
@@ -65,16 +65,16 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
       Thread.ofVirtual().name("committer").unstarted(this::keepCommitting);
   private volatile boolean isGoing = true;
 
-  /// @param folder for the repository and its clones
+  /// @param directory for the repository and its clones
   /// @param bound how long the first and the last commit may take until all nodes answer with them
   public CommitRun(
-      Cluster cluster, Clients clients, Path folder, Duration bound, Stopwatch stopwatch)
+      Cluster cluster, Clients clients, Path directory, Duration bound, Stopwatch stopwatch)
       throws IOException, GitAPIException {
     this.cluster = cluster;
     this.clients = clients;
-    this.folder = folder;
+    this.directory = directory;
     this.bound = bound;
-    this.repository = new PlanRepository(folder.resolve("origin"));
+    this.repository = new PlanRepository(directory.resolve("origin"));
     this.answers = new CommitAnswers(stopwatch);
   }
 
@@ -96,7 +96,7 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
 
   private synchronized void startPlanner(Delay delay, String name, int commit)
       throws IOException, GitAPIException {
-    Path clone = Files.createTempDirectory(folder, name + "-");
+    Path clone = Files.createTempDirectory(directory, name + "-");
     repository.cloneTo(clone, commit);
     planners.put(delay, new HeldPlanner(name, clone, clients, problems::add));
   }
@@ -118,7 +118,7 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
     repository.commit();
     for (Delay delay : Delay.values()) {
       if (!delayed.contains(delay)) {
-        repository.pull(planners.get(delay).folder());
+        repository.pull(planners.get(delay).directory());
       }
     }
   }
@@ -148,7 +148,7 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
       throws IOException, GitAPIException {
     gate.shut();
     repository.commit();
-    repository.pull(planner.folder());
+    repository.pull(planner.directory());
     return repository.newest();
   }
 

@@ -62,7 +62,7 @@ final class HeldPlanner implements AutoCloseable {
     return thread.getName();
   }
 
-  Path folder() {
+  Path directory() {
     return clone;
   }
 

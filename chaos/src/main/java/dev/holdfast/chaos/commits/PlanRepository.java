@@ -37,15 +37,15 @@ final class PlanRepository implements AutoCloseable {
     }
   }
 
-  private final Path folder;
+  private final Path directory;
   private final Git git;
   private final List<ObjectId> commits = new ArrayList<>();
 
-  PlanRepository(Path folder) throws IOException, GitAPIException {
+  PlanRepository(Path directory) throws IOException, GitAPIException {
 
-    this.folder = folder;
-    Files.createDirectories(folder.resolve(PLANS));
-    this.git = Git.init().setDirectory(folder.toFile()).call();
+    this.directory = directory;
+    Files.createDirectories(directory.resolve(PLANS));
+    this.git = Git.init().setDirectory(directory.toFile()).call();
     collectGarbageInForeground(git);
     commit();
   }
@@ -65,7 +65,7 @@ final class PlanRepository implements AutoCloseable {
   void commit() throws IOException, GitAPIException {
     int number = newest() + 1;
     Files.write(
-        folder.resolve(PLANS, ZONE + "yaml"),
+        directory.resolve(PLANS, ZONE + "yaml"),
         LABELS.stream()
             .map(label ->
                 "%s: {type: A, ttl: 5, values: %s}"
@@ -91,7 +91,7 @@ final class PlanRepository implements AutoCloseable {
   void cloneTo(Path target, int commit) throws IOException, GitAPIException {
     try (Git clone =
         Git.cloneRepository()
-            .setURI(folder.toUri().toString())
+            .setURI(directory.toUri().toString())
             .setDirectory(target.toFile())
             .call()) {
       collectGarbageInForeground(clone);

@@ -25,7 +25,7 @@ final class Etcd implements ComparedStore {
     try {
       this.cluster = EtcdCluster.start(electionTimeout);
     } catch (IOException problem) {
-      throw new UncheckedIOException("cannot create etcd's folder", problem);
+      throw new UncheckedIOException("cannot create etcd's directory", problem);
     }
   }
 

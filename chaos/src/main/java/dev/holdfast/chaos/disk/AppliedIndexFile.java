@@ -10,8 +10,8 @@ import java.util.Optional;
 /// overwritten in place.
 public record AppliedIndexFile(Path path) {
 
-  public static AppliedIndexFile of(Path dataFolder) {
-    return new AppliedIndexFile(dataFolder.resolve("applied"));
+  public static AppliedIndexFile of(Path dataDirectory) {
+    return new AppliedIndexFile(dataDirectory.resolve("applied"));
   }
 
   /// The contents at the last sync; empty if there was none among the calls.

@@ -25,8 +25,8 @@ public record LogFile(Path path) {
   private static final Pattern FILE =
       Pattern.compile("log_(inprogress_(?<open>\\d+)|(?<closed>\\d+)-\\d+)");
 
-  public static LogFile of(Path dataFolder) throws IOException {
-    try (Stream<Path> files = Files.walk(dataFolder.resolve("raft"))) {
+  public static LogFile of(Path dataDirectory) throws IOException {
+    try (Stream<Path> files = Files.walk(dataDirectory.resolve("raft"))) {
       return new LogFile(
           files
               .filter(file -> file.getFileName().toString().startsWith("log_inprogress"))
@@ -41,8 +41,8 @@ public record LogFile(Path path) {
   }
 
   /// The first index in a node's log; a node without a log starts at the beginning.
-  public static long beginning(Path dataFolder) throws IOException {
-    try (Stream<Path> files = Files.walk(dataFolder.resolve("raft"))) {
+  public static long beginning(Path dataDirectory) throws IOException {
+    try (Stream<Path> files = Files.walk(dataDirectory.resolve("raft"))) {
       return files
           .map(file -> FILE.matcher(file.getFileName().toString()))
           .filter(Matcher::matches)
@@ -52,7 +52,7 @@ public record LogFile(Path path) {
           .min()
           .orElse(0);
     } catch (UncheckedIOException renamed) {
-      // The file was removed after the folder was listed.
+      // The file was removed after the directory was listed.
       return 0;
     }
   }

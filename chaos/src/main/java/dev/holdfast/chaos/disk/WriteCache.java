@@ -23,7 +23,7 @@ public final class WriteCache implements AutoCloseable {
   private final AppliedIndexFile mark;
   private final byte[] markBefore;
   private final byte[] syncedMarkBefore;
-  private final Path dataFolder;
+  private final Path dataDirectory;
   private final Path output;
   private final Strace strace;
 
@@ -32,35 +32,35 @@ public final class WriteCache implements AutoCloseable {
       AppliedIndexFile mark,
       byte[] markBefore,
       byte[] syncedMarkBefore,
-      Path dataFolder,
+      Path dataDirectory,
       Path output,
       Strace strace) {
     this.log = log;
     this.mark = mark;
     this.markBefore = markBefore;
     this.syncedMarkBefore = syncedMarkBefore;
-    this.dataFolder = dataFolder;
+    this.dataDirectory = dataDirectory;
     this.output = output;
     this.strace = strace;
   }
 
   /// Starts recording. Earlier writes count as synced.
-  public static WriteCache of(long pid, Path folder) throws IOException, InterruptedException {
-    return attach(pid, folder, SLOW_SYNC);
+  public static WriteCache of(long pid, Path directory) throws IOException, InterruptedException {
+    return attach(pid, directory, SLOW_SYNC);
   }
 
   /// Like [#of], but no sync finishes. A power cut then removes all that was written after this
   /// call, however late it comes.
-  public static WriteCache stalled(long pid, Path folder) throws IOException, InterruptedException {
-    return attach(pid, folder, ENDLESS_SYNC);
+  public static WriteCache stalled(long pid, Path directory) throws IOException, InterruptedException {
+    return attach(pid, directory, ENDLESS_SYNC);
   }
 
-  private static WriteCache attach(long pid, Path folder, String injection)
+  private static WriteCache attach(long pid, Path directory, String injection)
       throws IOException, InterruptedException {
-    Path dataFolder = folder.toRealPath();
-    LogFile log = LogFile.of(dataFolder);
-    AppliedIndexFile mark = AppliedIndexFile.of(dataFolder);
-    Path output = dataFolder.resolveSibling(dataFolder.getFileName() + "-cache.strace");
+    Path dataDirectory = directory.toRealPath();
+    LogFile log = LogFile.of(dataDirectory);
+    AppliedIndexFile mark = AppliedIndexFile.of(dataDirectory);
+    Path output = dataDirectory.resolveSibling(dataDirectory.getFileName() + "-cache.strace");
     Strace strace =
         Strace.attach(
             pid,
@@ -75,7 +75,7 @@ public final class WriteCache implements AutoCloseable {
                 "-e",
                 injection));
     return new WriteCache(
-        log, mark, mark.read(), Files.readAllBytes(log.syncedMark()), dataFolder, output, strace);
+        log, mark, mark.read(), Files.readAllBytes(log.syncedMark()), dataDirectory, output, strace);
   }
 
   /// Removes all unsynced data after the process has ended.
@@ -104,8 +104,8 @@ public final class WriteCache implements AutoCloseable {
     Optional<byte[]> synced = AppliedIndexFile.synchronised(FileCall.of(mark.path(), lines));
     mark.write(synced.orElse(markBefore));
     // The node never syncs this file, and a start would apply the log up to the entry in it.
-    Files.deleteIfExists(dataFolder.resolve("applying"));
-    if (!LogFile.of(dataFolder).equals(log)) {
+    Files.deleteIfExists(dataDirectory.resolve("applying"));
+    if (!LogFile.of(dataDirectory).equals(log)) {
       return 0;
     }
     Files.write(log.syncedMark(), syncedMarkBefore);

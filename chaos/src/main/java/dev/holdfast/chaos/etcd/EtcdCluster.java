@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.etcd;
 
 import dev.holdfast.chaos.cluster.ClusterException;
-import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.cluster.TemporaryDirectory;
 import dev.holdfast.lab.FreePorts;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,22 +11,22 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Three etcd servers on loopback with default settings, except for the election timeout. Their
-/// data is in a temporary folder, and fsync is on.
+/// data is in a temporary directory, and fsync is on.
 public final class EtcdCluster implements AutoCloseable {
 
   private static final int MEMBERS = 3;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration LOOK_EVERY = Duration.ofMillis(50);
 
-  private final TemporaryFolder folder;
+  private final TemporaryDirectory directory;
   private final List<EtcdServer> servers = new ArrayList<>();
   private final Thread atExit = new Thread(this::end, "etcd-at-exit");
 
   private EtcdCluster(Duration electionTimeout) throws IOException {
-    folder = TemporaryFolder.create("etcd-");
+    directory = TemporaryDirectory.create("etcd-");
     Runtime.getRuntime().addShutdownHook(atExit);
     for (int index = 0; index < MEMBERS; index++) {
-      servers.add(new EtcdServer("e" + index, folder.path(), FreePorts.next(), FreePorts.next()));
+      servers.add(new EtcdServer("e" + index, directory.path(), FreePorts.next(), FreePorts.next()));
     }
     String members = servers.stream().map(EtcdServer::member).collect(Collectors.joining(","));
     for (EtcdServer server : servers) {
@@ -70,7 +70,7 @@ public final class EtcdCluster implements AutoCloseable {
     }
     throw new ClusterException(
         "no etcd server leads after %d s; their logs are in %s"
-            .formatted(TIMEOUT.toSeconds(), folder.path()));
+            .formatted(TIMEOUT.toSeconds(), directory.path()));
   }
 
   /// Waits until every server answers and one leads.
@@ -96,6 +96,6 @@ public final class EtcdCluster implements AutoCloseable {
   private synchronized void end() {
     servers.forEach(EtcdServer::kill);
     servers.forEach(EtcdServer::close);
-    folder.delete();
+    directory.delete();
   }
 }

@@ -24,16 +24,16 @@ public final class EtcdServer implements AutoCloseable {
   private static final int HEARTBEATS_PER_TIMEOUT = 10;
 
   private final String name;
-  private final Path folder;
+  private final Path directory;
   private final String clientAddress;
   private final String peerUrl;
   private final ManagedChannel channel;
   private List<String> command = List.of();
   private ChildProcess process;
 
-  EtcdServer(String name, Path folder, int clientPort, int peerPort) {
+  EtcdServer(String name, Path directory, int clientPort, int peerPort) {
     this.name = name;
-    this.folder = folder;
+    this.directory = directory;
     this.clientAddress = "127.0.0.1:" + clientPort;
     this.peerUrl = "http://127.0.0.1:" + peerPort;
     this.channel =
@@ -49,7 +49,7 @@ public final class EtcdServer implements AutoCloseable {
         List.of(
             COMMAND,
             "--name=" + name,
-            "--data-dir=" + folder.resolve(name),
+            "--data-dir=" + directory.resolve(name),
             "--listen-client-urls=http://" + clientAddress,
             "--advertise-client-urls=http://" + clientAddress,
             "--listen-peer-urls=" + peerUrl,
@@ -75,7 +75,7 @@ public final class EtcdServer implements AutoCloseable {
   /// @throws ClusterException if etcd is not installed
   public void start() {
     try {
-      process = Program.of(command).logTo(folder.resolve(name + ".log")).start();
+      process = Program.of(command).logTo(directory.resolve(name + ".log")).start();
     } catch (IOException missing) {
       throw new ClusterException(
           "etcd cannot be started: %s. On Debian, install it with 'apt-get install etcd-server'."

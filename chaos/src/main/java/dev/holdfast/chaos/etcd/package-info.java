@@ -2,5 +2,5 @@
 /// gRPC's Java stubs, like Holdfast's own client.
 ///
 /// Invariant: when an [EtcdCluster] is closed, or the JVM that started it ends, its processes have
-/// ended and its folder is deleted.
+/// ended and its directory is deleted.
 package dev.holdfast.chaos.etcd;

@@ -14,18 +14,18 @@ import java.util.stream.Stream;
 
 /// Sets the clock of each node while it runs. A node reads its offset from a file once a second.
 ///
-/// @param folder holds those files
+/// @param directory holds those files
 /// @param library is preloaded and replaces the system's clock functions
-public record Clocks(NodeHosts ground, Path folder, Path library) implements NodeHosts {
+public record Clocks(NodeHosts ground, Path directory, Path library) implements NodeHosts {
 
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
   /// The libfaketime without locks, if installed: it takes a thirtieth of the other one's time. A
   /// clock that is read while it is set is part of the fault.
   static Optional<Path> installed() {
-    try (Stream<Path> folders = Files.walk(Path.of("/usr/lib"), 2)) {
-      return folders
-          .map(folder -> folder.resolve("faketime/libfaketime.so.1"))
+    try (Stream<Path> directories = Files.walk(Path.of("/usr/lib"), 2)) {
+      return directories
+          .map(directory -> directory.resolve("faketime/libfaketime.so.1"))
           .filter(Files::isReadable)
           .findFirst();
     } catch (IOException | UncheckedIOException _) {
@@ -34,8 +34,8 @@ public record Clocks(NodeHosts ground, Path folder, Path library) implements Nod
   }
 
   /// The clocks of nodes on `ground`, if libfaketime is installed.
-  public static Optional<Clocks> over(NodeHosts ground, Path folder) {
-    return installed().map(library -> new Clocks(ground, folder, library));
+  public static Optional<Clocks> over(NodeHosts ground, Path directory) {
+    return installed().map(library -> new Clocks(ground, directory, library));
   }
 
   @Override
@@ -67,7 +67,7 @@ public record Clocks(NodeHosts ground, Path folder, Path library) implements Nod
 
   /// @param ahead of the right time; negative for behind
   public void set(String node, Duration ahead) {
-    Path next = folder.resolve(node + ".next");
+    Path next = directory.resolve(node + ".next");
     try {
       Files.writeString(next, "%+d\n".formatted(ahead.toSeconds()));
       Files.move(next, file(node), StandardCopyOption.ATOMIC_MOVE);
@@ -77,6 +77,6 @@ public record Clocks(NodeHosts ground, Path folder, Path library) implements Nod
   }
 
   private Path file(String node) {
-    return folder.resolve(node + ".clock");
+    return directory.resolve(node + ".clock");
   }
 }

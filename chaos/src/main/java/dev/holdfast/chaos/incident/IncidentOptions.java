@@ -7,7 +7,7 @@ import java.util.Optional;
 /// @param width of the terminal in columns; the timeline is 80 to 120 wide
 /// @param colours whether the terminal shows colours
 /// @param answersRequired from every node, for the result to count
-/// @param traces the folder for the traces of Holdfast's nodes, if wanted
+/// @param traces the directory for the traces of Holdfast's nodes, if wanted
 /// @param server a DNS server that the enactors of both sides write to as well, if wanted
 public record IncidentOptions(
     int width,
@@ -30,9 +30,9 @@ public record IncidentOptions(
     return new IncidentOptions(columns, showsColours, answersRequired, traces, server);
   }
 
-  /// Lets Holdfast's nodes write traces to `folder`, in a file named after each.
-  public IncidentOptions withTraces(Path folder) {
-    return new IncidentOptions(width, colours, answersRequired, Optional.of(folder), server);
+  /// Lets Holdfast's nodes write traces to `directory`, in a file named after each.
+  public IncidentOptions withTraces(Path directory) {
+    return new IncidentOptions(width, colours, answersRequired, Optional.of(directory), server);
   }
 
   public IncidentOptions withServer(NameServer.Kind kind) {

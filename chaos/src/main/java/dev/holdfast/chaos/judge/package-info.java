@@ -12,7 +12,7 @@
 /// [dev.holdfast.chaos.judge.log.CommittedLog] of nodes that have stopped:
 ///
 /// ```java
-/// CommittedLog log = CommittedLog.of(dataFoldersByNode, LogArchive.NONE);
+/// CommittedLog log = CommittedLog.of(dataDirectoriesByNode, LogArchive.NONE);
 /// Verdict verdict = LogJudge.judge(history, log);
 /// ```
 ///

@@ -56,9 +56,9 @@ public final class OwnNamespaces {
     }
   }
 
-  /// Whether a program of this name is on the path, or in the system's folders.
+  /// Whether a program of this name is on the path, or in the system's directories.
   public static boolean isInstalled(String tool) {
     return List.of((System.getenv("PATH") + ":/usr/sbin:/sbin").split(":")).stream()
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, tool)));
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, tool)));
   }
 }

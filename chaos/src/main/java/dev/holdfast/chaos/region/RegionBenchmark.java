@@ -49,7 +49,7 @@ public final class RegionBenchmark {
         HoldfastClient client = cluster.client(Cluster.OPERATOR);
         HoldfastClient putClient = cluster.client(Cluster.OPERATOR)) {
       enableAccess(client);
-      Path plans = cluster.createFolder("plans");
+      Path plans = cluster.createDirectory("plans");
       progress.accept("filling the store with %,d endpoints".formatted(options.endpoints()));
       try (RegionLoad load = RegionLoad.prepare(options, cluster, client, putClient, plans)) {
         progress.accept("starting planners and enactors");

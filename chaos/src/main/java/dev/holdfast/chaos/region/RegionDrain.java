@@ -76,13 +76,13 @@ public final class RegionDrain {
     this.alive = alive;
   }
 
-  /// @param folder from which running planners read their files
+  /// @param directory from which running planners read their files
   /// @param alive throws if a planner or an enactor has ended
   /// @throws ClusterException if a change does not become live
   static Times measure(
       HoldfastClient client,
       RegionLoad load,
-      Path folder,
+      Path directory,
       int names,
       List<AgentProcess> planners,
       Runnable alive)
@@ -91,7 +91,7 @@ public final class RegionDrain {
     client.zones().create(EmptyZone.named(POOLED));
     client.zones().create(EmptyZone.named(PLANNED));
     load.backends().add(ADDRESSES.getLast());
-    step.writeFiles(folder);
+    step.writeFiles(directory);
     List<Duration> failOvers = new ArrayList<>();
     List<Duration> drains = new ArrayList<>();
     List<Duration> plans = new ArrayList<>();
@@ -109,9 +109,9 @@ public final class RegionDrain {
     return new Times(names, drains, undrains, failOvers, plans);
   }
 
-  /// Planners skip hidden folders, so they see all files at once.
-  private void writeFiles(Path folder) throws IOException {
-    Path hidden = Files.createDirectory(folder.resolve(".new"));
+  /// Planners skip hidden directories, so they see all files at once.
+  private void writeFiles(Path directory) throws IOException {
+    Path hidden = Files.createDirectory(directory.resolve(".new"));
     String record =
         """
         : {type: A, ttl: %d, values: [%s, %s, %s], dynamic: {pools: {main: {values: \
@@ -133,7 +133,7 @@ public final class RegionDrain {
         }
       }
     }
-    Files.move(hidden, folder.resolve(POOLED), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(hidden, directory.resolve(POOLED), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static String label(int index) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The planners' files: a folder for the zone, with a line for each endpoint.
+/// The planners' files: a directory for the zone, with a line for each endpoint.
 final class RegionFiles {
 
   /// The lines of a file. Larger ones would exceed what a planner reads.
@@ -23,26 +23,26 @@ final class RegionFiles {
   /// The same for pools, whose lines are five times as long.
   private static final int STEADY_LINES = LINES / 5;
 
-  private final Path folder;
+  private final Path directory;
   private final RegionNames names;
   private final int port;
   private final Map<Integer, Long> versions = new HashMap<>();
 
-  /// @param folder the planners'
+  /// @param directory the planners'
   /// @param port of all backends
-  RegionFiles(Path folder, RegionNames names, int port) {
-    this.folder = folder.resolve(RegionNames.ZONE);
+  RegionFiles(Path directory, RegionNames names, int port) {
+    this.directory = directory.resolve(RegionNames.ZONE);
     this.names = names;
     this.port = port;
   }
 
   /// @param steadyInterval of the checks of backends that never fail
   void writeAll(Duration steadyInterval) throws IOException {
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     for (int first = 0; first < names.steady(); first += STEADY_LINES) {
       try (BufferedWriter out =
           Files.newBufferedWriter(
-              folder.resolve("steady-%04d.yaml".formatted(first / STEADY_LINES)))) {
+              directory.resolve("steady-%04d.yaml".formatted(first / STEADY_LINES)))) {
         for (int i = first; i < Math.min(names.steady(), first + STEADY_LINES); i++) {
           out.write(
               pool(
@@ -67,8 +67,8 @@ final class RegionFiles {
   }
 
   private Instant write(int number) throws IOException {
-    Path file = folder.resolve("part-%04d.yaml".formatted(number));
-    Path next = folder.resolve("." + file.getFileName() + ".new");
+    Path file = directory.resolve("part-%04d.yaml".formatted(number));
+    Path next = directory.resolve("." + file.getFileName() + ".new");
     try (BufferedWriter out = Files.newBufferedWriter(next)) {
       int end = Math.min(names.pools() + names.fixed(), (number + 1) * LINES);
       for (int i = number * LINES; i < end; i++) {

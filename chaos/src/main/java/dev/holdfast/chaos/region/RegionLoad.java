@@ -62,14 +62,14 @@ public final class RegionLoad implements AutoCloseable {
       Cluster cluster,
       HoldfastClient client,
       HoldfastClient putClient,
-      Path planFolder)
+      Path planDirectory)
       throws IOException {
     this.options = options;
     this.cluster = cluster;
     this.client = client;
     this.names = RegionNames.of(options);
     this.backends = RegionBackends.start(names.pools(), names.steady(), FreePorts.next());
-    RegionFiles files = new RegionFiles(planFolder, names, backends.port());
+    RegionFiles files = new RegionFiles(planDirectory, names, backends.port());
     files.writeAll(options.steadyInterval());
     this.pools = IntStream.range(0, names.pools()).mapToObj(PoolOrder::new).toList();
     this.health = new BackendHealth(client, pools);
@@ -93,15 +93,15 @@ public final class RegionLoad implements AutoCloseable {
   ///
   /// @param client may do everything; closed by the caller
   /// @param putClient the same, for single record sets
-  /// @param planFolder the planners'
+  /// @param planDirectory the planners'
   public static RegionLoad prepare(
       RegionOptions options,
       Cluster cluster,
       HoldfastClient client,
       HoldfastClient putClient,
-      Path planFolder)
+      Path planDirectory)
       throws IOException, InterruptedException {
-    RegionLoad load = new RegionLoad(options, cluster, client, putClient, planFolder);
+    RegionLoad load = new RegionLoad(options, cluster, client, putClient, planDirectory);
     try {
       load.fill();
       return load;

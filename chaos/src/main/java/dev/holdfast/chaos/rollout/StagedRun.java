@@ -69,12 +69,12 @@ public final class StagedRun implements AutoCloseable {
 
   /// Returns when the first files are live.
   ///
-  /// @param folder for plan files
-  public StagedRun(HoldfastClient client, HoldfastClient plannerClient, Path folder, long seed)
+  /// @param directory for plan files
+  public StagedRun(HoldfastClient client, HoldfastClient plannerClient, Path directory, long seed)
       throws IOException, InterruptedException {
     this.client = client;
     this.plannerClient = plannerClient;
-    this.file = folder.resolve(ZONE + "yaml");
+    this.file = directory.resolve(ZONE + "yaml");
     this.chance = new Random(seed);
     servers.add(new LoopbackServer(BACKENDS.getFirst(), 0, () -> new Reply(200, "up")));
     servers.add(
@@ -85,16 +85,16 @@ public final class StagedRun implements AutoCloseable {
     servers.add(new LoopbackServer("127.0.0.1", 0, this::judge));
     client.zones().create(EmptyZone.named(ZONE));
     write(false);
-    threads.execute(() -> plan(folder));
+    threads.execute(() -> plan(directory));
     awaitNewestFiles();
     client.rollOuts().setPolicy(servers.getLast().asGateOf(ZONE, PERCENTS, 1));
     this.changing = threads.submit(this::change);
   }
 
-  private void plan(Path folder) {
+  private void plan(Path directory) {
     HealthChecks checks = new HealthChecks(Duration.ofSeconds(1), HealthChecks.TIMEOUT);
     try (PlannerLoop planner =
-        new PlannerLoop(plannerClient, "staged-planner", folder, PAUSE, Duration.ZERO, checks)) {
+        new PlannerLoop(plannerClient, "staged-planner", directory, PAUSE, Duration.ZERO, checks)) {
       planner.run();
     } catch (InterruptedException _) {
       // The run ends.

@@ -65,7 +65,7 @@ final class ClusterRun {
   private final boolean withRegion;
   private final boolean isSigned;
   private final boolean isStaged;
-  private final Path folder;
+  private final Path directory;
   private final Consumer<String> output;
   private final History history = new History();
   private final Duration stretch;
@@ -76,7 +76,7 @@ final class ClusterRun {
   private final List<AutoCloseable> started = new CopyOnWriteArrayList<>();
 
   /// @param withRegion whether to add the load of a region
-  /// @param folder for traces and clocks
+  /// @param directory for traces and clocks
   /// @param output receives progress messages
   ClusterRun(
       Schedule schedule,
@@ -84,14 +84,14 @@ final class ClusterRun {
       boolean withRegion,
       boolean isSigned,
       boolean isStaged,
-      Path folder,
+      Path directory,
       Consumer<String> output) {
     this.schedule = schedule;
     this.network = network;
     this.withRegion = withRegion;
     this.isSigned = isSigned;
     this.isStaged = isStaged;
-    this.folder = folder;
+    this.directory = directory;
     this.output = output;
     this.stretch = Duration.ofSeconds(Math.max(1, schedule.time().toSeconds() / MAX_STRETCHES));
   }
@@ -134,14 +134,14 @@ final class ClusterRun {
     NodeHosts ground = network.<NodeHosts>map(it -> it).orElse(NodeHosts.LOOPBACK);
     boolean set =
         schedule.faults().stream().anyMatch(it -> it.fault().needs().contains(Need.FAKETIME));
-    Optional<Clocks> clocks = set ? Clocks.over(ground, folder) : Optional.empty();
+    Optional<Clocks> clocks = set ? Clocks.over(ground, directory) : Optional.empty();
     ClusterOptions options =
         ClusterOptions.small("chaos")
             .withSetting("limits: {watch_revisions: 100000}")
             .withSetting("replication.snapshot_changes: 200")
             .withSetting("replication.log_kept: 64KiB")
             .withSetting("replication.log_segment: 64KiB")
-            .withTraces(folder);
+            .withTraces(directory);
     output.accept("starting three nodes");
     Stopwatch starting = Stopwatch.start();
     Cluster cluster;
@@ -160,7 +160,7 @@ final class ClusterRun {
         report = aborting.apply(abort(failure, stopwatch));
       }
       if (!report.passed() && kept.isPresent()) {
-        kept.get().keep(history, cluster, folder);
+        kept.get().keep(history, cluster, directory);
       }
       return report;
     }
@@ -203,7 +203,7 @@ final class ClusterRun {
 
   private Recorded perform(Cluster cluster, Optional<Clocks> clocks, Stopwatch stopwatch)
       throws Exception {
-    LogArchive archive = LogArchive.in(folder.resolve("logs"));
+    LogArchive archive = LogArchive.in(directory.resolve("logs"));
     Samples samples = new Samples(stopwatch, stretch);
     RecordedClients callers = new RecordedClients(cluster, history, stopwatch);
     try (HoldfastClient operator = callers.forSetUp("operator")) {
@@ -214,7 +214,7 @@ final class ClusterRun {
     started.add(dns);
     started.add(crowd::abort);
     try (CommitRun commits =
-            new CommitRun(cluster, callers::through, folder.resolve("git"), BOUND, stopwatch);
+            new CommitRun(cluster, callers::through, directory.resolve("git"), BOUND, stopwatch);
         RunFaultContext stage =
             new RunFaultContext(cluster, network, clocks, crowd, commits, dns, stopwatch, output);
         LogArchiver archivist = LogArchiver.start(cluster, archive)) {
@@ -293,7 +293,7 @@ final class ClusterRun {
       return Optional.empty();
     }
     output.accept("starting the planners of a region");
-    return Optional.of(RegionRun.start(cluster, callers, folder));
+    return Optional.of(RegionRun.start(cluster, callers, directory));
   }
 
   private Optional<StagedRun> startStaged(Cluster cluster, RecordedClients callers)
@@ -307,7 +307,7 @@ final class ClusterRun {
             cluster.client("stager"),
             // The run's enactors make its plans live, so the checks need their contents.
             callers.anywhere("staged-planner"),
-            Files.createDirectory(folder.resolve("staged")),
+            Files.createDirectory(directory.resolve("staged")),
             schedule.seed()));
   }
 
@@ -325,12 +325,12 @@ final class ClusterRun {
       return Optional.empty();
     }
     output.accept("starting BIND and enactors that copy the zone to it");
-    return Optional.of(ProviderRun.start(cluster, folder, stopwatch));
+    return Optional.of(ProviderRun.start(cluster, directory, stopwatch));
   }
 
   private static CommittedLog log(Cluster cluster, LogArchive archive) throws IOException {
-    Map<String, Path> folders = new TreeMap<>();
-    cluster.nodes().forEach(node -> folders.put(node.id(), node.dataFolder()));
-    return CommittedLog.of(folders, archive);
+    Map<String, Path> directories = new TreeMap<>();
+    cluster.nodes().forEach(node -> directories.put(node.id(), node.dataDirectory()));
+    return CommittedLog.of(directories, archive);
   }
 }

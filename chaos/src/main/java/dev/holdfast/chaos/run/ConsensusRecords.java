@@ -22,10 +22,10 @@ final class ConsensusRecords {
 
   private ConsensusRecords() {}
 
-  /// @param folder holds a file of each node
-  static Check check(Path folder) throws IOException, InterruptedException {
+  /// @param directory holds a file of each node
+  static Check check(Path directory) throws IOException, InterruptedException {
     List<Path> files;
-    try (Stream<Path> all = Files.list(folder)) {
+    try (Stream<Path> all = Files.list(directory)) {
       files = all.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
     }
     ConsensusReport report = ConsensusCheck.check(files);

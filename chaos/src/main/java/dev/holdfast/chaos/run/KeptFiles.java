@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 
 /// Keeps the records of a run for analysis: the clients' history, and each node's log, trace and
 /// data.
-record KeptFiles(Path folder) {
+record KeptFiles(Path directory) {
 
   void keep(History history, Cluster cluster, Path traces) throws IOException {
-    Files.createDirectories(folder);
-    history.write(folder.resolve("history.jsonl"));
-    copy(traces, folder);
+    Files.createDirectories(directory);
+    history.write(directory.resolve("history.jsonl"));
+    copy(traces, directory);
     for (NodeProcess node : cluster.nodes()) {
-      copy(node.configFile().getParent(), folder.resolve(node.id()));
+      copy(node.configFile().getParent(), directory.resolve(node.id()));
     }
   }
 

@@ -52,7 +52,7 @@ final class LogArchiver implements AutoCloseable {
   /// Archives all files that the nodes have completed.
   void look() throws IOException {
     for (NodeProcess node : cluster.nodes()) {
-      archive.take(node.id(), node.dataFolder());
+      archive.take(node.id(), node.dataDirectory());
     }
   }
 

@@ -38,7 +38,7 @@ final class ProviderRun implements ProviderDns, AutoCloseable {
   private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
   private final Cluster cluster;
-  private final Path folder;
+  private final Path directory;
   private final Path oldCopy;
   private final NameServer server;
   private final TsigKey key;
@@ -61,17 +61,17 @@ final class ProviderRun implements ProviderDns, AutoCloseable {
     }
   }
 
-  private ProviderRun(Cluster cluster, Path folder, Stopwatch stopwatch)
+  private ProviderRun(Cluster cluster, Path directory, Stopwatch stopwatch)
       throws IOException, InterruptedException {
     this.cluster = cluster;
-    this.folder = folder;
-    this.oldCopy = Files.createDirectory(folder.resolve("old"));
+    this.directory = directory;
+    this.oldCopy = Files.createDirectory(directory.resolve("old"));
     this.operator = client("outside-operator");
-    this.server = NameServer.start(NameServer.Kind.BIND, folder, List.of(Zone.NAME), "");
-    this.key = TsigKey.read(Files.writeString(folder.resolve("key"), NameServer.KEY));
+    this.server = NameServer.start(NameServer.Kind.BIND, directory, List.of(Zone.NAME), "");
+    this.key = TsigKey.read(Files.writeString(directory.resolve("key"), NameServer.KEY));
     new Adoption(operator, target(), ZONE).adopt();
     server.stop();
-    copyZone(folder, oldCopy);
+    copyZone(directory, oldCopy);
     server.run();
     for (int i = 0; i < ENACTORS; i++) {
       copiers.add(copier(i));
@@ -79,10 +79,10 @@ final class ProviderRun implements ProviderDns, AutoCloseable {
     this.answers = ProviderAnswers.start(server.address(), stopwatch);
   }
 
-  /// @param folder for the server's files
-  static ProviderRun start(Cluster cluster, Path folder, Stopwatch stopwatch)
+  /// @param directory for the server's files
+  static ProviderRun start(Cluster cluster, Path directory, Stopwatch stopwatch)
       throws IOException, InterruptedException {
-    return new ProviderRun(cluster, Files.createDirectory(folder.resolve("outside")), stopwatch);
+    return new ProviderRun(cluster, Files.createDirectory(directory.resolve("outside")), stopwatch);
   }
 
   private HoldfastClient client(String name) {
@@ -174,7 +174,7 @@ final class ProviderRun implements ProviderDns, AutoCloseable {
   public void restoreOldCopy() throws IOException, InterruptedException {
     answers.pause();
     stopServer();
-    copyZone(oldCopy, folder);
+    copyZone(oldCopy, directory);
     startServer();
   }
 

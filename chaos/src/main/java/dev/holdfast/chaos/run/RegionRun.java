@@ -51,10 +51,10 @@ final class RegionRun implements AutoCloseable {
 
   /// Returns when planners have found all backends healthy, and changes have begun.
   ///
-  /// @param folder for plan files
-  static RegionRun start(Cluster cluster, RecordedClients callers, Path folder)
+  /// @param directory for plan files
+  static RegionRun start(Cluster cluster, RecordedClients callers, Path directory)
       throws IOException, InterruptedException {
-    return new RegionRun(cluster, callers, Files.createDirectory(folder.resolve("plans")));
+    return new RegionRun(cluster, callers, Files.createDirectory(directory.resolve("plans")));
   }
 
   private HoldfastClient client(String name) {

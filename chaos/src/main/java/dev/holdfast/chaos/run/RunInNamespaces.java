@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.run;
 
-import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.cluster.TemporaryDirectory;
 import dev.holdfast.chaos.fault.Capabilities;
 import dev.holdfast.chaos.fault.Fault;
 import dev.holdfast.chaos.fault.schedule.Faults;
@@ -78,7 +78,7 @@ final class RunInNamespaces {
     Schedule schedule = Schedule.of(options.seed(), options.time(), faults);
     output.accept("seed %d:%n%s".formatted(options.seed(), schedule.text()));
     leftOut().forEach(each -> output.accept("left out: " + each));
-    TemporaryFolder folder = TemporaryFolder.create("holdfast-chaos-run-");
+    TemporaryDirectory directory = TemporaryDirectory.create("holdfast-chaos-run-");
     try {
       RunReport report =
           new ClusterRun(
@@ -87,10 +87,10 @@ final class RunInNamespaces {
                   options.region(),
                   options.signed(),
                   options.staged(),
-                  folder.path(),
+                  directory.path(),
                   output)
               .run(
-                  recorded -> judge(recorded, faults, folder.path()),
+                  recorded -> judge(recorded, faults, directory.path()),
                   aborted -> report(aborted, faults),
                   options.keep().map(KeptFiles::new));
       write(report);
@@ -98,7 +98,7 @@ final class RunInNamespaces {
       output.accept("Report: " + options.report());
       return report.passed();
     } finally {
-      folder.delete();
+      directory.delete();
     }
   }
 

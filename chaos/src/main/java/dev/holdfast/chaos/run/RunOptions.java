@@ -18,7 +18,7 @@ import java.util.Optional;
 /// @param region whether to add the load of `holdfast bench region`
 /// @param signed whether to sign the zone, roll its keys, and validate its answers
 /// @param staged whether to add a zone with staged roll-outs
-/// @param keep the folder for the records if a check fails
+/// @param keep the directory for the records if a check fails
 public record RunOptions(
     long seed,
     Duration time,
@@ -83,7 +83,7 @@ public record RunOptions(
                 Boolean.toString(region),
                 Boolean.toString(signed),
                 Boolean.toString(staged)));
-    keep.ifPresent(folder -> arguments.add(folder.toAbsolutePath().toString()));
+    keep.ifPresent(directory -> arguments.add(directory.toAbsolutePath().toString()));
     return arguments;
   }
 

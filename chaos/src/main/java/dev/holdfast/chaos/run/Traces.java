@@ -27,19 +27,19 @@ final class Traces {
 
   private Traces() {}
 
-  /// @param folder holds a trace of each node
-  static Check check(Path folder) throws IOException, InterruptedException {
-    return new Traces().judge(folder);
+  /// @param directory holds a trace of each node
+  static Check check(Path directory) throws IOException, InterruptedException {
+    return new Traces().judge(directory);
   }
 
-  private Check judge(Path folder) throws IOException, InterruptedException {
+  private Check judge(Path directory) throws IOException, InterruptedException {
     List<List<String>> sections = new ArrayList<>();
-    for (Path trace : traces(folder)) {
+    for (Path trace : traces(directory)) {
       sections.addAll(sections(trace));
     }
     List<List<String>> chosen = spread(sections);
     for (int i = 0; i < chosen.size(); i++) {
-      Path excerpt = Files.write(folder.resolve("excerpt-%d".formatted(i)), chosen.get(i));
+      Path excerpt = Files.write(directory.resolve("excerpt-%d".formatted(i)), chosen.get(i));
       explain(TraceCheck.check(excerpt));
     }
     counts.put("sections recorded", (long) sections.size());
@@ -55,8 +55,8 @@ final class Traces {
         against);
   }
 
-  private static List<Path> traces(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static List<Path> traces(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(file -> file.toString().endsWith(".jsonl"))
           .filter(file -> !file.toString().endsWith(".consensus.jsonl"))

@@ -8,7 +8,7 @@ import dev.holdfast.agents.outside.TsigKey;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.EmptyZone;
-import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.cluster.TemporaryDirectory;
 import dev.holdfast.chaos.measure.Comparison;
 import dev.holdfast.chaos.measure.Comparison.Quantity;
 import dev.holdfast.chaos.measure.Rounds;
@@ -107,13 +107,13 @@ final class TargetSpeed {
 
     enact(seal(++plan));
     for (NameServer.Kind kind : servers) {
-      TemporaryFolder folder = TemporaryFolder.create("target-speed");
+      TemporaryDirectory directory = TemporaryDirectory.create("target-speed");
       try (NameServer server =
-          NameServer.start(kind, folder.path(), List.of(ZONE, PLAIN_ZONE), records(plan))) {
-        Path key = Files.writeString(folder.path().resolve("key"), NameServer.KEY);
+          NameServer.start(kind, directory.path(), List.of(ZONE, PLAIN_ZONE), records(plan))) {
+        Path key = Files.writeString(directory.path().resolve("key"), NameServer.KEY);
         compare(kind, server, key);
       } finally {
-        folder.delete();
+        directory.delete();
       }
     }
     out.print(results.markdown());

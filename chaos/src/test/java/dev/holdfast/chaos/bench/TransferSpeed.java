@@ -3,7 +3,7 @@ package dev.holdfast.chaos.bench;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.ClusterOptions;
-import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.cluster.TemporaryDirectory;
 import dev.holdfast.chaos.measure.Comparison;
 import dev.holdfast.chaos.measure.Comparison.Quantity;
 import dev.holdfast.chaos.measure.Rounds;
@@ -51,7 +51,7 @@ final class TransferSpeed {
         options
             .withJvm(Stream.concat(options.jvm().stream(), JVM.stream()).toList())
             .withSetting("dns: {transfer_to: [127.0.0.0/8]}");
-    TemporaryFolder folder = TemporaryFolder.create("holdfast-transfer-speed-");
+    TemporaryDirectory directory = TemporaryDirectory.create("holdfast-transfer-speed-");
     try (Cluster cluster = Cluster.start(options);
         HoldfastClient client = cluster.client("transfer-speed")) {
       LargeZone zone = LargeZone.generate(endpoints, 1);
@@ -60,7 +60,7 @@ final class TransferSpeed {
       StringBuilder text = new StringBuilder();
       new ZoneGenerator(LargeZone.APEX, endpoints, LargeZone.ADDRESSES_PER_FAMILY, 1).write(text);
       ZoneFileServer knot =
-          NameServer.KNOT.start(folder.path(), LargeZone.APEX.toString(), text.toString(), "");
+          NameServer.KNOT.start(directory.path(), LargeZone.APEX.toString(), text.toString(), "");
       try {
         CpuAffinity.bind(ProcessHandle.current().pid(), Integer.toString(CpuAffinity.CLIENT));
         CpuAffinity.bind(cluster.nodes().getFirst().pid(), Integer.toString(CpuAffinity.SERVER));
@@ -70,7 +70,7 @@ final class TransferSpeed {
         knot.close();
       }
     } finally {
-      folder.delete();
+      directory.delete();
     }
   }
 

@@ -41,12 +41,12 @@ class ClusterIT {
   @Test
   void aKilledNodeKeepsItsDataAndCloseLeavesNothingBehind() throws Exception {
     List<Long> pids;
-    List<Path> folders;
+    List<Path> directories;
     try (Cluster cluster = Cluster.start(ClusterOptions.small("harness").withTraces(traces));
         HoldfastClient client = cluster.client("harness")) {
       pids = cluster.nodes().stream().map(NodeProcess::pid).toList();
-      folders = cluster.nodes().stream().map(NodeProcess::dataFolder).toList();
-      assertThat(folders).allMatch(Files::isDirectory);
+      directories = cluster.nodes().stream().map(NodeProcess::dataDirectory).toList();
+      assertThat(directories).allMatch(Files::isDirectory);
       createZone(client, "one.example.");
       for (int i = 0; i < 5; i++) {
         put(client, "api.one.example.", "192.0.2." + i);
@@ -70,7 +70,7 @@ class ClusterIT {
     }
     assertThat(pids).allMatch(pid -> ProcessHandle.of(pid).isEmpty());
     Traces.areExplained(traces, 7, "CreateZone", "PutRecordSets");
-    assertThat(folders).noneMatch(Files::exists).noneMatch(path -> Files.exists(path.getParent()));
+    assertThat(directories).noneMatch(Files::exists).noneMatch(path -> Files.exists(path.getParent()));
   }
 
   @Test

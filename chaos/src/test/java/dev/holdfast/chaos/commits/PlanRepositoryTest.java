@@ -12,10 +12,10 @@ class PlanRepositoryTest {
   /// JGit collects garbage after 50 fetches, which a short run does not reach.
   @Test
   @Tag("thorough")
-  void aCloneFollowsTheCommitsThroughAGarbageCollection(@TempDir Path folder) throws Exception {
+  void aCloneFollowsTheCommitsThroughAGarbageCollection(@TempDir Path directory) throws Exception {
     Path file = Path.of(PlanRepository.PLANS, PlanRepository.ZONE + "yaml");
-    Path origin = folder.resolve("origin");
-    Path clone = folder.resolve("clone");
+    Path origin = directory.resolve("origin");
+    Path clone = directory.resolve("clone");
     try (PlanRepository repository = new PlanRepository(origin)) {
       repository.cloneTo(clone, 1);
       while (repository.newest() < 80) {

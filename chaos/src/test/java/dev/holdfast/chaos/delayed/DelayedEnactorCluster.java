@@ -68,8 +68,8 @@ final class DelayedEnactorCluster implements AutoCloseable {
   private long newest;
   private int names;
 
-  private DelayedEnactorCluster(Path folder, Cluster cluster) {
-    this.backup = folder.resolve("store.backup");
+  private DelayedEnactorCluster(Path directory, Cluster cluster) {
+    this.backup = directory.resolve("store.backup");
     this.cluster = cluster;
     this.client = cluster.client("planner");
     this.plans = new Plans(client);
@@ -79,10 +79,10 @@ final class DelayedEnactorCluster implements AutoCloseable {
     observer = observe();
   }
 
-  static DelayedEnactorCluster open(Path folder) throws InterruptedException {
+  static DelayedEnactorCluster open(Path directory) throws InterruptedException {
     Cluster cluster = Cluster.start(ClusterOptions.small("delayed"));
     try {
-      return new DelayedEnactorCluster(folder, cluster);
+      return new DelayedEnactorCluster(directory, cluster);
     } catch (RuntimeException problem) {
       cluster.close();
       throw problem;

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class DelayedEnactorIT {
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static DelayedEnactorCluster scene;
   private static LateEnactorChecks checks;
 
   @BeforeAll
   static void open() throws InterruptedException {
-    scene = DelayedEnactorCluster.open(folder);
+    scene = DelayedEnactorCluster.open(directory);
     checks = new LateEnactorChecks(scene);
   }
 

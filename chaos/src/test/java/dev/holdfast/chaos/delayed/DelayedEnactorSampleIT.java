@@ -17,14 +17,14 @@ class DelayedEnactorSampleIT {
 
   private static final int LOST_TURNS = 20;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static DelayedEnactorCluster scene;
   private static LateEnactorChecks checks;
 
   @BeforeAll
   static void open() throws InterruptedException {
-    scene = DelayedEnactorCluster.open(folder);
+    scene = DelayedEnactorCluster.open(directory);
     checks = new LateEnactorChecks(scene);
   }
 

@@ -91,7 +91,7 @@ class DiskFaultsIT {
             output(leader),
             List.of(
                 "-P",
-                LogFile.of(leader.dataFolder()).path().toString(),
+                LogFile.of(leader.dataDirectory()).path().toString(),
                 "-e",
                 "trace=fdatasync",
                 "-e",
@@ -111,7 +111,7 @@ class DiskFaultsIT {
             output(follower),
             List.of(
                 "-P",
-                LogFile.of(follower.dataFolder()).path().toString(),
+                LogFile.of(follower.dataDirectory()).path().toString(),
                 "-e",
                 "trace=write,pwrite64",
                 "-e",
@@ -123,7 +123,7 @@ class DiskFaultsIT {
   }
 
   @Test
-  void aNodeThatCannotSyncItsFolderStopsAtANewTerm() throws Exception {
+  void aNodeThatCannotSyncItsDirectoryStopsAtANewTerm() throws Exception {
     NodeProcess follower = follower();
     try (Strace _ =
         Strace.attach(
@@ -159,7 +159,7 @@ class DiskFaultsIT {
     long lost = 0;
     try {
       for (NodeProcess node : cluster.nodes()) {
-        caches.add(WriteCache.of(node.pid(), node.dataFolder()));
+        caches.add(WriteCache.of(node.pid(), node.dataDirectory()));
       }
       ledger.awaitProgress();
       cluster.nodes().parallelStream().forEach(NodeProcess::kill);
@@ -174,17 +174,17 @@ class DiskFaultsIT {
   }
 
   @Test
-  void aNodeWithADamagedLogOrAMissingFolderDoesNotStart() throws Exception {
+  void aNodeWithADamagedLogOrAMissingDirectoryDoesNotStart() throws Exception {
     NodeProcess follower = follower();
     follower.kill();
-    LogFile log = LogFile.of(follower.dataFolder());
+    LogFile log = LogFile.of(follower.dataDirectory());
     int middle = log.end() / 2;
     log.flip(middle);
     assertDoesNotStart(follower, "is damaged at octet");
     log.flip(middle);
 
-    Path raft = follower.dataFolder().resolve("raft");
-    Path away = follower.dataFolder().resolveSibling("raft-away");
+    Path raft = follower.dataDirectory().resolve("raft");
+    Path away = follower.dataDirectory().resolveSibling("raft-away");
     Files.move(raft, away);
     assertDoesNotStart(follower, "its Raft data in");
     deleteEmpty(raft);
@@ -193,9 +193,9 @@ class DiskFaultsIT {
     follower.start();
   }
 
-  private static void deleteEmpty(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      Files.delete(folder);
+  private static void deleteEmpty(Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      Files.delete(directory);
     }
   }
 
@@ -207,13 +207,13 @@ class DiskFaultsIT {
     assertThat(log).contains(why, "see 'A node that lost its data' in docs/tasks/operating.md");
   }
 
-  /// A new term creates and renames files. None of these names may be relied on before the folder
+  /// A new term creates and renames files. None of these names may be relied on before the directory
   /// was synced.
   @Test
   void syncsNewFileNamesBeforeAcknowledgingEntries() throws Exception {
     NodeProcess follower = follower();
     NodeProcess leader = leader();
-    Path current = LogFile.of(follower.dataFolder()).path().getParent();
+    Path current = LogFile.of(follower.dataDirectory()).path().getParent();
     List<String> calls;
     try (Strace strace =
         Strace.attach(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LogFileTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// The file has a header and 16 entries of 105 octets. The last 10 are unsynced, and lie in the
   /// second, third and fourth sector.
@@ -23,7 +23,7 @@ class LogFileTest {
     byte[] whole = new byte[4096];
     Arrays.fill(whole, 0, 8 + 16 * 105, (byte) 100);
     int synced = 8 + 6 * 105;
-    LogFile log = new LogFile(folder.resolve("log_inprogress_0"));
+    LogFile log = new LogFile(directory.resolve("log_inprogress_0"));
     SplittableRandom chance = new SplittableRandom(1);
     Set<String> outcomes = new HashSet<>();
 

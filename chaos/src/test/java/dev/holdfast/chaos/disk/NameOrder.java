@@ -23,11 +23,11 @@ final class NameOrder {
   /// @param unsynced calls that came too early
   record Seen(int votes, int files, List<String> unsynced) {}
 
-  static Seen check(List<String> calls, Path folder) {
-    String at = Pattern.quote(folder.toString());
+  static Seen check(List<String> calls, Path directory) {
+    String at = Pattern.quote(directory.toString());
     Pattern vote = Pattern.compile("rename\\(.*\"" + at + "/raft-meta\"\\) += 0");
     Pattern begun = Pattern.compile("openat\\(.*\"" + at + "/(log_inprogress_\\d+)\".*O_CREAT");
-    Pattern folderSynced = Pattern.compile("fsync\\(\\d+<" + at + ">\\)? ?(= 0|.*unfinished)?");
+    Pattern directorySynced = Pattern.compile("fsync\\(\\d+<" + at + ">\\)? ?(= 0|.*unfinished)?");
     Pattern logSynced = Pattern.compile("fdatasync\\(\\d+<" + at + "/(log_inprogress_\\d+)>");
     int votes = 0;
     int files = 0;
@@ -44,7 +44,7 @@ final class NameOrder {
         files++;
         atRisk = true;
         empty = begins.group(1);
-      } else if (folderSynced.matcher(call).find()) {
+      } else if (directorySynced.matcher(call).find()) {
         atRisk = false;
       } else if (logSync.find() && logSync.group(1).equals(empty)) {
         // A file begins with its header, which is synchronised before there is any entry.

@@ -7,22 +7,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Mounts a file system of a given size over a folder.
+/// Mounts a file system of a given size over a directory.
 final class SmallDisk implements AutoCloseable {
 
-  private final Path folder;
+  private final Path directory;
   private final Path original;
 
-  private SmallDisk(Path folder, Path original) {
-    this.folder = folder;
+  private SmallDisk(Path directory, Path original) {
+    this.directory = directory;
     this.original = original;
   }
 
-  /// Mounts a disk of `mebibytes` over `folder`, with the folder's contents. Needs root.
-  static SmallDisk at(Path folder, int mebibytes) throws IOException, InterruptedException {
-    Path original = folder.resolveSibling(folder.getFileName() + "-original");
-    Files.move(folder, original);
-    Files.createDirectory(folder);
+  /// Mounts a disk of `mebibytes` over `directory`, with the directory's contents. Needs root.
+  static SmallDisk at(Path directory, int mebibytes) throws IOException, InterruptedException {
+    Path original = directory.resolveSibling(directory.getFileName() + "-original");
+    Files.move(directory, original);
+    Files.createDirectory(directory);
     run(
         "mount",
         "-t",
@@ -30,30 +30,30 @@ final class SmallDisk implements AutoCloseable {
         "-o",
         "size=%dm".formatted(mebibytes),
         "holdfast",
-        folder.toString());
-    run("cp", "-a", original + "/.", folder.toString());
-    return new SmallDisk(folder, original);
+        directory.toString());
+    run("cp", "-a", original + "/.", directory.toString());
+    return new SmallDisk(directory, original);
   }
 
   /// Writes a file that leaves this much free.
   Path fillTo(int mebibytesLeft) throws IOException {
-    Path ballast = folder.resolve("ballast");
+    Path ballast = directory.resolve("ballast");
     byte[] piece = new byte[1 << 20];
     try (var out = Files.newOutputStream(ballast)) {
-      while (folder.toFile().getUsableSpace() > (long) mebibytesLeft << 20) {
+      while (directory.toFile().getUsableSpace() > (long) mebibytesLeft << 20) {
         out.write(piece);
       }
     }
     return ballast;
   }
 
-  /// Unmounts the disk and copies its contents back. No process may use the folder meanwhile.
+  /// Unmounts the disk and copies its contents back. No process may use the directory meanwhile.
   @Override
   public void close() throws IOException {
-    run("cp", "-a", folder + "/.", original.toString());
-    run("umount", folder.toString());
-    Files.delete(folder);
-    Files.move(original, folder);
+    run("cp", "-a", directory + "/.", original.toString());
+    run("umount", directory.toString());
+    Files.delete(directory);
+    Files.move(original, directory);
   }
 
   private static void run(String... command) throws IOException {

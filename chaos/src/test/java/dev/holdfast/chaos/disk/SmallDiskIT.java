@@ -41,7 +41,7 @@ class SmallDiskIT {
       ledger.put(KEPT, "A", "192.0.2.2");
       NodeProcess node = follower(cluster, ledger);
       node.stop();
-      SmallDisk disk = SmallDisk.at(node.dataFolder(), 384);
+      SmallDisk disk = SmallDisk.at(node.dataDirectory(), 384);
       try {
         node.start();
         cluster.awaitReady();
@@ -58,7 +58,7 @@ class SmallDiskIT {
         await()
             .atMost(TIMEOUT)
             .untilAsserted(
-                () -> assertThat(node.dataFolder().resolve("journal")).isEmptyDirectory());
+                () -> assertThat(node.dataDirectory().resolve("journal")).isEmptyDirectory());
 
         Files.delete(ballast);
         ledger.awaitProgress();

@@ -55,8 +55,8 @@ class HistoryTest {
   }
 
   @Test
-  void readsBackEveryKindOfEntry(@TempDir Path folder) throws IOException {
-    Path file = folder.resolve("history.jsonl");
+  void readsBackEveryKindOfEntry(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("history.jsonl");
 
     History.of(ENTRIES).write(file);
 
@@ -67,8 +67,8 @@ class HistoryTest {
   }
 
   @Test
-  void reportsALineThatIsNoEntry(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("history.jsonl"), "{\"is\":\"Guess\"}\n");
+  void reportsALineThatIsNoEntry(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("history.jsonl"), "{\"is\":\"Guess\"}\n");
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> History.read(file))

@@ -45,7 +45,7 @@ class DnsClientsTest {
   private final PoolOrder pool = new PoolOrder(1);
   private final Watched fixed = Watched.numbered(RegionNames.question(FIXED));
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private volatile Zones zones = Zones.NONE;
   private DnsServer server;
   private DnsClients clients;
@@ -159,7 +159,7 @@ class DnsClientsTest {
   }
 
   private void serve(String... parts) throws IOException {
-    Path file = folder.resolve("region.example.zone");
+    Path file = directory.resolve("region.example.zone");
     Files.writeString(
         file,
         """

@@ -36,7 +36,7 @@ class ChaosRunIT {
               "old-clone"));
   private static final long SEED = 3;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   @Tag("long")
@@ -46,7 +46,7 @@ class ChaosRunIT {
             SEED,
             Duration.ofSeconds(TestSize.choose(46, 74)),
             FAULTS,
-            folder.resolve("run.html"),
+            directory.resolve("run.html"),
             false,
             true,
             false,
@@ -90,7 +90,7 @@ class ChaosRunIT {
             SEED,
             Duration.ofSeconds(60),
             List.of("hold-enactor", "kill-leader", "hand-over", "duplicate-enactor"),
-            folder.resolve("run.html"),
+            directory.resolve("run.html"),
             true,
             false,
             true,
@@ -113,7 +113,7 @@ class ChaosRunIT {
                 .map(ProviderFault::new)
                 .map(ProviderFault::name)
                 .toList(),
-            folder.resolve("run.html"),
+            directory.resolve("run.html"),
             false,
             false,
             false,
@@ -135,7 +135,7 @@ class ChaosRunIT {
             5,
             Duration.ofSeconds(140),
             List.of("cut-two-minutes"),
-            folder.resolve("run.html"),
+            directory.resolve("run.html"),
             false,
             false,
             false,

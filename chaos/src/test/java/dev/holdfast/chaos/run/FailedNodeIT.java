@@ -24,7 +24,7 @@ class FailedNodeIT {
   /// Far longer than a test may take, so a run that goes on to its end fails the test.
   private static final Duration TIME = Duration.ofHours(1);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void aNodeThatCannotStartAfterAFaultIsAFinding() throws Exception {
@@ -40,9 +40,9 @@ class FailedNodeIT {
             });
 
     assertThat(output).doesNotContain("all faults have ended", "did not close");
-    assertThat(folder.resolve("run.json")).content().contains("\"name\":\"kill-node\"");
-    assertThat(folder.resolve("kept/history.jsonl")).isNotEmptyFile();
-    assertThat(folder.resolve("kept/a/log")).isNotEmptyFile();
+    assertThat(directory.resolve("run.json")).content().contains("\"name\":\"kill-node\"");
+    assertThat(directory.resolve("kept/history.jsonl")).isNotEmptyFile();
+    assertThat(directory.resolve("kept/a/log")).isNotEmptyFile();
   }
 
   @Test
@@ -62,11 +62,11 @@ class FailedNodeIT {
             1,
             TIME,
             List.of("kill-node"),
-            folder.resolve("run.html"),
+            directory.resolve("run.html"),
             false,
             false,
             false,
-            Optional.of(folder.resolve("kept")));
+            Optional.of(directory.resolve("kept")));
     StringBuffer output = new StringBuffer();
 
     boolean passed = ChaosRun.run(options, onLine.andThen(line -> output.append(line + "\n")));
@@ -75,7 +75,7 @@ class FailedNodeIT {
     assertThat(passed).isFalse();
     assertThat(output).contains("FAIL running nodes", error);
     assertThat(options.report()).content().contains(error);
-    assertThat(folder.resolve("run.json")).content().contains("\"passed\":false", error);
+    assertThat(directory.resolve("run.json")).content().contains("\"passed\":false", error);
     return output.toString();
   }
 

@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 /// a bug that was never there would look like a bug that no judge finds.
 final class ChangedNodes {
 
-  private final Path folder;
+  private final Path directory;
   private final List<Path> changed = new ArrayList<>();
 
-  /// @param folder for the classes, and for the nodes' lists of loaded classes
-  ChangedNodes(Path folder) {
-    this.folder = folder;
+  /// @param directory for the classes, and for the nodes' lists of loaded classes
+  ChangedNodes(Path directory) {
+    this.directory = directory;
   }
 
   /// Lets each node list the classes that it loads, and where it found them.
   ClusterOptions withLists(ClusterOptions options) {
-    String list = "-Xlog:class+load=info:file=%s/loaded-%%p:none:filecount=0".formatted(folder);
+    String list = "-Xlog:class+load=info:file=%s/loaded-%%p:none:filecount=0".formatted(directory);
     return options.withJvm(Stream.concat(options.jvm().stream(), Stream.of(list)).toList());
   }
 
@@ -39,7 +39,7 @@ final class ChangedNodes {
     Path classes =
         ChangedClasses.of(
             edits,
-            Files.createTempDirectory(folder, "changed"),
+            Files.createTempDirectory(directory, "changed"),
             System.getProperty("java.class.path"));
     changed.add(classes);
     ClusterOptions result = options;
@@ -63,7 +63,7 @@ final class ChangedNodes {
 
   private String lists() throws IOException {
     StringBuilder all = new StringBuilder();
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       for (Path file :
           files.filter(it -> it.getFileName().toString().startsWith("loaded-")).toList()) {
         all.append(Files.readString(file));

@@ -78,7 +78,7 @@ final class ClusterScenarios {
     NodeProcess victim =
         stage.cluster().nodes().stream().filter(node -> node != leader).findFirst().orElseThrow();
     try (DigSocket dig = new DigSocket(victim.dnsAddress(), ANSWER_TIMEOUT);
-        WriteCache cache = WriteCache.of(victim.pid(), victim.dataFolder())) {
+        WriteCache cache = WriteCache.of(victim.pid(), victim.dataDirectory())) {
       Set<InetAddress> before = Set.of();
       for (int i = 1; i <= ANSWERS; i++) {
         caller.put(question.name(), "192.0.2." + i);

@@ -86,7 +86,7 @@ class ConsensusBugsIT {
                   """)),
           "no majority");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /// Each of the five turns has one bug. The bug that needs only one node is the cheapest.
   static Stream<Bug> bugs() {
@@ -115,8 +115,8 @@ class ConsensusBugsIT {
   }
 
   private ConsensusReport play(Bug bug, List<Edit> edits) throws Exception {
-    ChangedNodes changes = new ChangedNodes(folder);
-    Path traces = Files.createDirectory(folder.resolve("traces"));
+    ChangedNodes changes = new ChangedNodes(directory);
+    Path traces = Files.createDirectory(directory.resolve("traces"));
     ClusterOptions options =
         changes.withLists(
             ClusterOptions.small("seeded")

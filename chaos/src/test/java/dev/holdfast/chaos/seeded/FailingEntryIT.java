@@ -54,7 +54,7 @@ class FailingEntryIT {
   private static final String NEW_NAME = "new.failing.example.";
   private static final String APPLY = "Step step = Protocol.apply(state, request, entry.stamp());";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Path bug;
 
   @Test
@@ -116,7 +116,7 @@ class FailingEntryIT {
           cluster.nodes().stream()
               .max(Comparator.comparingLong(it -> status(it).orElseThrow().getAppliedIndex()))
               .orElseThrow();
-      Path backup = folder.resolve("before-entry.backup");
+      Path backup = directory.resolve("before-entry.backup");
       holdfast(furthest, "backup", "save", "--local", backup.toString());
       try (Cluster next = Cluster.start(ClusterOptions.small("restored").withNodes("a"));
           HoldfastClient client = next.client(Cluster.OPERATOR)) {
@@ -138,7 +138,7 @@ class FailingEntryIT {
                     APPLY,
                     "if (request.caller().equals(\"%s\")) { %s } %s"
                         .formatted(CALLER, failure, APPLY))),
-            Files.createDirectory(folder.resolve("bug")),
+            Files.createDirectory(directory.resolve("bug")),
             System.getProperty("java.class.path"));
     ClusterOptions options = ClusterOptions.small("failing");
     options =
@@ -167,7 +167,7 @@ class FailingEntryIT {
 
   /// Nodes that start afterwards run the product's classes.
   private void removeBug() throws IOException {
-    Files.move(bug, folder.resolve("removed"));
+    Files.move(bug, directory.resolve("removed"));
   }
 
   /// Returns when some node has stopped at the request or has ended.

@@ -38,7 +38,7 @@ class LatePlannersIT {
 
   private static final ClusterOptions ONE_NODE = ClusterOptions.small("late").withNodes("a");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void noLatePlannerBringsAnOldCommitBack() throws Exception {
@@ -53,7 +53,7 @@ class LatePlannersIT {
 
   @Test
   void theCheckFindsAStoreThatAcceptsOldCommits() throws Exception {
-    ChangedNodes changes = new ChangedNodes(folder);
+    ChangedNodes changes = new ChangedNodes(directory);
 
     Check check =
         run(changes.with(List.of("a"), List.of(WITHOUT_ORDER), changes.withLists(ONE_NODE)));
@@ -71,7 +71,7 @@ class LatePlannersIT {
             new CommitRun(
                 cluster,
                 new RecordedClients(cluster, new History(), stopwatch)::through,
-                folder.resolve("git"),
+                directory.resolve("git"),
                 TestTimeouts.WAIT,
                 stopwatch);
         ExecutorService enactor = Executors.newVirtualThreadPerTaskExecutor()) {

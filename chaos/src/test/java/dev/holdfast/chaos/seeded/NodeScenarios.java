@@ -66,7 +66,7 @@ final class NodeScenarios {
     Caller caller = stage.callerWithLongAttempts("retry-after-snapshot");
     caller.createZone(zone);
     caller.putAs(zone + "first", "a." + zone, "192.0.2.1");
-    Path snapshots = stage.only().dataFolder().resolve("snapshots");
+    Path snapshots = stage.only().dataDirectory().resolve("snapshots");
     Set<Path> before = complete(snapshots);
     for (int i = 0; i < SNAPSHOT_CHANGES; i++) {
       caller.put("b." + zone, "192.0.2." + (i + 1));
@@ -77,8 +77,8 @@ final class NodeScenarios {
     caller.read("a." + zone);
   }
 
-  private static Set<Path> complete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static Set<Path> complete(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> !file.toString().endsWith(".part")).collect(Collectors.toSet());
     }
   }
@@ -164,7 +164,7 @@ final class NodeScenarios {
     caller.createZone(zone);
     caller.put("synced." + zone, "192.0.2.1");
     Caller writer = stage.callerWithLongAttempts("unsynced", stage.untilUnsyncedIsAcknowledged());
-    try (WriteCache cache = WriteCache.stalled(stage.only().pid(), stage.only().dataFolder())) {
+    try (WriteCache cache = WriteCache.stalled(stage.only().pid(), stage.only().dataDirectory())) {
       for (int i = 1; i <= UNSYNCED_WRITES; i++) {
         if (!writer.put("unsynced." + zone, "192.0.2." + i)) {
           break;
@@ -184,7 +184,7 @@ final class NodeScenarios {
     caller.createZone(zone);
     long reported = stage.status(stage.only()).getTerm();
     stage.only().kill();
-    UnsyncedVotes.losePower(stage.only().dataFolder());
+    UnsyncedVotes.losePower(stage.only().dataDirectory());
     stage.only().start();
     stage.cluster().awaitReady();
     long after = stage.status(stage.only()).getTerm();

@@ -188,9 +188,9 @@ final class RecordedCluster implements AutoCloseable {
     clients.forEach(HoldfastClient::close);
     clients.clear();
     cluster.nodes().parallelStream().forEach(NodeProcess::kill);
-    Map<String, Path> folders = new TreeMap<>();
-    cluster.nodes().forEach(node -> folders.put(node.id(), node.dataFolder()));
-    CommittedLog log = CommittedLog.of(folders, LogArchive.NONE);
+    Map<String, Path> directories = new TreeMap<>();
+    cluster.nodes().forEach(node -> directories.put(node.id(), node.dataDirectory()));
+    CommittedLog log = CommittedLog.of(directories, LogArchive.NONE);
     return Stream.concat(
             seen.stream(),
             Stream.of(

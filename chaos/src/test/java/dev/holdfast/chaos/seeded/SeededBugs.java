@@ -30,7 +30,7 @@ final class SeededBugs {
                 FileSync.replace(path, out -> out.write(octets));
               }
               """),
-          edit(REPLICA + "ratis/LogFolderSync.java", "FileSync.directory(folder);", ""));
+          edit(REPLICA + "ratis/LogDirectorySync.java", "FileSync.directory(directory);", ""));
 
   /// Reads are answered without asking the voters.
   static final List<Edit> STOCK_READS =

@@ -33,7 +33,7 @@ class SeededBugsIT {
 
   private static final List<String> TABLE = new ArrayList<>();
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   static List<SeededBug> bugs() {
     return Stream.concat(SeededBugs.alone().stream(), SeededBugs.together().stream()).toList();
@@ -46,7 +46,7 @@ class SeededBugsIT {
   @ParameterizedTest
   @MethodSource("bugs")
   void everyBugCompiles(SeededBug bug) throws IOException {
-    assertThat(ChangedClasses.of(bug.edits(), folder, System.getProperty("java.class.path")))
+    assertThat(ChangedClasses.of(bug.edits(), directory, System.getProperty("java.class.path")))
         .isNotEmptyDirectory();
   }
 
@@ -54,7 +54,7 @@ class SeededBugsIT {
   @MethodSource("bugsToRun")
   @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void everyBugIsFound(SeededBug bug) throws Exception {
-    ChangedNodes changes = new ChangedNodes(folder);
+    ChangedNodes changes = new ChangedNodes(directory);
     ClusterOptions options =
         changes.with(bug.members(), bug.edits(), changes.withLists(bug.options()));
     options = changes.with(bug.means().nodes(), bug.means().edits(), options);
@@ -82,7 +82,7 @@ class SeededBugsIT {
   }
 
   private void assertClean(List<SeededBug> bugs) throws Exception {
-    ChangedNodes changes = new ChangedNodes(folder);
+    ChangedNodes changes = new ChangedNodes(directory);
     ClusterOptions options = changes.withLists(bugs.getFirst().options());
     for (SeededBug bug : bugs) {
       options = changes.with(bug.means().nodes(), bug.means().edits(), options);

@@ -8,8 +8,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A disk that loses a vote unless the folder was synced after it was written. Each sync of the
-/// folder saves a copy, which a power cut restores.
+/// A disk that loses a vote unless the directory was synced after it was written. Each sync of the
+/// directory saves a copy, which a power cut restores.
 final class UnsyncedVotes {
 
   private static final String VOTE = "raft-meta";
@@ -43,8 +43,8 @@ final class UnsyncedVotes {
   private UnsyncedVotes() {}
 
   /// Restores the last synced vote.
-  static void losePower(Path dataFolder) throws IOException {
-    try (Stream<Path> files = Files.walk(dataFolder.resolve("raft"))) {
+  static void losePower(Path dataDirectory) throws IOException {
+    try (Stream<Path> files = Files.walk(dataDirectory.resolve("raft"))) {
       for (Path vote : files.filter(file -> file.endsWith(VOTE)).toList()) {
         Path durable = Path.of(vote.getParent() + DURABLE);
         Files.copy(durable, vote, StandardCopyOption.REPLACE_EXISTING);

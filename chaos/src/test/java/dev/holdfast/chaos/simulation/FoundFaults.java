@@ -7,7 +7,7 @@ import static dev.holdfast.chaos.simulation.Mutation.edit;
 import java.util.List;
 
 /// Faults that real clusters showed and the simulation once missed, for lack of limits, full disks,
-/// wrong clocks and old folder copies. Each is added again, and must be found.
+/// wrong clocks and old directory copies. Each is added again, and must be found.
 final class FoundFaults {
 
   private static final String REPLICA = "../store/replica/src/main/java/dev/holdfast/replica/";
@@ -101,7 +101,7 @@ final class FoundFaults {
                 "state.has(Feature.SIZE_LIMITS)",
                 "name.owner().isRoot()")),
         Mutation.of(
-                "a node takes part from an old copy of its folder",
+                "a node takes part from an old copy of its directory",
                 List.of(
                     "forward only",
                     "never empty",
@@ -109,15 +109,15 @@ final class FoundFaults {
                     "equal copies",
                     "no node stops"),
                 edit(
-                    REPLICA + "storage/FolderState.java",
+                    REPLICA + "storage/DirectoryState.java",
                     "return seen.start > start",
                     "return start < 0 && seen.start > start"),
                 edit(
-                    REPLICA + "storage/FolderState.java",
+                    REPLICA + "storage/DirectoryState.java",
                     "|| seen.start == start",
                     "|| start < 0 && seen.start == start"),
-                edit(REPLICA + "storage/FolderState.java", "|| seen.term > term", ""),
-                edit(REPLICA + "storage/FolderState.java", "|| seen.index > index", ""))
+                edit(REPLICA + "storage/DirectoryState.java", "|| seen.term > term", ""),
+                edit(REPLICA + "storage/DirectoryState.java", "|| seen.index > index", ""))
             .from(2));
   }
 }

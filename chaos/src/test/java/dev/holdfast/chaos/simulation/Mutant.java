@@ -23,10 +23,10 @@ final class Mutant implements AutoCloseable {
     this.loader = loader;
   }
 
-  /// @param folder an empty one, for the changed sources and their classes
-  static Mutant of(Mutation mutation, Path folder) throws IOException {
+  /// @param directory an empty one, for the changed sources and their classes
+  static Mutant of(Mutation mutation, Path directory) throws IOException {
     String known = System.getProperty("java.class.path");
-    Path classes = ChangedClasses.of(mutation.edits(), folder, known);
+    Path classes = ChangedClasses.of(mutation.edits(), directory, known);
     URL[] places =
         Stream.concat(Stream.of(classes), Stream.of(known.split(File.pathSeparator)).map(Path::of))
             .map(Mutant::url)

@@ -61,43 +61,43 @@ class MutantsIT {
 
   @ParameterizedTest
   @MethodSource("mutations")
-  void findsEveryBugByTheRightBrokenPromise(Mutation mutation, @TempDir Path folder)
+  void findsEveryBugByTheRightBrokenPromise(Mutation mutation, @TempDir Path directory)
       throws IOException {
-    try (Mutant mutant = Mutant.of(mutation, folder)) {
+    try (Mutant mutant = Mutant.of(mutation, directory)) {
       assertFound(mutation, mutant.hunt(mutation.firstSeed(), SEEDS));
     }
   }
 
   @ParameterizedTest
   @MethodSource("ofProtections")
-  void findsEachMissingRuleOfTheProtections(Mutation mutation, @TempDir Path folder)
+  void findsEachMissingRuleOfTheProtections(Mutation mutation, @TempDir Path directory)
       throws IOException {
-    try (Mutant mutant = Mutant.of(mutation, folder)) {
+    try (Mutant mutant = Mutant.of(mutation, directory)) {
       assertFound(mutation, mutant.huntInProtections(mutation.firstSeed(), SEEDS));
     }
   }
 
   @ParameterizedTest
   @MethodSource("scripted")
-  void eachScriptFindsItsBug(Mutation mutation, @TempDir Path folder) throws IOException {
-    try (Mutant mutant = Mutant.of(mutation, folder)) {
+  void eachScriptFindsItsBug(Mutation mutation, @TempDir Path directory) throws IOException {
+    try (Mutant mutant = Mutant.of(mutation, directory)) {
       assertFound(mutation, mutant.play(mutation.name()));
     }
   }
 
   @ParameterizedTest
   @MethodSource("ofSources")
-  void findsEachMissingRuleOfTheSources(Mutation mutation, @TempDir Path folder)
+  void findsEachMissingRuleOfTheSources(Mutation mutation, @TempDir Path directory)
       throws IOException {
-    try (Mutant mutant = Mutant.of(mutation, folder)) {
+    try (Mutant mutant = Mutant.of(mutation, directory)) {
       assertFound(mutation, mutant.huntInSources(mutation.firstSeed(), SEEDS));
     }
   }
 
   @ParameterizedTest
   @MethodSource("ofPrograms")
-  void findsEachMissingRuleForPrograms(Mutation mutation, @TempDir Path folder) throws IOException {
-    try (Mutant mutant = Mutant.of(mutation, folder)) {
+  void findsEachMissingRuleForPrograms(Mutation mutation, @TempDir Path directory) throws IOException {
+    try (Mutant mutant = Mutant.of(mutation, directory)) {
       assertFound(mutation, mutant.huntInPrograms(mutation.firstSeed(), SEEDS));
     }
   }
@@ -112,8 +112,8 @@ class MutantsIT {
   }
 
   @Test
-  void describesAFailureWithTheCommandThatRepeatsIt(@TempDir Path folder) throws IOException {
-    try (Mutant mutant = Mutant.of(Mutations.NO_FENCE, folder)) {
+  void describesAFailureWithTheCommandThatRepeatsIt(@TempDir Path directory) throws IOException {
+    try (Mutant mutant = Mutant.of(Mutations.NO_FENCE, directory)) {
       long seed = Long.parseLong(mutant.hunt(1, SEEDS).lines().toList().get(1).substring(5));
 
       String story = mutant.describe(seed);

@@ -23,7 +23,7 @@ record Mutation(String name, List<String> promises, List<Edit> edits, long first
     return new Mutation(name, promises, edits, seed);
   }
 
-  /// @param file relative to the module's folder
+  /// @param file relative to the module's directory
   static Edit edit(String file, String original, String replacement) {
     return new Edit(Path.of(file), original, replacement);
   }

@@ -19,12 +19,12 @@ public final class Traces {
 
   private Traces() {}
 
-  /// Requires that the specification explains each trace in `folder`, that `actions` occur in each,
+  /// Requires that the specification explains each trace in `directory`, that `actions` occur in each,
   /// and that a trace with one changed record is rejected at that record.
-  public static void areExplained(Path folder, long seed, String... actions)
+  public static void areExplained(Path directory, long seed, String... actions)
       throws IOException, InterruptedException {
     List<Path> traces;
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       traces =
           files
               .filter(file -> file.toString().endsWith(".jsonl"))

@@ -42,7 +42,7 @@ class RestoredZoneIT {
   private static final String ZONE = "eu.example.";
   private static final String HOST = "www." + ZONE;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void aSecondaryThatWasAwayGetsTheWholeRestoredZone() throws Exception {
@@ -60,7 +60,7 @@ class RestoredZoneIT {
       try (SecondaryServer secondary =
           SecondaryServer.start(
               SecondaryServer.Kind.BIND,
-              folder.resolve("bind"),
+              directory.resolve("bind"),
               FreePorts.next(),
               ZONE,
               List.of(node.dnsAddress()))) {
@@ -97,7 +97,7 @@ class RestoredZoneIT {
   }
 
   private Path save(HoldfastClient client) throws Exception {
-    Path backup = folder.resolve("backup");
+    Path backup = directory.resolve("backup");
     try (BackupDownload download = client.backups().save(SaveBackupRequest.getDefaultInstance());
         OutputStream out = Files.newOutputStream(backup)) {
       download.writeTo(out);

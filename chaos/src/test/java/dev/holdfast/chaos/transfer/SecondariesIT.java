@@ -76,7 +76,7 @@ class SecondariesIT {
   /// A node with 512 MiB of heap remembers 65 536 changed names.
   private static final int PLANS_BEYOND_HISTORY = 67;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final Random random = new Random(1);
 
   /// The full size runs for 10 minutes, or as many as `-Dsecondaries.minutes` says, and logs
@@ -117,7 +117,7 @@ class SecondariesIT {
       for (Map.Entry<SecondaryServer.Kind, Integer> port : ports.entrySet()) {
         servers.add(
             SecondaryServer.start(
-                port.getKey(), folder.resolve(port.getKey().name()), port.getValue(), ZONE, nodes));
+                port.getKey(), directory.resolve(port.getKey().name()), port.getValue(), ZONE, nodes));
         observers.add(new SerialObserver(port.getKey().name(), APEX, servers.getLast().address()));
       }
       awaitEqual(client, nodes, servers);

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.folder.FilesHistory;
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.planner.ReconcileResult.Action;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.FilesVersion;
@@ -46,11 +46,11 @@ public final class PlannerDecisions {
       State state,
       String caller,
       String source,
-      FolderContents folder,
+      DirectoryContents directory,
       FilesVersion version,
       Map<DomainName, Long> entered) {
     FilesInForce files =
-        new FilesInForce(folder, folder.contents(), version, FilesDigest.of(folder.contents()));
+        new FilesInForce(directory, directory.contents(), version, FilesDigest.of(directory.contents()));
     this.state = state;
     this.heads =
         new FollowedHeads(

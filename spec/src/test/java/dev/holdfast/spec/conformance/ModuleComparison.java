@@ -122,7 +122,7 @@ final class ModuleComparison {
       Pruning pruning) {
     FP64.Init();
     ModuleComparison comparison =
-        new ModuleComparison(SpecFolder.load(module(configuration), configuration));
+        new ModuleComparison(SpecDirectory.load(module(configuration), configuration));
     Optional<String> difference = comparison.search(machine.apply(comparison.constants()), pruning);
     return new Result(
         comparison.seen.size(), comparison.taken, comparison.refused, comparison.rules, difference);

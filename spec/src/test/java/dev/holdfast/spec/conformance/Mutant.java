@@ -41,9 +41,9 @@ final class Mutant implements AutoCloseable {
     this.loader = loader;
   }
 
-  /// @param folder an empty one, for the changed sources and their classes
-  static Mutant of(Mutation mutation, Path folder) throws IOException {
-    Path classes = ChangedClasses.of(mutation.edits(), folder, CLASS_PATH);
+  /// @param directory an empty one, for the changed sources and their classes
+  static Mutant of(Mutation mutation, Path directory) throws IOException {
+    Path classes = ChangedClasses.of(mutation.edits(), directory, CLASS_PATH);
     URL[] places =
         Stream.concat(Stream.of(classes.toUri().toURL()), SOURCES.stream().map(Mutant::url))
             .toArray(URL[]::new);

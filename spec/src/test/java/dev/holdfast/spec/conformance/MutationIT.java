@@ -36,7 +36,7 @@ class MutationIT {
       Path.of("src/test/resources/dev/holdfast/spec/conformance/mutation-paths.txt");
   private static final Path REPORT = Path.of("target", "mutations.txt");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @BeforeAll
   static void deleteOldReport() throws IOException {
@@ -77,7 +77,7 @@ class MutationIT {
 
   private void finds(Mutation mutation, Specification spec, List<Search> searches)
       throws IOException {
-    try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(folder, "mutant"))) {
+    try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(directory, "mutant"))) {
       Optional<Disagreement> disagreement = Optional.empty();
       for (Search search : searches) {
         disagreement = Comparison.of(spec, mutant::machine, search).disagreement();
@@ -104,7 +104,7 @@ class MutationIT {
 
   private void findsInModule(Mutation mutation) throws IOException {
     String module = ModuleComparison.module(mutation.model());
-    try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(folder, "mutant"))) {
+    try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(directory, "mutant"))) {
       Function<Map<String, Object>, Counterpart<?>> machine =
           constants -> mutant.counterpart(module, constants);
       Pattern atCommand = Pattern.compile("(?m)^" + mutation.command() + ".*\\Rspec:");
@@ -122,7 +122,7 @@ class MutationIT {
 
   @Test
   void reportsTheShortestPathToADisagreement() throws IOException {
-    try (Mutant mutant = Mutant.of(FenceMutations.NO_FENCE, folder)) {
+    try (Mutant mutant = Mutant.of(FenceMutations.NO_FENCE, directory)) {
       Comparison.Result result = Comparison.of(Mutation.SMALL, mutant::machine);
       assertThat(result.disagreement().orElseThrow())
           .hasToString(
@@ -172,7 +172,7 @@ class MutationIT {
   }
 
   private void agrees(Mutation mutation, String model) throws IOException {
-    try (Mutant same = Mutant.of(mutation, Files.createTempDirectory(folder, "same"))) {
+    try (Mutant same = Mutant.of(mutation, Files.createTempDirectory(directory, "same"))) {
       Search search = TestSize.choose(Search.sample(120), Search.COMPLETE);
       Comparison.Result result = Comparison.of(Specification.load(model), same::machine, search);
       assertThat(result.disagreement()).isEmpty();

@@ -48,7 +48,7 @@ final class Specification {
 
   /// @param configuration name of a model of `Commands.tla`
   static Specification load(String configuration) {
-    return new Specification(SpecFolder.load("Commands", configuration));
+    return new Specification(SpecDirectory.load("Commands", configuration));
   }
 
   Bounds bounds() {

@@ -34,14 +34,14 @@ class SampleTest {
   private static final DomainName ZONE = DomainName.of("eu.example.");
   private static final DomainName API = DomainName.of("api.eu.example.");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private State state = State.EMPTY;
   private Instant now = Instant.parse("2025-10-19T22:00:00Z");
 
   @Test
   void theSampleEqualsARecordedTrace() throws Exception {
-    Path trace = folder.resolve("trace");
+    Path trace = directory.resolve("trace");
     try (Recorder recorder =
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS))) {
       recorder.begin(0, state);

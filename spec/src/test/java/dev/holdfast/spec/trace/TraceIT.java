@@ -25,14 +25,14 @@ class TraceIT {
   private static final int COMMANDS = 500;
   private static final int CHANGES = 4;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static TraceReport check(Path file) throws InterruptedException {
     return TraceCheck.check(file, SharedTlc.POOL);
   }
 
   private Path recorded(String name, RandomRun run, int... commands) {
-    Path file = folder.resolve(name);
+    Path file = directory.resolve(name);
     for (int some : commands) {
       try (Recorder recorder =
           TraceRecorder.open("node-1", new TraceOptions(file, TraceOptions.MIN_OCTETS << 7))) {
@@ -97,7 +97,7 @@ class TraceIT {
     // Consecutive seeds would choose the same kind of change thousands of times.
     Random seeds = new Random(SEED);
     while (changes.size() < CHANGES) {
-      ChangedTrace changed = ChangedTrace.of(trace, folder.resolve("changed"), seeds.nextLong());
+      ChangedTrace changed = ChangedTrace.of(trace, directory.resolve("changed"), seeds.nextLong());
       if (changes.add(changed.what())) {
         TraceReport report = check(changed.file());
         assertThat(report.unexplained()).as("%s", changed).isPresent();
@@ -112,7 +112,7 @@ class TraceIT {
 
   @Test
   void explainsForgettingOnlyIfNoPlanCanReviveTheName() throws Exception {
-    Path trace = folder.resolve("forgetting");
+    Path trace = directory.resolve("forgetting");
     try (Recorder recorder =
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
       new RandomRun(SEED).recordDrainAndForgetting(recorder);
@@ -128,7 +128,7 @@ class TraceIT {
 
   @Test
   void explainsDefinitionsButNoRefreshThatMovesTheFence() throws Exception {
-    Path trace = folder.resolve("definitions");
+    Path trace = directory.resolve("definitions");
     try (Recorder recorder =
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
       RandomRun run = new RandomRun(SEED);
@@ -150,7 +150,7 @@ class TraceIT {
 
   @Test
   void explainsFailingClosedAndStillChecksPlansBesideThePermission() throws Exception {
-    Path trace = folder.resolve("closed");
+    Path trace = directory.resolve("closed");
     try (Recorder recorder =
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
       new RandomRun(SEED).recordFailingClosed(recorder);
@@ -164,7 +164,7 @@ class TraceIT {
 
   @Test
   void explainsAPutOnlyUnderTheFreezeOfARollBack() throws Exception {
-    Path trace = folder.resolve("roll-back");
+    Path trace = directory.resolve("roll-back");
     try (Recorder recorder =
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
       new RandomRun(SEED).recordRollBack(recorder);
@@ -184,7 +184,7 @@ class TraceIT {
 
   @Test
   void explainsARetirement() throws Exception {
-    Path trace = folder.resolve("retirement");
+    Path trace = directory.resolve("retirement");
     try (Recorder recorder =
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS))) {
       new RandomRun(SEED).recordRetirement(recorder);
@@ -198,7 +198,7 @@ class TraceIT {
 
   @Test
   void explainsTheCommandsOfSourcesButNoRetirementUnderAnOldGeneration() throws Exception {
-    Path trace = folder.resolve("sources");
+    Path trace = directory.resolve("sources");
     try (Recorder recorder =
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
       new RandomRun(SEED).recordSources(recorder);
@@ -218,7 +218,7 @@ class TraceIT {
 
   @Test
   void groupsTheEndpointsOfALargePlanByTheirSlices() throws Exception {
-    Path trace = folder.resolve("large");
+    Path trace = directory.resolve("large");
     try (Recorder recorder =
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 10))) {
       LargeRun.record(recorder, 10_000, 10);

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TraceReaderTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private List<String> lines() throws Exception {
-    Path file = folder.resolve("trace");
+    Path file = directory.resolve("trace");
     try (Recorder recorder =
         TraceRecorder.open("node-1", new TraceOptions(file, TraceOptions.MIN_OCTETS << 4))) {
       new RandomRun(1).record(recorder, 10);
@@ -28,7 +28,7 @@ class TraceReaderTest {
   }
 
   private Path written(List<String> lines) throws Exception {
-    return Files.writeString(folder.resolve("read"), String.join("\n", lines));
+    return Files.writeString(directory.resolve("read"), String.join("\n", lines));
   }
 
   private void assertRefused(List<String> lines, String... why) throws Exception {
@@ -48,12 +48,12 @@ class TraceReaderTest {
 
   @Test
   void refusesAFileThatIsNoTrace() throws Exception {
-    assertThatThrownBy(() -> TraceReader.read(folder.resolve("none")))
+    assertThatThrownBy(() -> TraceReader.read(directory.resolve("none")))
         .hasMessageContaining("there is no file");
     assertRefused(List.of(), "is empty: nothing was recorded");
     assertRefused(List.of("$ORIGIN eu.example."), "is no trace of a node", "line 1");
     assertRefused(List.of("{\"some\":\"json\"}"), "is no trace of a node");
-    Path binary = Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, 0, (byte) 0xfe});
+    Path binary = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff, 0, (byte) 0xfe});
     assertThatThrownBy(() -> TraceReader.read(binary)).hasMessageContaining("it is not text");
   }
 

@@ -48,12 +48,12 @@ final class Chromium implements AutoCloseable {
         address, new Browser.NewPageOptions().setColorScheme(colors).setViewportSize(width, 900));
   }
 
-  /// A new page whose browser has the client certificate `name` in `folder`.
-  Page openWithCertificate(String address, Path folder, String name) {
+  /// A new page whose browser has the client certificate `name` in `directory`.
+  Page openWithCertificate(String address, Path directory, String name) {
     ClientCertificate certificate =
         new ClientCertificate(address.replaceFirst("/console.*", ""))
-            .setCertPath(folder.resolve(name + ".crt"))
-            .setKeyPath(folder.resolve(name + ".key"));
+            .setCertPath(directory.resolve(name + ".crt"))
+            .setKeyPath(directory.resolve(name + ".key"));
     return open(address, new Browser.NewPageOptions().setClientCertificates(List.of(certificate)));
   }
 

@@ -269,7 +269,7 @@ class NightIT {
   }
 
   private void setUp(List<String> jvm) throws IOException {
-    plans = cluster.createFolder("plans");
+    plans = cluster.createDirectory("plans");
     try (HoldfastClient client = cluster.client("setup")) {
       client.zones().create(EmptyZone.named(ZONE));
       write("192.0.2.1");

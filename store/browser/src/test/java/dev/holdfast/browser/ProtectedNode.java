@@ -15,27 +15,27 @@ import java.time.Duration;
 import java.util.List;
 
 /// A cluster of one node with TLS, whose callers need a certificate or a token.
-record ProtectedNode(TestCluster cluster, Path folder) implements AutoCloseable {
+record ProtectedNode(TestCluster cluster, Path directory) implements AutoCloseable {
 
   private static final Duration DAY = Duration.ofDays(1);
 
-  static ProtectedNode start(Path folder) throws IOException {
+  static ProtectedNode start(Path directory) throws IOException {
     CertificateAuthority authority = CertificateAuthority.create("test", DAY);
-    authority.write(folder);
-    authority.node("test", "n1", List.of("127.0.0.1"), DAY).write(folder, "n1");
-    authority.caller("admin", DAY).write(folder, "admin");
+    authority.write(directory);
+    authority.node("test", "n1", List.of("127.0.0.1"), DAY).write(directory, "n1");
+    authority.caller("admin", DAY).write(directory, "admin");
     return new ProtectedNode(
-        TestCluster.start(TestNodeFile.single().withTls(files(folder, "n1"))), folder);
+        TestCluster.start(TestNodeFile.single().withTls(files(directory, "n1"))), directory);
   }
 
-  private static TlsFiles files(Path folder, String name) {
+  private static TlsFiles files(Path directory, String name) {
     return TlsFiles.of(
-        folder.resolve("ca.crt"), folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
+        directory.resolve("ca.crt"), directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
   }
 
   /// A new token of `caller`.
   String token(String caller) {
-    TlsFiles admin = files(folder, "admin");
+    TlsFiles admin = files(directory, "admin");
     BearerToken token = BearerToken.fresh("browser");
     try (HoldfastClient client =
         HoldfastClient.connect(

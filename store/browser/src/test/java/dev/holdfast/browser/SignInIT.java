@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SignInIT {
 
   @Test
-  void signsInWithTokenThatScriptsCannotRead(@TempDir Path folder) throws IOException {
-    try (ProtectedNode node = ProtectedNode.start(folder);
+  void signsInWithTokenThatScriptsCannotRead(@TempDir Path directory) throws IOException {
+    try (ProtectedNode node = ProtectedNode.start(directory);
         Chromium chromium = new Chromium()) {
       String token = node.token("ada");
       Page page = chromium.open(node.console().replace("/console", "/"), ColorScheme.LIGHT, 1280);
@@ -41,10 +41,10 @@ class SignInIT {
   }
 
   @Test
-  void signsInWithClientCertificate(@TempDir Path folder) throws IOException {
-    try (ProtectedNode node = ProtectedNode.start(folder);
+  void signsInWithClientCertificate(@TempDir Path directory) throws IOException {
+    try (ProtectedNode node = ProtectedNode.start(directory);
         Chromium chromium = new Chromium()) {
-      Page page = chromium.openWithCertificate(node.console(), folder, "admin");
+      Page page = chromium.openWithCertificate(node.console(), directory, "admin");
       assertThat(page.locator("header")).containsText("admin at n1");
       assertThat(Pages.region(page, "Nodes")).containsText("leader");
       assertThat(Pages.region(page, "What runs out")).containsText("certificate of node");

@@ -23,8 +23,8 @@ class BenchArgumentsTest {
           bench dns --signed --tcp              | --signed cannot be combined with --tcp
           bench restarts --keys 0               | --keys is 0. It must be at least 1.
           chaos run --for 0s                    | --for is 0 s
-          chaos run --report .                  | which is a folder
-          chaos run --keep pom.xml              | --keep is pom.xml, which is not a folder
+          chaos run --report .                  | which is a directory
+          chaos run --keep pom.xml              | --keep is pom.xml, which is not a directory
           """)
   void namesTheOptionAndTheCause(String command, String message) {
     Cli run = Cli.run(command.split(" "));

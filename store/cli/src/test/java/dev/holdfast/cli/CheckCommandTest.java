@@ -66,9 +66,9 @@ class CheckCommandTest {
   }
 
   @Test
-  void refusesAMissingModuleAndOneWithoutAConfigurationBesideIt(@TempDir Path folder)
+  void refusesAMissingModuleAndOneWithoutAConfigurationBesideIt(@TempDir Path directory)
       throws IOException {
-    Path module = folder.resolve("Core.tla");
+    Path module = directory.resolve("Core.tla");
     Cli missing = Cli.run("check", module.toString());
     Cli alone = Cli.run("check", Files.createFile(module).toString());
 
@@ -112,8 +112,8 @@ class CheckCommandTest {
   }
 
   @Test
-  void refusesAMissingFileOfTheUserThatIsNamedLikeARow(@TempDir Path folder) {
-    String file = folder.resolve("Returns_bug_undone_is_no_return.cfg").toString();
+  void refusesAMissingFileOfTheUserThatIsNamedLikeARow(@TempDir Path directory) {
+    String file = directory.resolve("Returns_bug_undone_is_no_return.cfg").toString();
     Cli run = Cli.run("check", file);
 
     assertThat(run.exitCode()).isNotZero();
@@ -141,10 +141,10 @@ class CheckCommandTest {
 
   @Test
   @Tag("thorough")
-  void randomWalksFindAFlawOneBoundHigherAndPrintHowToRepeatIt(@TempDir Path folder)
+  void randomWalksFindAFlawOneBoundHigherAndPrintHowToRepeatIt(@TempDir Path directory)
       throws IOException {
     Files.writeString(
-        folder.resolve("Dice.tla"),
+        directory.resolve("Dice.tla"),
         """
         ---- MODULE Dice ----
         EXTENDS Naturals
@@ -158,7 +158,7 @@ class CheckCommandTest {
         """);
     Path model =
         Files.writeString(
-            folder.resolve("Dice.cfg"),
+            directory.resolve("Dice.cfg"),
             "INIT Init NEXT Next CONSTANT MaxThrows = 4 INVARIANT StaysSmall CHECK_DEADLOCK FALSE");
 
     Cli within = Cli.run("check", model.toString(), "--explore", "1s", "--set", "MaxThrows=4");
@@ -196,12 +196,12 @@ class CheckCommandTest {
   }
 
   @Test
-  void findsTheFlawInAnExportedAndChangedModule(@TempDir Path folder) throws IOException {
-    assertThat(Cli.run("check", "--export", folder.toString()).exitCode()).isZero();
-    assertThat(folder.resolve("CoreWithout_bug_fence.cfg"))
+  void findsTheFlawInAnExportedAndChangedModule(@TempDir Path directory) throws IOException {
+    assertThat(Cli.run("check", "--export", directory.toString()).exitCode()).isZero();
+    assertThat(directory.resolve("CoreWithout_bug_fence.cfg"))
         .content()
         .contains("MaxPlan = 3", "MayWrite <- WriteAnyPlan");
-    Path module = folder.resolve("Core.tla");
+    Path module = directory.resolve("Core.tla");
     String flawed =
         "\uFEFF"
             + Files.readString(module)
@@ -209,8 +209,8 @@ class CheckCommandTest {
                 .replace("\n", "\r\n");
     Files.writeString(module, flawed);
 
-    Cli again = Cli.run("check", "--export", folder.toString());
-    Cli run = Cli.run("check", folder.resolve("Core.cfg").toString());
+    Cli again = Cli.run("check", "--export", directory.toString());
+    Cli run = Cli.run("check", directory.resolve("Core.cfg").toString());
 
     assertThat(again.err()).contains("exists already");
     assertThat(run.exitCode()).isEqualTo(1);

@@ -66,17 +66,17 @@ class CommandLineTest {
   }
 
   @Test
-  void commandsThatReadPlanFilesShowAValidFileWithAPool(@TempDir Path folder) throws IOException {
+  void commandsThatReadPlanFilesShowAValidFileWithAPool(@TempDir Path directory) throws IOException {
     String heading = "plans/eu.example.yaml:";
     for (String command :
         List.of("planner", "plan check", "plan compare", "plan diff", "plan submit")) {
       String help = Cli.run((command + " --help").split(" ")).out();
       assertThat(help).contains(heading, "healthcheck: http://");
       Files.writeString(
-          folder.resolve("eu.example.yaml"),
+          directory.resolve("eu.example.yaml"),
           help.substring(help.indexOf(heading) + heading.length()));
 
-      assertThat(Cli.run("plan", "check", folder.toString(), "--strict").exitCode())
+      assertThat(Cli.run("plan", "check", directory.toString(), "--strict").exitCode())
           .as(help)
           .isZero();
     }

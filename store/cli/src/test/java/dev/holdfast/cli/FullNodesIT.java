@@ -24,7 +24,7 @@ class FullNodesIT {
 
   private static final int ENDPOINTS = 600_000;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// As the launcher starts nodes, with less memory.
   private static final List<String> JVM =
@@ -32,7 +32,7 @@ class FullNodesIT {
 
   @Test
   void refusesAPlanLargerThanMemoryAndKeepsRunning() throws Exception {
-    Path file = folder.resolve("bulky.test.zone");
+    Path file = directory.resolve("bulky.test.zone");
     try (Writer out = Files.newBufferedWriter(file)) {
       new ZoneGenerator(DomainName.of("bulky.test."), ENDPOINTS, 1, 7).write(out);
     }

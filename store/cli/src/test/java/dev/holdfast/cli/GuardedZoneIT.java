@@ -78,8 +78,8 @@ class GuardedZoneIT {
         HoldfastClient operator = cluster.client(Cluster.OPERATOR, LONG_TIMEOUTS)) {
       client = operator;
       client.zones().create(EmptyZone.named(ZONE));
-      Path right = write(cluster.createFolder("right"), BALANCERS.getLast());
-      Path plans = cluster.createFolder("planner").resolve("plans");
+      Path right = write(cluster.createDirectory("right"), BALANCERS.getLast());
+      Path plans = cluster.createDirectory("planner").resolve("plans");
       replace(plans, right);
       agents.add(cluster.startAgent("planner", AGENT_JVM, List.of("planner", plans.toString())));
       agents.add(cluster.startAgent("enactor", AGENT_JVM, List.of("enactor")));
@@ -100,7 +100,7 @@ class GuardedZoneIT {
               "1m");
       assertThat(guards.exitCode()).as(guards.toString()).isZero();
 
-      replace(plans, write(cluster.createFolder("wrong"), WRONG));
+      replace(plans, write(cluster.createDirectory("wrong"), WRONG));
       awaitThat(this::isRefusedEverywhere);
       assertThat(having(WRONG)).isZero();
 
@@ -196,7 +196,7 @@ class GuardedZoneIT {
         });
   }
 
-  private Path write(Path folder, String third) throws IOException {
+  private Path write(Path directory, String third) throws IOException {
     String record =
         """
         : {type: A, ttl: 30, values: [%1$s, %2$s, %3$s], dynamic: {pools: {main: {values: \
@@ -205,7 +205,7 @@ class GuardedZoneIT {
         holdfast: {interval: 1s}}
         """
             .formatted(BALANCERS.get(0), BALANCERS.get(1), third, port);
-    Path zone = Files.createDirectory(folder.resolve(ZONE));
+    Path zone = Files.createDirectory(directory.resolve(ZONE));
     for (int first = 0; first < names; first += LINES_PER_FILE) {
       Files.writeString(
           zone.resolve("part-%d.yaml".formatted(first)),
@@ -213,12 +213,12 @@ class GuardedZoneIT {
               .mapToObj(i -> "n" + i + record)
               .collect(Collectors.joining()));
     }
-    return folder;
+    return directory;
   }
 
   /// Switches a link, so that the planner never sees a part of the new files.
-  private static void replace(Path link, Path folder) throws IOException {
-    Path next = Files.createSymbolicLink(link.resolveSibling("next"), folder);
+  private static void replace(Path link, Path directory) throws IOException {
+    Path next = Files.createSymbolicLink(link.resolveSibling("next"), directory);
     Files.move(next, link, StandardCopyOption.ATOMIC_MOVE);
   }
 

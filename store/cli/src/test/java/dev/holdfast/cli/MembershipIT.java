@@ -50,7 +50,7 @@ class MembershipIT {
 
         NodeProcess lost = cluster.nodes().getLast();
         lost.kill();
-        FileTrees.delete(lost.dataFolder());
+        FileTrees.delete(lost.dataDirectory());
         assertRefusesToStart(lost);
         replace(cluster, lost);
         load.awaitMore();

@@ -90,7 +90,7 @@ class OutageIT {
 
   @Test
   @Order(Order.DEFAULT + 2)
-  void commandsReportALostQuorumAndSuggestLocalReads(@TempDir Path folder) {
+  void commandsReportALostQuorumAndSuggestLocalReads(@TempDir Path directory) {
     List<NodeProcess> lost = cluster.nodes().subList(0, 2);
     String left = cluster.nodes().getLast().grpcAddress();
     lost.forEach(NodeProcess::kill);
@@ -111,7 +111,7 @@ class OutageIT {
         .contains("Changes and linearizable reads wait", "'holdfast status'")
         .doesNotContain("This command works");
 
-    String backup = folder.resolve("lost.backup").toString();
+    String backup = directory.resolve("lost.backup").toString();
     Cli save =
         Cli.timedOut(() -> run("backup", "save", backup, "--timeout", "5s"), "There is no leader");
     assertThat(save.err()).contains("This command works without a leader if you add --local.");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: whatever was written against a release keeps working.
 ///
-/// The folder `released` has the union of the surfaces of all releases. Each line stands once,
+/// The directory `released` has the union of the surfaces of all releases. Each line stands once,
 /// below the commit of the first release that had it. The exception is `demands.txt`: it has what a
 /// command has required in every release that had the command. With `-Dgolden.rewrite=true`, this
 /// test adds the present surface if `.ci/releases` has a new commit.
@@ -35,7 +35,7 @@ class ReleasedSurfaceTest {
   private static Map<String, SortedSet<String>> today;
   private static List<String> releases;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void readSurfaces() throws IOException {
@@ -171,7 +171,7 @@ class ReleasedSurfaceTest {
   private EffectiveConfig load(Map<String, String> environment) throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("n1.yaml"),
+            directory.resolve("n1.yaml"),
             """
             cluster: demo
             node: n1

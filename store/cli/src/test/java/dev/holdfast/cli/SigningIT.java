@@ -55,7 +55,7 @@ class SigningIT {
   private NodeProcess steady;
   private int turn;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @AfterEach
   void stop() throws Exception {
@@ -112,21 +112,21 @@ class SigningIT {
     steady = cluster.nodes().stream().filter(node -> node != leader()).findFirst().orElseThrow();
     for (String apex : List.of(PARENT, ZONE)) {
       String text = "$ORIGIN %s\n$TTL 2\n@ SOA ns host 1 2 1 600 2\n@ NS ns\nns A 127.0.0.1\n";
-      Path file = Files.writeString(folder.resolve(apex + "zone"), text.formatted(apex));
+      Path file = Files.writeString(directory.resolve(apex + "zone"), text.formatted(apex));
       run("zone", "import", file.toString());
     }
     run("records", "put", WWW, "2", "A", "192.0.2.1");
     run("records", "put", ZONE + "@" + PARENT, "2", "NS", "ns.example.");
     run("zone", "sign", PARENT, "--algorithm=15", "--keys=1");
     String key = signing(PARENT).getKeys(0).getDnskey();
-    Path anchor = Files.writeString(folder.resolve("anchor"), "example. DNSKEY " + key + "\n");
+    Path anchor = Files.writeString(directory.resolve("anchor"), "example. DNSKEY " + key + "\n");
     Files.writeString(
-        folder.resolve("delv.conf"),
+        directory.resolve("delv.conf"),
         "trust-anchors { example. static-key 257 3 15 \"%s\"; };\n".formatted(key.substring(9)));
     List<InetSocketAddress> nodes = cluster.nodes().stream().map(NodeProcess::dnsAddress).toList();
     List<InetSocketAddress> servers = new ArrayList<>(List.of(steady.dnsAddress()));
     for (Map.Entry<SecondaryServer.Kind, Integer> port : ports.entrySet()) {
-      Path own = folder.resolve(port.getKey().toString());
+      Path own = directory.resolve(port.getKey().toString());
       SecondaryServer server =
           SecondaryServer.start(port.getKey(), own, port.getValue(), ZONE, nodes);
       started.add(server);
@@ -134,7 +134,7 @@ class SigningIT {
     }
     await().atMost(TIMEOUT).until(() -> !run("zone", "secondaries").contains("behind"));
     for (InetSocketAddress server : servers) {
-      Path own = folder.resolve("unbound-" + server.getPort());
+      Path own = directory.resolve("unbound-" + server.getPort());
       resolvers.add(Unbound.before(steady.dnsAddress(), server, ZONE, anchor, own));
       started.add(resolvers.getLast());
     }
@@ -190,7 +190,7 @@ class SigningIT {
       run("plan", "rollback", WWW, "--leave-unfrozen", "--reason=test");
       return;
     }
-    Path plans = Files.createDirectories(folder.resolve("plans"));
+    Path plans = Files.createDirectories(directory.resolve("plans"));
     Files.writeString(
         plans.resolve(ZONE + "yaml"),
         "n%d: {type: A, ttl: 2, value: 192.0.2.2}\nwww: {type: A, ttl: 2, value: 192.0.2.%d}\n"
@@ -205,7 +205,7 @@ class SigningIT {
   private String delv() throws IOException, InterruptedException {
     String port = Integer.toString(steady.dnsAddress().getPort());
     return Program.of("delv", "-a", "delv.conf", "+root=example.", "@127.0.0.1", "-p", port, WWW)
-        .in(folder)
+        .in(directory)
         .output();
   }
 

@@ -226,28 +226,28 @@ final class Surface {
     }
   }
 
-  /// The classes in a folder of the jar that holds the Java client.
-  private static Stream<Class<?>> classes(String folder) {
+  /// The classes in a directory of the jar that holds the Java client.
+  private static Stream<Class<?>> classes(String directory) {
     try {
       URI place = HoldfastClient.class.getProtectionDomain().getCodeSource().getLocation().toURI();
       if (place.getPath().endsWith("/")) {
-        return named(Path.of(place).resolve(folder), folder);
+        return named(Path.of(place).resolve(directory), directory);
       }
       try (FileSystem jar = FileSystems.newFileSystem(Path.of(place))) {
-        return named(jar.getPath(folder), folder);
+        return named(jar.getPath(directory), directory);
       }
     } catch (IOException | java.net.URISyntaxException broken) {
       throw new AssertionError(broken);
     }
   }
 
-  private static Stream<Class<?>> named(Path folder, String packageFolder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static Stream<Class<?>> named(Path directory, String packageDirectory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       List<String> names =
           files
               .map(file -> file.getFileName().toString())
               .filter(file -> file.endsWith(".class") && !file.startsWith("package-info"))
-              .map(file -> packageFolder.replace('/', '.') + file.substring(0, file.length() - 6))
+              .map(file -> packageDirectory.replace('/', '.') + file.substring(0, file.length() - 6))
               .toList();
       return names.stream().map(Surface::load);
     }

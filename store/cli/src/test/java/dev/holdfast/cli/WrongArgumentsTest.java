@@ -47,7 +47,7 @@ class WrongArgumentsTest {
 
   private final SoftAssertions softly = new SoftAssertions();
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private int paths;
 
@@ -150,7 +150,7 @@ class WrongArgumentsTest {
       return is(argument, "--timeout") ? List.of() : List.of("0s", "36500d");
     }
     if (type == Path.class) {
-      return List.of(newPath() + "/missing", folder.toString(), file("\u0001ü: [\n"));
+      return List.of(newPath() + "/missing", directory.toString(), file("\u0001ü: [\n"));
     }
     // The text of an InetAddress would be looked up as a host name.
     return type == InetAddress.class
@@ -250,7 +250,7 @@ class WrongArgumentsTest {
   }
 
   private Path newPath() {
-    return folder.resolve("path-" + paths++);
+    return directory.resolve("path-" + paths++);
   }
 
   private String file(String content) {

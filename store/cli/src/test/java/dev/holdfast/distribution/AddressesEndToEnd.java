@@ -30,7 +30,7 @@ class AddressesEndToEnd {
   private static final int CLIENT = 9;
   private static final List<String> FLOATING = List.of("10.77.0.53", "fd00::53");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private NetworkLab lab;
   private final List<ChildProcess> nodes = new ArrayList<>();
@@ -42,7 +42,7 @@ class AddressesEndToEnd {
       lab.add(host);
       run(host, "ip addr add fd00::%d/64 dev eth0 nodad".formatted(host));
     }
-    Files.writeString(folder.resolve("hosts"), "");
+    Files.writeString(directory.resolve("hosts"), "");
   }
 
   @AfterEach
@@ -121,16 +121,16 @@ class AddressesEndToEnd {
     List<TestNodeFile.Member> members = List.of(member(1, "one.test"), member(2, "two.test"));
     start(1, members, Map.of());
     eventually(() ->
-        assertThat(folder.resolve("n1.log"))
+        assertThat(directory.resolve("n1.log"))
             .content()
             .contains("waits until its name one.test resolves"));
-    Files.writeString(folder.resolve("hosts"), "10.77.0.1 one.test\n10.77.0.2 two.test\n");
+    Files.writeString(directory.resolve("hosts"), "10.77.0.1 one.test\n10.77.0.2 two.test\n");
     start(2, members, Map.of());
     holdfast("zone create eu.example. --name-server ns1.example.net. --server 10.77.0.1:7201");
     answers("10.77.0.1 eu.example. NS", "ns1.example.net.");
 
     nodes.forEach(ChildProcess::kill);
-    Files.writeString(folder.resolve("hosts"), "");
+    Files.writeString(directory.resolve("hosts"), "");
     start(1, members, Map.of());
 
     answers("10.77.0.1 eu.example. NS", "ns1.example.net.");
@@ -152,16 +152,16 @@ class AddressesEndToEnd {
     for (Map.Entry<String, String> port : listen.entrySet()) {
       file = file.with("listen." + port.getKey(), port.getValue());
     }
-    file.write(folder);
+    file.write(directory);
     nodes.add(
         at(number, "exec \"$HOLDFAST\" node --config %s.yaml".formatted(id))
-            .logTo(folder.resolve(id + ".log"))
+            .logTo(directory.resolve(id + ".log"))
             .start());
   }
 
   private Program at(int host, String script) {
     return Program.of(lab.at(host, List.of("sh", "-c", script)))
-        .in(folder)
+        .in(directory)
         .withVariables(
             Map.of(
                 "HOLDFAST",

@@ -21,10 +21,10 @@ class CheckoutEndToEnd {
   @Test
   void buildsTheProductThenTheAdditionsAndNothingForAnEditedSpecification() throws Exception {
     copySources();
-    Path distribution = tree.resolve(Script.tree().relativize(Distribution.FOLDER));
+    Path distribution = tree.resolve(Script.tree().relativize(Distribution.DIRECTORY));
 
     assertThat(run(0, "config", "keys").out()).contains("dns.threads");
-    assertThat(jars(distribution, "lib")).isEqualTo(jars(Distribution.FOLDER, "lib"));
+    assertThat(jars(distribution, "lib")).isEqualTo(jars(Distribution.DIRECTORY, "lib"));
     assertThat(tree.resolve("chaos/target")).doesNotExist();
     assertThat(run(0, "up", "--help").err()).doesNotContain("built holdfast");
 
@@ -33,7 +33,7 @@ class CheckoutEndToEnd {
     Object written = Files.getAttribute(jar, "unix:ctime");
     assertThat(run(0, "check", "Returns").err()).contains("built holdfast");
     assertThat(jars(distribution, "lib/verification"))
-        .isEqualTo(jars(Distribution.FOLDER, "lib/verification"));
+        .isEqualTo(jars(Distribution.DIRECTORY, "lib/verification"));
     assertThat(run(0, "--help").out()).contains("incident");
     assertThat(Files.getAttribute(jar, "unix:ctime")).isEqualTo(written);
     assertThat(cache).exists();
@@ -87,8 +87,8 @@ class CheckoutEndToEnd {
     }
   }
 
-  private static List<Path> jars(Path distribution, String folder) throws IOException {
-    try (var files = Files.list(distribution.resolve(folder))) {
+  private static List<Path> jars(Path distribution, String directory) throws IOException {
+    try (var files = Files.list(distribution.resolve(directory))) {
       return files
           .map(Path::getFileName)
           .filter(it -> it.toString().endsWith(".jar"))

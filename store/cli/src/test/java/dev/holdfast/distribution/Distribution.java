@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/// The folder that `package` has just built, and copies of it as users get them: without the class
+/// The directory that `package` has just built, and copies of it as users get them: without the class
 /// cache that a warm-up has left behind.
 final class Distribution {
 
-  static final Path FOLDER = Script.tree().resolve("store/cli/target/holdfast");
-  static final Path LAUNCHER = FOLDER.resolve("bin/holdfast");
+  static final Path DIRECTORY = Script.tree().resolve("store/cli/target/holdfast");
+  static final Path LAUNCHER = DIRECTORY.resolve("bin/holdfast");
 
-  private static final Path CACHE = FOLDER.resolve("cache");
-  private static final Path VERIFICATION = FOLDER.resolve("lib/verification");
+  private static final Path CACHE = DIRECTORY.resolve("cache");
+  private static final Path VERIFICATION = DIRECTORY.resolve("lib/verification");
 
   private Distribution() {}
 
@@ -28,10 +28,10 @@ final class Distribution {
   }
 
   private static Path copyWithout(List<Path> omitted, Path target) throws IOException {
-    try (var files = Files.walk(FOLDER)) {
+    try (var files = Files.walk(DIRECTORY)) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
         if (omitted.stream().noneMatch(file::startsWith)) {
-          var copied = target.resolve(FOLDER.relativize(file).toString());
+          var copied = target.resolve(DIRECTORY.relativize(file).toString());
           Files.createDirectories(copied.getParent());
           Files.copy(file, copied, StandardCopyOption.COPY_ATTRIBUTES);
         }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/// The folder that `package` has just built.
+/// The directory that `package` has just built.
 @Tag("thorough")
 class DistributionIT {
 
@@ -44,7 +44,7 @@ class DistributionIT {
   @TempDir Path elsewhere;
 
   @Test
-  void theCommandRunsFromAnyFolder() throws Exception {
+  void theCommandRunsFromAnyDirectory() throws Exception {
     var run = inJvm(launcher).in(elsewhere).run("--version");
     assertThat(run.err()).isEmpty();
     assertThat(run.out()).startsWith("holdfast 0.");
@@ -52,7 +52,7 @@ class DistributionIT {
   }
 
   @Test
-  void aCopyRunsFromAFolderWithBlanksInItsName() throws Exception {
+  void aCopyRunsFromADirectoryWithBlanksInItsName() throws Exception {
     var run = inJvm(copy().resolve("bin/holdfast")).run("--version");
     assertThat(run.err()).isEmpty();
     assertThat(run.out()).startsWith("holdfast 0.");
@@ -153,7 +153,7 @@ class DistributionIT {
     }
   }
 
-  /// The runtime in the folder "java" only prints its arguments.
+  /// The runtime in the directory "java" only prints its arguments.
   private static void assertPackageNeedsOnlyTheSmallerCaches(Path distribution) throws Exception {
     var java = Files.writeString(distribution.resolve("java/bin/java"), "#!/bin/sh\necho \"$@\"\n");
     assertThat(java.toFile().setExecutable(true)).isTrue();
@@ -223,7 +223,7 @@ class DistributionIT {
 
   @Test
   void noClassIsInTwoJars() throws IOException {
-    try (var files = Files.walk(Distribution.FOLDER.resolve("lib"))) {
+    try (var files = Files.walk(Distribution.DIRECTORY.resolve("lib"))) {
       var homes =
           files
               .filter(file -> file.toString().endsWith(".jar"))
@@ -249,7 +249,7 @@ class DistributionIT {
   }
 
   @Test
-  void namesTheMissingFolderOfACommandThatChecksOrCompares() throws Exception {
+  void namesTheMissingDirectoryOfACommandThatChecksOrCompares() throws Exception {
     var product = Distribution.copyProduct(elsewhere.resolve("product")).resolve("bin/holdfast");
     for (String command : verificationCommands()) {
       var run = Script.at(product).run((command + " --help").split(" "));
@@ -284,7 +284,7 @@ class DistributionIT {
         System.getProperty("os.arch").equals("amd64")
             ? "qemu-x86_64 -cpu qemu64"
             : "qemu-aarch64 -cpu cortex-a53";
-    // The launcher prefers a runtime in the folder "java".
+    // The launcher prefers a runtime in the directory "java".
     var java = Files.createDirectories(distribution.resolve("java/bin")).resolve("java");
     Files.writeString(
         java, "#!/bin/sh\nulimit -c 0\nexec %s '%s/bin/java' \"$@\"\n".formatted(emulator, jdk));
@@ -336,7 +336,7 @@ class DistributionIT {
 
   private static Path program(String name) {
     return Stream.of(System.getenv("PATH").split(":"))
-        .map(folder -> Path.of(folder, name))
+        .map(directory -> Path.of(directory, name))
         .filter(Files::isExecutable)
         .findFirst()
         .orElseThrow();
@@ -348,6 +348,6 @@ class DistributionIT {
   }
 
   private Path copy() throws IOException {
-    return Distribution.copy(elsewhere.resolve("a folder"));
+    return Distribution.copy(elsewhere.resolve("a directory"));
   }
 }

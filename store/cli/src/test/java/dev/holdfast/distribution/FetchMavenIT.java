@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("thorough")
 class FetchMavenIT {
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static byte[] archive;
   private static HttpsServer mirror;
   private static TunnelProxy proxy;
@@ -39,17 +39,17 @@ class FetchMavenIT {
 
   @BeforeAll
   static void startMirrorAndProxy() throws Exception {
-    Program.of(JavaCommand.tool("javac"), "-d", folder.toString(), ".mvn/FetchMaven.java")
+    Program.of(JavaCommand.tool("javac"), "-d", directory.toString(), ".mvn/FetchMaven.java")
         .in(Script.tree())
         .output();
-    Files.writeString(folder.resolve("hosts"), "127.0.0.1 repo.mirror.test\n");
+    Files.writeString(directory.resolve("hosts"), "127.0.0.1 repo.mirror.test\n");
     var bytes = new ByteArrayOutputStream();
     try (var zip = new ZipOutputStream(bytes)) {
       zip.putNextEntry(new ZipEntry("maven/bin/mvn"));
     }
     archive = bytes.toByteArray();
     mirror = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    var certificate = SelfSignedCertificate.create(folder, "repo.mirror.test", "ip:127.0.0.1");
+    var certificate = SelfSignedCertificate.create(directory, "repo.mirror.test", "ip:127.0.0.1");
     mirror.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
     mirror.createContext("/", FetchMavenIT::serve);
     mirror.start();
@@ -136,7 +136,7 @@ class FetchMavenIT {
   private static Program with(String variables, String... command) {
     Program program =
         Program.of(command)
-            .in(folder)
+            .in(directory)
             .withoutVariables(
                 name -> name.toLowerCase(Locale.ROOT).matches(".*_proxy|.*java.*_options"));
     for (String variable : variables.replace("ADDRESS", proxy.address()).split(";")) {

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class ForegroundEndToEnd {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Terminal terminal;
 
   @BeforeEach
   void openTerminal() {
-    terminal = new Terminal(folder);
+    terminal = new Terminal(directory);
   }
 
   @AfterEach
@@ -34,7 +34,7 @@ class ForegroundEndToEnd {
 
   @Test
   void reportsADeadNodeAndStopsAllOnCtrlC() throws Exception {
-    Path printed = folder.resolve("printed");
+    Path printed = directory.resolve("printed");
     // A build in the background ignores SIGINT, and its children inherit that.
     ChildProcess up =
         Program.of(
@@ -44,7 +44,7 @@ class ForegroundEndToEnd {
                 "up",
                 "--base-port",
                 Integer.toString(terminal.basePort()))
-            .in(folder)
+            .in(directory)
             .logTo(printed)
             .start();
     try {

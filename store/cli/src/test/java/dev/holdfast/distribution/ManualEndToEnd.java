@@ -60,7 +60,7 @@ class ManualEndToEnd {
       """;
 
   /// The reader's checkout.
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @TempDir Path scratch;
   private Terminal terminal;
@@ -73,12 +73,12 @@ class ManualEndToEnd {
 
   @BeforeEach
   void checkOut() throws Exception {
-    terminal = new Terminal(folder);
-    Path launcher = folder.resolve("holdfast");
+    terminal = new Terminal(directory);
+    Path launcher = directory.resolve("holdfast");
     Files.writeString(launcher, LAUNCHER.formatted(terminal.basePort(), terminal.launcher()));
     Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
     for (String part : List.of(".mvn", "store")) {
-      Files.createSymbolicLink(folder.resolve(part), Script.tree().resolve(part));
+      Files.createSymbolicLink(directory.resolve(part), Script.tree().resolve(part));
     }
     assertThat(run("cp -R '%1$s/docs' '%1$s/.gitignore' .".formatted(Script.tree()))).isEmpty();
     assertThat(run("git init -q && git add . && git commit -qm Holdfast")).isEmpty();
@@ -106,7 +106,7 @@ class ManualEndToEnd {
     terminal.nothingRuns();
 
     assertThat(run("cd holdfast-data/dns && ../../holdfast up --detach --fresh"))
-        .startsWith("--fresh would delete the files of the current folder");
+        .startsWith("--fresh would delete the files of the current directory");
     assertThat(terminal.data().resolve("dns/.git")).exists();
   }
 
@@ -129,7 +129,7 @@ class ManualEndToEnd {
     assertThat(steps)
         .isNotEmpty()
         .hasSameSizeAs(page.lines().filter(line -> line.startsWith("$ ")).toList());
-    try (ReaderShell shell = new ReaderShell(folder, scratch)) {
+    try (ReaderShell shell = new ReaderShell(directory, scratch)) {
       for (Transcript step : steps) {
         follow(step, shell);
       }
@@ -154,7 +154,7 @@ class ManualEndToEnd {
   }
 
   private String run(String command) throws Exception {
-    try (ReaderShell shell = new ReaderShell(folder, scratch)) {
+    try (ReaderShell shell = new ReaderShell(directory, scratch)) {
       return shell.run(command);
     }
   }
@@ -174,9 +174,9 @@ class ManualEndToEnd {
     assertThat(words.matches()).as("the form of %s", command).isTrue();
     TlsFiles files =
         TlsFiles.of(
-            folder.resolve(words.group(1)),
-            folder.resolve(words.group(2)),
-            folder.resolve(words.group(3)));
+            directory.resolve(words.group(1)),
+            directory.resolve(words.group(2)),
+            directory.resolve(words.group(3)));
     PutRecordSetsRequest.Builder request = PutRecordSetsRequest.newBuilder();
     JsonFormat.parser().merge(words.group(4), request);
     try (HoldfastClient client =

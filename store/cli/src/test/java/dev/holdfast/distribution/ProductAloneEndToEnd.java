@@ -18,14 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full-only")
 class ProductAloneEndToEnd {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Terminal terminal;
 
   @BeforeEach
   void copyTheProduct() throws Exception {
-    Path product = Distribution.copyProduct(folder.resolve("product"));
-    terminal = new Terminal(product.resolve("bin/holdfast"), folder);
+    Path product = Distribution.copyProduct(directory.resolve("product"));
+    terminal = new Terminal(product.resolve("bin/holdfast"), directory);
   }
 
   @AfterEach
@@ -43,7 +43,7 @@ class ProductAloneEndToEnd {
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(() -> terminal.everyNodeAnswers("new.eu.example.", "192.0.2.3"));
 
-    Path plan = folder.resolve("eu.example.yaml");
+    Path plan = directory.resolve("eu.example.yaml");
     Files.writeString(plan, "alone: {type: A, ttl: 60, value: 203.0.113.1}\n");
     call("plan", "submit", plan.toString(), "--enact");
     await()

@@ -9,7 +9,7 @@ import java.util.List;
 /// The shell into which a reader types the commands of one page.
 ///
 /// Each command runs in a process of its own, so that its output has a clear end. A file carries
-/// the variables and the current folder from one command to the next.
+/// the variables and the current directory from one command to the next.
 final class ReaderShell implements AutoCloseable {
 
   private static final String READER =
@@ -34,7 +34,7 @@ final class ReaderShell implements AutoCloseable {
   private final Path jobIds;
   private final List<ProcessHandle> jobs = new ArrayList<>();
 
-  /// @param scratch a folder for the state of the shell
+  /// @param scratch a directory for the state of the shell
   ReaderShell(Path start, Path scratch) throws IOException {
     shell = Script.at(Path.of("/bin/sh")).in(start).with("HOLDFAST_SERVERS", "");
     variables = Files.writeString(Files.createTempFile(scratch, "variables", ""), READER);

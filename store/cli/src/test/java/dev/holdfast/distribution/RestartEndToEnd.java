@@ -13,17 +13,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `up` in a folder that holds the data of an earlier `up`.
+/// `up` in a directory that holds the data of an earlier `up`.
 @Tag("full-only")
 class RestartEndToEnd {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Terminal terminal;
 
   @BeforeEach
   void openTerminal() {
-    terminal = new Terminal(folder);
+    terminal = new Terminal(directory);
   }
 
   @AfterEach
@@ -39,7 +39,7 @@ class RestartEndToEnd {
     // The example's plan has a pool, and the check follows such an enactment only as recorded.
     Path plan =
         Files.writeString(
-            folder.resolve("eu.example.yaml"), "plain: {type: A, value: 192.0.2.4}\n");
+            directory.resolve("eu.example.yaml"), "plain: {type: A, value: 192.0.2.4}\n");
     terminal.done("plan", "submit", plan.toString(), "--enact");
     terminal.done("down");
     theSpecificationExplainsTheRecordedTraces();
@@ -88,7 +88,7 @@ class RestartEndToEnd {
         .contains("OpenPlan", "StageRecordSets", "SealPlan", "EnactPlan", "ImportZone")
         .contains("The specification explains all");
     ChangedTrace changed =
-        ChangedTrace.of(trace("node-1"), folder.resolve("changed.jsonl"), 20_251_019);
+        ChangedTrace.of(trace("node-1"), directory.resolve("changed.jsonl"), 20_251_019);
     Script.Run run = terminal.holdfast("check", "--trace-file", changed.file().toString());
     assertThat(run.exitCode()).as("%s: %s", changed, run).isEqualTo(1);
     assertThat(run.out()).contains("Nothing explains", "(line %d)".formatted(changed.line()));

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A script of the tree, and what it is started with: a folder to be in and variables of the
+/// A script of the tree, and what it is started with: a directory to be in and variables of the
 /// environment, of which an empty one is unset.
-record Script(Path file, Path folder, Map<String, String> environment) {
+record Script(Path file, Path directory, Map<String, String> environment) {
 
   /// How a run ended and what it printed.
   record Run(int exitCode, String out, String err) {}
@@ -27,7 +27,7 @@ record Script(Path file, Path folder, Map<String, String> environment) {
   Script with(String variable, String value) {
     var more = new HashMap<>(environment);
     more.put(variable, value);
-    return new Script(file, folder, more);
+    return new Script(file, directory, more);
   }
 
   Run run(String... arguments) throws IOException, InterruptedException {
@@ -40,7 +40,7 @@ record Script(Path file, Path folder, Map<String, String> environment) {
     variables.values().removeIf(String::isEmpty);
     var result =
         Program.of(command)
-            .in(folder)
+            .in(directory)
             .withoutVariables(environment::containsKey)
             .withVariables(variables)
             .runWithSeparateErrors();
@@ -49,10 +49,10 @@ record Script(Path file, Path folder, Map<String, String> environment) {
 
   /// The top of the tree that the tests run in.
   static Path tree() {
-    var folder = Path.of("").toAbsolutePath();
-    while (!Files.exists(folder.resolve("mvnw"))) {
-      folder = folder.getParent();
+    var directory = Path.of("").toAbsolutePath();
+    while (!Files.exists(directory.resolve("mvnw"))) {
+      directory = directory.getParent();
     }
-    return folder;
+    return directory;
   }
 }

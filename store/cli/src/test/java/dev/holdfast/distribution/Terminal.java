@@ -20,20 +20,20 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
-/// A person with the distribution and a terminal, in a folder of their own, whose cluster has ports
+/// A person with the distribution and a terminal, in a directory of their own, whose cluster has ports
 /// of its own.
-record Terminal(Path launcher, Path folder, int basePort) {
+record Terminal(Path launcher, Path directory, int basePort) {
 
-  Terminal(Path folder) {
-    this(Distribution.LAUNCHER, folder);
+  Terminal(Path directory) {
+    this(Distribution.LAUNCHER, directory);
   }
 
-  Terminal(Path launcher, Path folder) {
-    this(launcher, folder, FreePorts.firstOf(42));
+  Terminal(Path launcher, Path directory) {
+    this(launcher, directory, FreePorts.firstOf(42));
   }
 
   Script.Run holdfast(String... arguments) throws Exception {
-    return Script.at(launcher).in(folder).with("HOLDFAST_SERVERS", "").run(arguments);
+    return Script.at(launcher).in(directory).with("HOLDFAST_SERVERS", "").run(arguments);
   }
 
   /// A command that must succeed.
@@ -43,9 +43,9 @@ record Terminal(Path launcher, Path folder, int basePort) {
     return run;
   }
 
-  /// The folder in which `up` keeps everything.
+  /// The directory in which `up` keeps everything.
   Path data() {
-    return folder.resolve("holdfast-data");
+    return directory.resolve("holdfast-data");
   }
 
   /// The process of a node or an agent.
@@ -88,7 +88,7 @@ record Terminal(Path launcher, Path folder, int basePort) {
                 .info()
                 .commandLine()
                 .filter(
-                    line -> line.contains(folder.toString()) || line.contains(":" + (basePort + 1)))
+                    line -> line.contains(directory.toString()) || line.contains(":" + (basePort + 1)))
                 .isPresent());
   }
 

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class UpAndDownEndToEnd {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Terminal terminal;
 
   @BeforeEach
   void openTerminal() {
-    terminal = new Terminal(folder);
+    terminal = new Terminal(directory);
   }
 
   @AfterEach
@@ -50,7 +50,7 @@ class UpAndDownEndToEnd {
         .untilAsserted(
             () -> terminal.everyNodeAnswers("api.eu.example.", "203.0.113.1", "203.0.113.2"));
 
-    Path zone = folder.resolve("us.example.zone");
+    Path zone = directory.resolve("us.example.zone");
     Files.writeString(
         zone,
         """
@@ -158,9 +158,9 @@ class UpAndDownEndToEnd {
   }
 
   @Test
-  void downReportsAMissingDataFolder() throws Exception {
+  void downReportsAMissingDataDirectory() throws Exception {
     Script.Run run = terminal.holdfast("down");
     assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.err()).contains("no data folder", "--data");
+    assertThat(run.err()).contains("no data directory", "--data");
   }
 }

@@ -46,7 +46,7 @@ class WorkflowEndToEnd {
       bin/holdfast access enable --caller ada
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void aBranchIsPreviewedAndItsMergeIsDeployed() throws Exception {
@@ -68,7 +68,7 @@ class WorkflowEndToEnd {
               "${{ secrets.HOLDFAST_DEPLOY_TOKEN }}",
               prepare("cat planner.token"));
       Workflow workflow = Workflow.in("docs/tasks/git.md").getLast();
-      Script runner = runner().with("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+      Script runner = runner().with("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
 
       Script.Run review = workflow.run("review", runner, values);
       assertThat(review.out())
@@ -84,7 +84,7 @@ class WorkflowEndToEnd {
                   server,
                   "--caller",
                   "enactor")
-              .logTo(folder.resolve("enactor.log"))
+              .logTo(directory.resolve("enactor.log"))
               .start()) {
         Script.Run deploy =
             workflow.run(
@@ -111,7 +111,7 @@ class WorkflowEndToEnd {
             "github.event_name == 'pull_request_target' && github.event.pull_request.head.repo.full_name == github.repository",
             "github.event_name == 'push'");
 
-    Distribution.copyProduct(folder.resolve("product"));
+    Distribution.copyProduct(directory.resolve("product"));
     String checksum =
         prepare(
             """
@@ -124,7 +124,7 @@ class WorkflowEndToEnd {
             runner(),
             Map.of(
                 "https://downloads.example.net/holdfast-VERSION-linux-x86_64.tar.gz",
-                folder.resolve("archive").toUri().toString(),
+                directory.resolve("archive").toUri().toString(),
                 "CHECKSUM",
                 checksum));
 
@@ -134,16 +134,16 @@ class WorkflowEndToEnd {
 
   private Script runner() throws IOException {
     return Script.at(Path.of("/bin/bash"))
-        .in(folder.resolve("checkout"))
+        .in(directory.resolve("checkout"))
         .with("HOLDFAST_SERVERS", "")
         .with("GIT_CONFIG_GLOBAL", "/dev/null")
-        .with("RUNNER_TEMP", Files.createDirectory(folder.resolve("temp")).toString());
+        .with("RUNNER_TEMP", Files.createDirectory(directory.resolve("temp")).toString());
   }
 
   private String prepare(String commands) throws Exception {
     Script.Run run =
         Script.at(Path.of("/bin/sh"))
-            .in(folder)
+            .in(directory)
             .with("LAUNCHER", Distribution.LAUNCHER.toString())
             .run("-ec", commands);
     assertThat(run.exitCode()).as("%s", run).isZero();

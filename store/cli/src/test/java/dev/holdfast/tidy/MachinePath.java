@@ -3,7 +3,7 @@ package dev.holdfast.tidy;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The sources work on every machine, so they name the folders of none.
+/// The sources work on every machine, so they name the directories of none.
 record MachinePath() implements Rule.PerFile {
 
   private static final Pattern PATH =
@@ -16,6 +16,6 @@ record MachinePath() implements Rule.PerFile {
 
   @Override
   public Stream<Finding> breaches(SourceFile file) {
-    return file.linesWith(PATH, "machine-path", "a folder of one machine");
+    return file.linesWith(PATH, "machine-path", "a directory of one machine");
   }
 }

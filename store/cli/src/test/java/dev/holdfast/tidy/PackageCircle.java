@@ -31,7 +31,7 @@ record PackageCircle(String module) implements Rule {
       }
     }
     if (search.uses.isEmpty()) {
-      return Stream.of(new Finding(sources, 1, NAME, "this folder has no packages to check"));
+      return Stream.of(new Finding(sources, 1, NAME, "this directory has no packages to check"));
     }
     search.uses.keySet().forEach(search::follow);
     return search.circles.stream();

@@ -72,7 +72,7 @@ class RulesTest {
   }
 
   @Test
-  void reportsOnlyFoldersThatBelongToOneMachine() throws IOException {
+  void reportsOnlyDirectoriesThatBelongToOneMachine() throws IOException {
     write("a.sh", "cd /ho" + "me/someone/x\n/usr/lib/jvm/some-jdk/bin/java\nC:\\Temp\n");
     write(
         "b.sh",

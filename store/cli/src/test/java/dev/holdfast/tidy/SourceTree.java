@@ -16,7 +16,7 @@ import java.util.Set;
 /// files are not among them.
 record SourceTree(List<SourceFile> files) {
 
-  /// Folders that hold no sources: built files, and what version control and editors keep.
+  /// Directories that hold no sources: built files, and what version control and editors keep.
   private static final Set<String> NO_SOURCES =
       Set.of("target", "holdfast-data", ".git", ".idea", ".vscode", ".settings");
 
@@ -26,13 +26,13 @@ record SourceTree(List<SourceFile> files) {
   /// Where a node started from the tree keeps its data.
   private static final String NODE_DATA = "data";
 
-  /// The repository that the tests run in: the nearest folder above with a Maven wrapper.
+  /// The repository that the tests run in: the nearest directory above with a Maven wrapper.
   static SourceTree ofThisRepository() {
-    var folder = Path.of("").toAbsolutePath();
-    while (!Files.exists(folder.resolve("mvnw"))) {
-      folder = folder.getParent();
+    var directory = Path.of("").toAbsolutePath();
+    while (!Files.exists(directory.resolve("mvnw"))) {
+      directory = directory.getParent();
     }
-    return under(folder);
+    return under(directory);
   }
 
   static SourceTree under(Path root) {
@@ -56,12 +56,12 @@ record SourceTree(List<SourceFile> files) {
     }
 
     @Override
-    public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
       var noSources =
-          NO_SOURCES.contains(folder.getFileName().toString())
-              || folder.equals(root.resolve(SHIPPED))
-              || folder.equals(root.resolve(NODE_DATA));
-      return noSources && !folder.equals(root)
+          NO_SOURCES.contains(directory.getFileName().toString())
+              || directory.equals(root.resolve(SHIPPED))
+              || directory.equals(root.resolve(NODE_DATA));
+      return noSources && !directory.equals(root)
           ? FileVisitResult.SKIP_SUBTREE
           : FileVisitResult.CONTINUE;
     }

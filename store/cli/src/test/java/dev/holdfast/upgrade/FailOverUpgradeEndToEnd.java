@@ -39,7 +39,7 @@ class FailOverUpgradeEndToEnd {
   private static final int PLAIN = 100;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-  Path folder;
+  Path directory;
 
   private final int port = FreePorts.next();
   private final List<ServerSocket> backends = new ArrayList<>();
@@ -59,7 +59,7 @@ class FailOverUpgradeEndToEnd {
   @ParameterizedTest
   @CsvSource({"LAST, 20%/1h", "V0_3, 20%/1h", "V0_2, 20%/1h", "V0_1, 20%"})
   void failsOverAtEveryStep(Release release, String share) throws Exception {
-    cluster = new MixedCluster(folder);
+    cluster = new MixedCluster(directory);
     client = cluster.connect();
     Path old = release.launcher();
     cluster.first.start(old);
@@ -108,7 +108,7 @@ class FailOverUpgradeEndToEnd {
         "{type: A, ttl: 5, value: 127.0.0.1, dynamic: {pools: {main: {values: %s}}, rules: [{pool: main}]}, octodns: {healthcheck: {protocol: TCP, port: %d}}, holdfast: {interval: 1s}}"
             .formatted(values, port);
     Files.write(
-        Files.createDirectory(folder.resolve("plans")).resolve(ZONE + "yaml"),
+        Files.createDirectory(directory.resolve("plans")).resolve(ZONE + "yaml"),
         Stream.concat(
                 IntStream.range(0, POOLED).mapToObj(i -> "pooled%d: %s".formatted(i, pool)),
                 IntStream.range(0, PLAIN)

@@ -56,7 +56,7 @@ final class MixedCluster implements AutoCloseable {
     private Member(String id) throws IOException {
       this.id = id;
       this.ports = TestNodeFile.Member.onFreePorts(id, "127.0.0.1");
-      authority.node(NAME, id, List.of("127.0.0.1"), Duration.ofDays(1)).write(folder, id);
+      authority.node(NAME, id, List.of("127.0.0.1"), Duration.ofDays(1)).write(directory, id);
       this.api = new Api(grpc(), tls, MixedCluster.this::requireRunning);
     }
 
@@ -83,10 +83,10 @@ final class MixedCluster implements AutoCloseable {
       running.forEach(ChildProcess::kill);
       running.clear();
       String name = "from-" + backup.replace('.', '-');
-      authority.node(name, id, List.of("127.0.0.1"), Duration.ofDays(1)).write(folder, name);
+      authority.node(name, id, List.of("127.0.0.1"), Duration.ofDays(1)).write(directory, name);
       TestNodeFile file =
           file(List.of(ports)).with("cluster", name).with("data", name).withTls(tlsFiles(name));
-      program(launcher, "backup", "restore", backup, "--config", file.write(folder).toString())
+      program(launcher, "backup", "restore", backup, "--config", file.write(directory).toString())
           .output();
       start(launcher, file);
     }
@@ -95,7 +95,7 @@ final class MixedCluster implements AutoCloseable {
       if (process != null) {
         stop(process);
       }
-      file.write(folder);
+      file.write(directory);
       process = MixedCluster.this.start(id, program(launcher, "node", "--config", id + ".yaml"));
     }
 
@@ -122,16 +122,16 @@ final class MixedCluster implements AutoCloseable {
   final Member first;
   final Member second;
 
-  private final Path folder;
+  private final Path directory;
   private final CertificateAuthority authority;
   private final TlsFiles tls;
   private final List<ChildProcess> running = new ArrayList<>();
 
-  MixedCluster(Path folder) throws IOException {
-    this.folder = folder;
+  MixedCluster(Path directory) throws IOException {
+    this.directory = directory;
     authority = CertificateAuthority.create(NAME, Duration.ofDays(1));
-    authority.write(folder);
-    authority.caller(CALLER, Duration.ofDays(1)).write(folder, CALLER);
+    authority.write(directory);
+    authority.caller(CALLER, Duration.ofDays(1)).write(directory, CALLER);
     tls = tlsFiles(CALLER);
     first = new Member("n1");
     second = new Member("n2");
@@ -139,7 +139,7 @@ final class MixedCluster implements AutoCloseable {
 
   private TlsFiles tlsFiles(String name) {
     return TlsFiles.of(
-        folder.resolve("ca.crt"), folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
+        directory.resolve("ca.crt"), directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
   }
 
   /// The address of the first member's DNS server.
@@ -166,7 +166,7 @@ final class MixedCluster implements AutoCloseable {
 
   private Program program(Path launcher, String... arguments) {
     return Program.of(Stream.concat(Stream.of(launcher.toString()), Stream.of(arguments)).toList())
-        .in(folder)
+        .in(directory)
         .withoutVariables(name -> name.startsWith("HOLDFAST_"))
         .withVariables(
             Map.of(
@@ -178,7 +178,7 @@ final class MixedCluster implements AutoCloseable {
 
   /// Starts a program that has to run until this cluster is closed.
   ChildProcess start(String name, Program program) throws IOException {
-    ChildProcess process = program.logTo(folder.resolve(name + ".log")).start();
+    ChildProcess process = program.logTo(directory.resolve(name + ".log")).start();
     running.add(process);
     return process;
   }

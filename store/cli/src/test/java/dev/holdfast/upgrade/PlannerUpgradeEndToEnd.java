@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// every step, and also after a restore.
 ///
 /// Three teams share one zone. The web team has a git repository, and the planners `first` and
-/// `second` with a clone each. The office and the lab have one planner with a plain folder each,
+/// `second` with a clone each. The office and the lab have one planner with a plain directory each,
 /// and one name that the web team has too.
 @Tag("long")
 class PlannerUpgradeEndToEnd {
@@ -66,7 +66,7 @@ class PlannerUpgradeEndToEnd {
 
   /// After a failure, it has the logs of nodes and planners.
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-  Path folder;
+  Path directory;
 
   /// The names of the web team beside `www`.
   private final Set<String> labels =
@@ -81,7 +81,7 @@ class PlannerUpgradeEndToEnd {
   @Test
   void noNameGoesBackAndNoneOfAnotherTeamIsRetired() throws Exception {
     old = Release.V0_3.launcher();
-    try (MixedCluster started = new MixedCluster(folder)) {
+    try (MixedCluster started = new MixedCluster(directory)) {
       cluster = started;
       api = cluster.first.api();
       dead = new DeadBackends(cluster, POOLED_ZONE);
@@ -335,7 +335,7 @@ class PlannerUpgradeEndToEnd {
 
   private void write(String place, String zone, String yaml) throws IOException {
     Files.writeString(
-        Files.createDirectories(folder.resolve(place, "plans")).resolve(zone + "yaml"), yaml);
+        Files.createDirectories(directory.resolve(place, "plans")).resolve(zone + "yaml"), yaml);
   }
 
   private void pull(String commit, String... clones) throws Exception {
@@ -359,7 +359,7 @@ class PlannerUpgradeEndToEnd {
             List.of("git", "-c", "user.name=web team", "-c", "user.email=web@example.net"));
     words.addAll(List.of(arguments));
     return Program.of(words)
-        .in(folder.resolve(place))
+        .in(directory.resolve(place))
         .withoutVariables(name -> name.startsWith("GIT_"))
         .withVariables(Map.of("GIT_CONFIG_GLOBAL", "/dev/null", "GIT_CONFIG_NOSYSTEM", "1"))
         .output()

@@ -27,7 +27,7 @@ class RollBackUpgradeEndToEnd {
   private static final String ZONE = "undo.test.";
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-  Path folder;
+  Path directory;
 
   private MixedCluster cluster;
   private Api api;
@@ -36,7 +36,7 @@ class RollBackUpgradeEndToEnd {
   @Test
   void aPlanFromBeforeTheUpgradeStaysRolledBack() throws Exception {
     Path old = Release.V0_3.launcher();
-    try (MixedCluster started = new MixedCluster(folder)) {
+    try (MixedCluster started = new MixedCluster(directory)) {
       cluster = started;
       api = cluster.first.api();
       cluster.first.startAlone(old);
@@ -114,8 +114,8 @@ class RollBackUpgradeEndToEnd {
         """
             .formatted(last, ++edits);
     Files.move(
-        Files.writeString(folder.resolve("draft"), entries),
-        Files.createDirectories(folder.resolve("plans")).resolve(ZONE + "yaml"),
+        Files.writeString(directory.resolve("draft"), entries),
+        Files.createDirectories(directory.resolve("plans")).resolve(ZONE + "yaml"),
         StandardCopyOption.ATOMIC_MOVE);
   }
 

@@ -59,7 +59,7 @@ class UpgradeEndToEnd {
 
   /// After a failure, it has the logs of the nodes.
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-  Path folder;
+  Path directory;
 
   private Path old;
   private MixedCluster cluster;
@@ -75,7 +75,7 @@ class UpgradeEndToEnd {
   void releaseAndThisBuildWorkTogetherAndKeepAllData(Release release) throws Exception {
     old = release.launcher();
     int port = FreePorts.next();
-    try (MixedCluster started = new MixedCluster(folder);
+    try (MixedCluster started = new MixedCluster(directory);
         HoldfastClient client = started.connect();
         ServerSocket healthy = backend("127.0.0.1", port)) {
       cluster = started;
@@ -300,7 +300,7 @@ class UpgradeEndToEnd {
         unsign(api, zone.getName());
       }
     }
-    Files.createDirectory(folder.resolve("plans"));
+    Files.createDirectory(directory.resolve("plans"));
     writePlanFile(port, "192.0.2.1");
     cluster.start("planner", cluster.command(old, "planner", "plans"));
     cluster.start("enactor", cluster.command(old, "enactor"));
@@ -328,7 +328,7 @@ class UpgradeEndToEnd {
   private void writePlanFile(int port, String plainAddress) throws IOException {
     Path draft =
         Files.writeString(
-            folder.resolve("draft"),
+            directory.resolve("draft"),
             """
             plain: {type: A, ttl: 5, value: %s}
             web:
@@ -342,7 +342,7 @@ class UpgradeEndToEnd {
               holdfast: {interval: 1s}
             """
                 .formatted(plainAddress, port));
-    Files.move(draft, folder.resolve("plans/" + PLANNED + "yaml"), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(draft, directory.resolve("plans/" + PLANNED + "yaml"), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private void awaitAddresses(HoldfastClient client, String name, String... addresses) {

@@ -51,7 +51,7 @@ class WaitingEditsUpgradeEndToEnd {
   private static final String CANARY = "a-canary";
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-  Path folder;
+  Path directory;
 
   private final int port = FreePorts.next();
   private final String unedited = pool("2", "3");
@@ -85,7 +85,7 @@ class WaitingEditsUpgradeEndToEnd {
   @Test
   void namesFailOverWhileTheirEditsWait() throws Exception {
     Path old = Release.V0_2.launcher();
-    try (MixedCluster started = new MixedCluster(folder);
+    try (MixedCluster started = new MixedCluster(directory);
         ServerSocket _ = backend("127.0.0.2", port);
         ServerSocket _ = backend("127.0.0.4", port)) {
       cluster = started;
@@ -262,12 +262,12 @@ class WaitingEditsUpgradeEndToEnd {
   private void write(String zone, UnaryOperator<String> entryOfLabel) throws IOException {
     Files.move(
         Files.write(
-            folder.resolve("draft"),
+            directory.resolve("draft"),
             edits.keySet().stream()
                 .sorted()
                 .map(it -> it + ": " + entryOfLabel.apply(it))
                 .toList()),
-        Files.createDirectories(folder.resolve("plans")).resolve(zone + "yaml"),
+        Files.createDirectories(directory.resolve("plans")).resolve(zone + "yaml"),
         StandardCopyOption.ATOMIC_MOVE);
   }
 }

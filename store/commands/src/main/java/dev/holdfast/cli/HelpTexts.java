@@ -17,16 +17,16 @@ final class HelpTexts implements Callable<Integer> {
 
   private static final int COLUMNS = 80;
 
-  @Parameters(paramLabel = "FOLDER", description = "Where to write it.")
-  private Path folder;
+  @Parameters(paramLabel = "DIR", description = "Where to write it.")
+  private Path directory;
 
   private ManPages man;
 
   @Override
   public Integer call() throws IOException {
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     String version = new Version().getVersion()[0];
-    man = new ManPages(folder.resolve("man"), version);
+    man = new ManPages(directory.resolve("man"), version);
     CommandLine all = CommandLines.create().setUsageHelpAutoWidth(false);
     all.setUsageHelpWidth(COLUMNS);
     // The help of `holdfast` lists commands only.
@@ -36,8 +36,8 @@ final class HelpTexts implements Callable<Integer> {
     for (CommandLine command : all.getSubcommands().values()) {
       writeAll(command.getCommandName(), command);
     }
-    Files.writeString(folder.resolve("version.txt"), version + "\n");
-    Files.writeString(folder.resolve("completion.bash"), AutoComplete.bash("holdfast", all));
+    Files.writeString(directory.resolve("version.txt"), version + "\n");
+    Files.writeString(directory.resolve("completion.bash"), AutoComplete.bash("holdfast", all));
     return 0;
   }
 
@@ -50,7 +50,7 @@ final class HelpTexts implements Callable<Integer> {
   }
 
   private void write(String name, CommandLine command) throws IOException {
-    Files.writeString(folder.resolve(name + ".txt"), command.getUsageMessage(Ansi.OFF));
-    Files.writeString(folder.resolve(name + ".color.txt"), command.getUsageMessage(Ansi.ON));
+    Files.writeString(directory.resolve(name + ".txt"), command.getUsageMessage(Ansi.OFF));
+    Files.writeString(directory.resolve(name + ".color.txt"), command.getUsageMessage(Ansi.ON));
   }
 }

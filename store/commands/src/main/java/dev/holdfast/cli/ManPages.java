@@ -12,11 +12,11 @@ import picocli.CommandLine.Help;
 /// Writes a command's help as a page for `man`.
 final class ManPages {
 
-  private final Path folder;
+  private final Path directory;
   private final String version;
 
-  ManPages(Path folder, String version) {
-    this.folder = folder;
+  ManPages(Path directory, String version) {
+    this.directory = directory;
     this.version = version;
   }
 
@@ -34,8 +34,8 @@ final class ManPages {
     section(page, "OPTIONS", help.optionList());
     section(page, "COMMANDS", help.commandList());
     section(page, "EXAMPLES", help.footer());
-    Files.createDirectories(folder);
-    try (OutputStream file = Files.newOutputStream(folder.resolve(name + ".1.gz"));
+    Files.createDirectories(directory);
+    try (OutputStream file = Files.newOutputStream(directory.resolve(name + ".1.gz"));
         OutputStream packed = new GZIPOutputStream(file)) {
       packed.write(page.toString().getBytes(StandardCharsets.UTF_8));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Roles, tokens, transactions and lost answers, by the command, against a real node.
 class AccessCommandsIT {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void refusesCallersWithoutARoleWhileAccessControlIsEnabled() {
@@ -79,7 +79,7 @@ class AccessCommandsIT {
     Cli created = SharedNode.done("access", "token", "create", "ns2", "--for", "x", "--tsig");
     assertThat(created.out()).startsWith("key \"ns2\" {").contains("hmac-sha256");
     assertThat(SharedNode.done("access", "token", "list").out()).contains("ns2  hmac-sha256  x");
-    Path key = folder.resolve("ns2.key");
+    Path key = directory.resolve("ns2.key");
     Files.writeString(key, created.out());
 
     assertThat(dig(key)).contains("status: NOERROR").doesNotContain("TSIG error", "Couldn't");
@@ -110,7 +110,7 @@ class AccessCommandsIT {
   @Test
   void reportsTheBranchOfATransactionAndTheOutcomeOfARequest() throws IOException {
     SharedNode.done("zone", "create", "transact.test.", "--name-server", "ns1.test.");
-    Path file = folder.resolve("move.json");
+    Path file = directory.resolve("move.json");
     Files.writeString(
         file,
         """
@@ -137,6 +137,6 @@ class AccessCommandsIT {
     assertThat(SharedNode.run("records", "transact", transaction).err())
         .contains("is not a valid transaction", "putt");
     assertThat(SharedNode.run("records", "transact", "no-such.json").err())
-        .contains("There is no file or folder no-such.json");
+        .contains("There is no file or directory no-such.json");
   }
 }

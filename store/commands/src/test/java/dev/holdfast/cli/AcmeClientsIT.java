@@ -25,12 +25,12 @@ class AcmeClientsIT {
 
   private final int authority = FreePorts.next();
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   @AutoClose private RecommendedZone zone;
 
   @Test
   void fourCertificatesLeaveTheWholeBudgetToTheOperator() throws Exception {
-    zone = new RecommendedZone(folder);
+    zone = new RecommendedZone(directory);
     zone.follow("Certificates");
 
     try (ChildProcess _ = pebble().start()) {
@@ -44,7 +44,7 @@ class AcmeClientsIT {
         order(isLego ? lego(name) : certbot(name));
 
         assertThat(
-                folder.resolve(
+                directory.resolve(
                     (isLego ? "lego/certificates/%s.crt" : "certbot/live/%s/cert.pem")
                         .formatted(name)))
             .isNotEmptyFile();
@@ -68,7 +68,7 @@ class AcmeClientsIT {
 
   private void assertKeyWritesNothingElse() throws Exception {
     Files.writeString(
-        folder.resolve("input"),
+        directory.resolve("input"),
         "server %s\nzone eu.example.\n".formatted(zone.server().replace(':', ' '))
             + """
             update add new.eu.example. 60 A 192.0.2.1
@@ -90,7 +90,7 @@ class AcmeClientsIT {
                 .split(" "))
         .output();
     Files.writeString(
-        folder.resolve("pebble.json"),
+        directory.resolve("pebble.json"),
         """
         {"pebble": {"listenAddress": "127.0.0.1:%d", "managementListenAddress": "127.0.0.1:%d",
           "certificate": "tls.pem", "privateKey": "tls.key", "httpPort": 1, "tlsPort": 1}}
@@ -99,7 +99,7 @@ class AcmeClientsIT {
     // By default Pebble rejects 5 % of all valid nonces, and certbot gives up after two in a row.
     return zone.program("pebble", "-config", "pebble.json", "-dnsserver", zone.server())
         .withVariables(Map.of("PEBBLE_WFE_NONCEREJECT", "0", "PEBBLE_VA_NOSLEEP", "1"))
-        .logTo(folder.resolve("pebble.log"));
+        .logTo(directory.resolve("pebble.log"));
   }
 
   private Program lego(String name) throws IOException {
@@ -127,7 +127,7 @@ class AcmeClientsIT {
 
   private Program certbot(String name) throws IOException {
     Files.writeString(
-        folder.resolve("certbot.ini"), zone.configuration("certbot", "ini", "acme.key"));
+        directory.resolve("certbot.ini"), zone.configuration("certbot", "ini", "acme.key"));
     String command =
         "certbot certonly --non-interactive --agree-tos --register-unsafely-without-email"
             + " --server https://127.0.0.1:%d/dir --dns-rfc2136 --dns-rfc2136-credentials certbot.ini"

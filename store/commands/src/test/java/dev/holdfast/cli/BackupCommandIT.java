@@ -34,7 +34,7 @@ import org.xbill.DNS.Type;
 @Tag("thorough")
 class BackupCommandIT {
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static Path backup;
   private static long plan;
 
@@ -42,7 +42,7 @@ class BackupCommandIT {
   static void saveUnderLoad() throws Exception {
     SharedNode.done("zone", "create", "saved.test.", "--name-server", "ns1.test.");
     SharedNode.done("records", "put", "www.saved.test.", "60", "A", "192.0.2.1");
-    Path file = folder.resolve("plan/saved.test.yaml");
+    Path file = directory.resolve("plan/saved.test.yaml");
     Files.createDirectories(file.getParent());
     Files.writeString(file, "www: {type: A, ttl: 60, value: 192.0.2.66}\n");
     Cli submitted = SharedNode.done("plan", "submit", file.getParent().toString());
@@ -56,7 +56,7 @@ class BackupCommandIT {
               }
             },
             Thread::startVirtualThread);
-    backup = folder.resolve("under-load.backup");
+    backup = directory.resolve("under-load.backup");
     Cli save = SharedNode.done("backup", "save", backup.toString());
     enough.set(true);
     load.join();
@@ -73,13 +73,13 @@ class BackupCommandIT {
 
     byte[] octets = Files.readAllBytes(backup);
     octets[octets.length / 2] ^= 1;
-    Path damaged = Files.write(folder.resolve("damaged.backup"), octets);
+    Path damaged = Files.write(directory.resolve("damaged.backup"), octets);
 
     Cli refused = Cli.run("backup", "verify", damaged.toString());
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains(damaged + " is damaged", "use another backup");
-    assertThat(Cli.run("backup", "verify", folder.toString()).err()).contains("is a folder");
-    Cli missing = Cli.run("backup", "verify", folder.resolve("none").toString());
+    assertThat(Cli.run("backup", "verify", directory.toString()).err()).contains("is a directory");
+    Cli missing = Cli.run("backup", "verify", directory.resolve("none").toString());
     assertThat(missing.exitCode()).isEqualTo(2);
   }
 
@@ -131,13 +131,13 @@ class BackupCommandIT {
 
   @Test
   void saveRefusesOptionsThatDoNotFit() {
-    String file = folder.resolve("unused").toString();
+    String file = directory.resolve("unused").toString();
     assertThat(
             List.of(
                 SharedNode.run("backup", "save"),
-                SharedNode.run("backup", "save", file, "--folder=" + folder),
+                SharedNode.run("backup", "save", file, "--folder=" + directory),
                 SharedNode.run("backup", "save", file, "--keep=1"),
-                SharedNode.run("backup", "save", "--folder=" + folder, "--keep=0"),
+                SharedNode.run("backup", "save", "--folder=" + directory, "--keep=0"),
                 SharedNode.run("backup", "save", "--folder=" + file)))
         .allMatch(run -> run.exitCode() == 2 && run.err().contains("--folder"));
   }
@@ -157,7 +157,7 @@ class BackupCommandIT {
     assertThat(again.exitCode()).isEqualTo(1);
     assertThat(again.err()).contains("is not overwritten");
     assertThat(Files.readAllBytes(backup)).isEqualTo(before);
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       assertThat(files).noneMatch(file -> file.toString().endsWith(".part"));
     }
   }
@@ -221,17 +221,17 @@ class BackupCommandIT {
 
   @Test
   void exportsAllZonesAsZoneFilesAndImportsThem() throws IOException {
-    Path zones = folder.resolve("zones");
+    Path zones = directory.resolve("zones");
     Cli exported =
         SharedNode.done("backup", "export", zones.toString(), "--from", backup.toString());
     assertThat(exported.err()).contains("at revision", zones.toString());
     assertThat(zones.resolve("saved.test.zone")).content().contains("192.0.2.1");
     assertThat(SharedNode.run("backup", "export", zones.toString()).exitCode()).isEqualTo(1);
-    Path now = folder.resolve("zones-now");
+    Path now = directory.resolve("zones-now");
     SharedNode.done("backup", "export", now.toString());
     assertThat(now.resolve("saved.test.zone")).exists();
 
-    Path moved = Files.createDirectories(folder.resolve("moved"));
+    Path moved = Files.createDirectories(directory.resolve("moved"));
     Files.writeString(
         moved.resolve("moved.test.zone"),
         Files.readString(zones.resolve("saved.test.zone")).replace("saved.test.", "moved.test."));
@@ -267,14 +267,14 @@ class BackupCommandIT {
             file.with("cluster", cluster)
                 .with("initialise", false)
                 .with("secret_file", secretFile())
-                .with("data", folder.resolve(cluster, "data-" + file.id())))
+                .with("data", directory.resolve(cluster, "data-" + file.id())))
         .toList();
   }
 
   /// Writes each file beside its node's data.
   private static List<Path> write(List<TestNodeFile> files) {
     return files.stream()
-        .map(file -> file.write(folder.resolve(file.settings().get("cluster"))))
+        .map(file -> file.write(directory.resolve(file.settings().get("cluster"))))
         .toList();
   }
 

@@ -22,7 +22,7 @@ class BadInputIT {
   private static final String LABEL = "a".repeat(64);
   private static final String NAME = (LABEL.substring(4) + ".").repeat(4) + "bad.test.";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void createZone() {
@@ -127,7 +127,7 @@ class BadInputIT {
   @Test
   void reportsEveryErrorOfAPlanAndMakesNoPlan() throws IOException {
     String plans = SharedNode.done("plan", "list").out();
-    Path file = folder.resolve("bad.test.yaml");
+    Path file = directory.resolve("bad.test.yaml");
     Files.writeString(
         file,
         """
@@ -139,7 +139,7 @@ class BadInputIT {
         other.test.: {type: A, value: 192.0.2.1}
         """);
 
-    Cli run = SharedNode.run("plan", "submit", folder.toString());
+    Cli run = SharedNode.run("plan", "submit", directory.toString());
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err().lines())

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 class CertCommandsTest {
 
   @TempDir Path temporary;
-  private Path folder;
+  private Path directory;
 
   @BeforeEach
   void createAuthority() {
-    folder = temporary.resolve("certs");
+    directory = temporary.resolve("certs");
     assertThat(certs("init", "--cluster", "example").exitCode()).isZero();
   }
 
@@ -33,13 +33,13 @@ class CertCommandsTest {
     all[0] = "certs";
     System.arraycopy(arguments, 0, all, 1, arguments.length);
     all[arguments.length + 1] = "--folder";
-    all[arguments.length + 2] = folder.toString();
+    all[arguments.length + 2] = directory.toString();
     return Cli.run(all);
   }
 
   private TlsFiles files(String name) {
     return TlsFiles.of(
-        folder.resolve("ca.crt"), folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
+        directory.resolve("ca.crt"), directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
   }
 
   @Test
@@ -57,7 +57,7 @@ class CertCommandsTest {
       assertThat(PeerNames.nodeOf(alice.certificate(), "example")).isEmpty();
     }
     assertThat(
-            PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("ca.key"))))
+            PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("ca.key"))))
         .isEqualTo("rw-------");
   }
 
@@ -65,7 +65,7 @@ class CertCommandsTest {
   void renewsACertificateForTheSameKeyNamesAndHosts() throws IOException {
     certs("node", "n1", "--host", "ns1.example.net,192.0.2.1", "--days", "1");
     certs("client", "alice", "--days", "1");
-    String key = Files.readString(folder.resolve("n1.key"));
+    String key = Files.readString(directory.resolve("n1.key"));
 
     assertThat(certs("node", "n1", "--renew", "--days", "9").exitCode()).isZero();
     assertThat(certs("client", "alice", "--renew", "--days", "9").exitCode()).isZero();
@@ -78,7 +78,7 @@ class CertCommandsTest {
       assertThat(node.certificate().getNotAfter()).isAfter(soon);
       assertThat(alice.certificate().getNotAfter()).isAfter(soon);
     }
-    assertThat(folder.resolve("n1.key")).hasContent(key);
+    assertThat(directory.resolve("n1.key")).hasContent(key);
 
     assertThat(certs("node", "n1", "--renew", "--cluster", "other", "--host", "::1").exitCode())
         .isZero();
@@ -92,13 +92,13 @@ class CertCommandsTest {
 
   @Test
   void nothingIsOverwritten() throws IOException {
-    String before = Files.readString(folder.resolve("ca.key"));
+    String before = Files.readString(directory.resolve("ca.key"));
     assertThat(certs("init", "--cluster", "example"))
         .satisfies(refused -> assertThat(refused.exitCode()).isEqualTo(1))
         .satisfies(refused -> assertThat(refused.err()).contains("has an authority already"));
     certs("client", "alice");
     assertThat(certs("client", "alice").err()).contains("exists already", "--renew");
-    assertThat(folder.resolve("ca.key")).hasContent(before);
+    assertThat(directory.resolve("ca.key")).hasContent(before);
   }
 
   @Test

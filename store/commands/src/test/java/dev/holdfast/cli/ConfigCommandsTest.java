@@ -23,15 +23,15 @@ class ConfigCommandsTest {
         - {id: n1, raft: 127.0.0.1:7101, grpc: 127.0.0.1:7201, dns: 127.0.0.1:5301, http: 127.0.0.1:7301}
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private String file(String text) throws IOException {
-    return Files.writeString(folder.resolve("n1.yaml"), text).toString();
+    return Files.writeString(directory.resolve("n1.yaml"), text).toString();
   }
 
   @Test
   void createWritesWhatEachMachineNeeds() {
-    Path target = folder.resolve("files");
+    Path target = directory.resolve("files");
     Cli run =
         Cli.run(
             "config",
@@ -65,7 +65,7 @@ class ConfigCommandsTest {
 
   @Test
   void createRefusesWhatWouldNotWork() {
-    String there = folder.toString();
+    String there = directory.toString();
     assertThat(
             Cli.run(
                     "config",
@@ -79,7 +79,7 @@ class ConfigCommandsTest {
         .contains("--check-networks: ");
     assertThat(Cli.run("config", "create", "--cluster", "c", "--folder", there, "n1=::1").err())
         .contains("exists already");
-    String other = folder.resolve("c").toString();
+    String other = directory.resolve("c").toString();
     assertThat(Cli.run("config", "create", "--cluster", "c", "--folder", other, "n1").err())
         .contains("'n1' is not a node and its machine");
     assertThat(Cli.run("config", "create", "--cluster", "c", "--folder", other, "n1=a:1").err())
@@ -97,7 +97,7 @@ class ConfigCommandsTest {
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.out()).isEqualTo("No errors: node n1 of cluster demo, one of 1.%n".formatted());
-    assertThat(folder.resolve("data")).doesNotExist();
+    assertThat(directory.resolve("data")).doesNotExist();
   }
 
   @Test
@@ -127,11 +127,11 @@ class ConfigCommandsTest {
     assertThat(missing.exitCode()).isEqualTo(2);
     assertThat(missing.err()).contains("ca.crt", "n1.crt", "n1.key");
 
-    String certs = folder.toString();
+    String certs = directory.toString();
     Cli.run("certs", "init", "--cluster", "demo", "--folder", certs);
     Cli.run("certs", "node", "n2", "--host", "127.0.0.1", "--folder", certs);
-    Files.move(folder.resolve("n2.crt"), folder.resolve("n1.crt"));
-    Files.move(folder.resolve("n2.key"), folder.resolve("n1.key"));
+    Files.move(directory.resolve("n2.crt"), directory.resolve("n1.crt"));
+    Files.move(directory.resolve("n2.key"), directory.resolve("n1.key"));
     Cli another = Cli.run("config", "check", "--config", file);
     assertThat(another.exitCode()).isEqualTo(2);
     assertThat(another.err()).contains("is not for node n1 of cluster demo");
@@ -145,7 +145,7 @@ class ConfigCommandsTest {
     assertThat(run.exitCode()).isZero();
     assertThat(run.lines())
         .anyMatch(line -> line.matches("KEY +VALUE +FROM"))
-        .anyMatch(line -> line.matches("data +\\Q%s/data\\E +\\Q%s\\E:3".formatted(folder, file)))
+        .anyMatch(line -> line.matches("data +\\Q%s/data\\E +\\Q%s\\E:3".formatted(directory, file)))
         .anyMatch(line -> line.matches("dns\\.threads +2 +--set dns\\.threads=2"))
         .anyMatch(line -> line.matches("members\\[0]\\.grpc +127\\.0\\.0\\.1:7201 +.*:5"))
         .anyMatch(line -> line.matches("limits\\.calls +1000 +default"));
@@ -171,7 +171,7 @@ class ConfigCommandsTest {
     assertThat(missing.exitCode()).isEqualTo(2);
     assertThat(missing.err()).contains("dns.places", "does not exist");
 
-    Path places = Files.writeString(folder.resolve("places.mmdb"), "an error page");
+    Path places = Files.writeString(directory.resolve("places.mmdb"), "an error page");
     assertThat(Cli.run("config", "check", "--config", config).err()).contains("damaged");
 
     GeoIpDatabaseFile.write(places, 1, Map.of("10.0.0.0/8", "EU"));

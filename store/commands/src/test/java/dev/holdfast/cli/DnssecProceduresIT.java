@@ -83,7 +83,7 @@ class DnssecProceduresIT {
 
   private final int secondaryPort = FreePorts.next();
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private ManualPage page;
   private SigningNodes nodes;
@@ -95,13 +95,13 @@ class DnssecProceduresIT {
   @BeforeEach
   void start() throws Exception {
     page = new ManualPage(Path.of("../../docs/tasks/dnssec.md"));
-    KnotSigner registry = keep(new KnotSigner("test.", folder.resolve("registry")));
+    KnotSigner registry = keep(new KnotSigner("test.", directory.resolve("registry")));
     registry.generate(13, true);
     registry.generate(13, false);
     String text = "$TTL %d\ntest. SOA ns host 1 1 1 600 %<d\ntest. NS ns.invalid.\n";
     registry.start(
-        Files.writeString(folder.resolve("test"), text.formatted(ManualZone.TTL)), false);
-    Path anchor = Files.writeString(folder.resolve("anchor"), "test. DS " + registry.ds() + "\n");
+        Files.writeString(directory.resolve("test"), text.formatted(ManualZone.TTL)), false);
+    Path anchor = Files.writeString(directory.resolve("anchor"), "test. DS " + registry.ds() + "\n");
     String secondary = "%s=127.0.0.1:%d".formatted(COPIED, secondaryPort);
     nodes = keep(SigningNodes.start(file -> file.with("dns.notify", secondary)));
     TestCluster cluster = nodes.cluster();
@@ -166,7 +166,7 @@ class DnssecProceduresIT {
       if (name.endsWith(".inner.test.")) {
         inner.get();
       }
-      ManualZone zone = keep(new ManualZone(site, name, folder.resolve(name)));
+      ManualZone zone = keep(new ManualZone(site, name, directory.resolve(name)));
       procedure.run(zone);
       zone.waitForTtl();
       finished.add(zone);

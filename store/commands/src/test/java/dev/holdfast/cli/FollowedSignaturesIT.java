@@ -46,7 +46,7 @@ class FollowedSignaturesIT {
   private final AtomicReference<Zones> zones = new AtomicReference<>(Zones.NONE);
   private final AtomicInteger transfers = new AtomicInteger();
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void lastValidCopyStaysUntilThePrimarySendsAValidOne() throws Exception {
@@ -97,7 +97,7 @@ class FollowedSignaturesIT {
   }
 
   private void publish(String text) throws Exception {
-    ZoneFile file = ZoneFileReader.read(Files.writeString(folder.resolve("published"), text));
+    ZoneFile file = ZoneFileReader.read(Files.writeString(directory.resolve("published"), text));
     Zone zone = Zone.create(file.apex(), file.soa(), 0);
     for (var endpoint : file.endpoints().entrySet()) {
       Change change = new Change("test", "", Instant.EPOCH, 1);
@@ -109,7 +109,7 @@ class FollowedSignaturesIT {
   /// The zone has short refresh and retry times, so that no NOTIFY is needed.
   private String signed(int serial, String address) throws Exception {
     Files.writeString(
-        folder.resolve("zone"),
+        directory.resolve("zone"),
         """
         $ORIGIN %s
         $TTL 60
@@ -120,10 +120,10 @@ class FollowedSignaturesIT {
         """
             .formatted(ZONE, serial, address));
     run("dnssec-signzone", "-q", "-z", "-S", "-o", ZONE, "-f", "signed", "zone");
-    return Files.readString(folder.resolve("signed"));
+    return Files.readString(directory.resolve("signed"));
   }
 
   private void run(String... command) throws Exception {
-    Program.of(command).in(folder).output();
+    Program.of(command).in(directory).output();
   }
 }

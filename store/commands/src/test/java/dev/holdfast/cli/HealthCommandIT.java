@@ -22,7 +22,7 @@ class HealthCommandIT {
   private static final String TIME = "[0-9-]+T[0-9:]+Z";
 
   @Test
-  void showsPoolsBackendsReportsAndWhatWouldChange(@TempDir Path folder) throws IOException {
+  void showsPoolsBackendsReportsAndWhatWouldChange(@TempDir Path directory) throws IOException {
     assertThat(SharedNode.done("health").out()).contains("No planner reports backends.");
     try (HoldfastClient client = HoldfastClient.connect(SharedNode.cluster().grpcAddresses())) {
       report(client, "host-1", "status 503");
@@ -44,7 +44,7 @@ class HealthCommandIT {
                 .formatted(TIME));
     Path plans =
         Files.writeString(
-            folder.resolve("test.yaml"),
+            directory.resolve("test.yaml"),
             """
             www:
               type: A

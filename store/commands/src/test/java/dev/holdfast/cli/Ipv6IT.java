@@ -44,7 +44,7 @@ class Ipv6IT {
 
   @AutoClose private static TestCluster cluster;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void startThreeNodes() {
@@ -76,7 +76,7 @@ class Ipv6IT {
             .formatted(dnsAddress(cluster.all().getFirst()).getPort());
     try (SecondaryServer bind =
         SecondaryServer.start(
-            SecondaryServer.Kind.BIND, folder.resolve("secondary"), SECONDARY_PORT, primaries)) {
+            SecondaryServer.Kind.BIND, directory.resolve("secondary"), SECONDARY_PORT, primaries)) {
       InetSocketAddress behind = new InetSocketAddress("::1", bind.address().getPort());
       await()
           .atMost(TIMEOUT)
@@ -98,9 +98,9 @@ class Ipv6IT {
   void zonesAreFollowedAndWrittenAtOtherServers() throws Exception {
     try (NameServer bind =
         NameServer.start(
-            NameServer.Kind.BIND, folder, List.of("from.test.", "to.test."), "api A 192.0.2.1")) {
+            NameServer.Kind.BIND, directory, List.of("from.test.", "to.test."), "api A 192.0.2.1")) {
       String server = "[::1]:" + bind.address().getPort();
-      String key = Files.writeString(folder.resolve("key"), NameServer.KEY).toString();
+      String key = Files.writeString(directory.resolve("key"), NameServer.KEY).toString();
       CompletableFuture<Cli> follower =
           CompletableFuture.supplyAsync(
               () ->

@@ -124,10 +124,10 @@ class JournalCommandsIT {
   @Test
   void statusAndMetricsShowAJournalThatCannotWriteWhileChangesGoOn() throws IOException {
     cluster = TestCluster.start();
-    Path folder = cluster.leader().config().dataFolder().resolve("journal");
+    Path directory = cluster.leader().config().dataDirectory().resolve("journal");
     cluster.stop(cluster.leader());
-    Files.move(folder, folder.resolveSibling("away"));
-    Files.createFile(folder);
+    Files.move(directory, directory.resolveSibling("away"));
+    Files.createFile(directory);
     cluster.startStopped();
 
     await()

@@ -36,14 +36,14 @@ class KeaIT {
 
   private final int port = FreePorts.next();
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   @AutoClose private RecommendedZone zone;
 
   @Test
   void leasesLeaveTheWholeBudgetToTheOperator() throws Exception {
-    zone = new RecommendedZone(folder);
+    zone = new RecommendedZone(directory);
     Files.writeString(
-        folder.resolve("ddns.key"),
+        directory.resolve("ddns.key"),
         zone.program("tsig-keygen", "-a", "hmac-sha512", "dhcp1.eu.example").output());
     zone.follow("Kea");
 
@@ -69,14 +69,14 @@ class KeaIT {
 
   private Program kea() throws IOException {
     Files.writeString(
-        folder.resolve("kea.conf"),
+        directory.resolve("kea.conf"),
         zone.configuration("Kea", "json", "ddns.key")
             .replace("\"port\": 53001,", "\"port\": %d,".formatted(port))
             .replace("timeout\": 5000", "timeout\": " + TestTimeouts.WAIT.toMillis()));
     return zone.program("kea-dhcp-ddns", "-c", "kea.conf")
         .withVariables(
-            Map.of("KEA_PIDFILE_DIR", folder.toString(), "KEA_LOCKFILE_DIR", folder.toString()))
-        .logTo(folder.resolve("kea.log"));
+            Map.of("KEA_PIDFILE_DIR", directory.toString(), "KEA_LOCKFILE_DIR", directory.toString()))
+        .logTo(directory.resolve("kea.log"));
   }
 
   private static String name(int client) {

@@ -47,24 +47,24 @@ final class KnotSigner implements AutoCloseable {
       """;
 
   private final String zone;
-  private final Path folder;
+  private final Path directory;
   private SecondaryServer server;
 
-  KnotSigner(String zone, Path folder) throws IOException {
+  KnotSigner(String zone, Path directory) throws IOException {
     this.zone = zone;
-    this.folder = Files.createDirectories(folder);
+    this.directory = Files.createDirectories(directory);
   }
 
   /// Creates a key, and returns the file with its private part.
   Path generate(int algorithm, boolean ksk) throws IOException, InterruptedException {
     String size = algorithm == 8 ? "2048" : "256";
     String id = keymgr("generate algorithm=%d size=%s ksk=%s".formatted(algorithm, size, ksk));
-    return folder.resolve("keys/keys/" + id.strip() + ".pem");
+    return directory.resolve("keys/keys/" + id.strip() + ".pem");
   }
 
   String keymgr(String command) throws IOException, InterruptedException {
     return Program.of("keymgr -D keys %s %s".formatted(zone, command).split(" ", -1))
-        .in(folder)
+        .in(directory)
         .output();
   }
 
@@ -77,7 +77,7 @@ final class KnotSigner implements AutoCloseable {
     server =
         SecondaryServer.start(
             SecondaryServer.Kind.KNOT,
-            folder,
+            directory,
             FreePorts.next(),
             CONFIGURATION.formatted(ManualZone.TTL, nsec3 ? "on" : "off", zone, zoneFile));
     await()
@@ -92,7 +92,7 @@ final class KnotSigner implements AutoCloseable {
 
   /// Adds the key of another signer to the DNSKEY records, and returns Knot's id of it.
   String publish(String dnskey) throws IOException, InterruptedException {
-    Files.writeString(folder.resolve("other.key"), "%s IN DNSKEY %s%n".formatted(zone, dnskey));
+    Files.writeString(directory.resolve("other.key"), "%s IN DNSKEY %s%n".formatted(zone, dnskey));
     String id = keymgr("import-pub other.key").lines().findFirst().orElseThrow();
     loadKeys();
     return id;
@@ -105,7 +105,7 @@ final class KnotSigner implements AutoCloseable {
 
   private void loadKeys() throws IOException, InterruptedException {
     Program.of("knotc", "-b", "-t", "60", "-c", "config", "zone-keys-load", zone)
-        .in(folder)
+        .in(directory)
         .output();
   }
 

@@ -39,7 +39,7 @@ class KubernetesRestartIT {
 
   private static final Path SCRIPT = Path.of("../../docs/deploy/kubernetes.sh").toAbsolutePath();
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private final Map<String, TestNodeFile> files = new ConcurrentHashMap<>();
   private final Map<String, Runnable> stops = new ConcurrentHashMap<>();
@@ -52,7 +52,7 @@ class KubernetesRestartIT {
   @BeforeEach
   void start() throws IOException {
     for (TestNodeFile file : TestNodeFile.cluster(3)) {
-      files.put(file.id(), file.with("data", folder.resolve(file.id())));
+      files.put(file.id(), file.with("data", directory.resolve(file.id())));
     }
     cluster = TestCluster.start(List.copyOf(files.values()));
     cluster.all().forEach(node -> stops.put(node.config().node(), () -> cluster.stop(node)));
@@ -60,7 +60,7 @@ class KubernetesRestartIT {
     kubectl.start();
     Path program =
         Files.writeString(
-            folder.resolve("kubectl"),
+            directory.resolve("kubectl"),
             """
             #!/bin/sh
             [ "$1" != apply ] || exec cat >/dev/null
@@ -133,9 +133,9 @@ class KubernetesRestartIT {
 
   private Program.Result restart(int waitSeconds) throws Exception {
     return Program.of(SCRIPT.toString(), "restart")
-        .in(folder)
+        .in(directory)
         .withVariables(
-            Map.of("PATH", folder + ":" + System.getenv("PATH"), "WAIT_SECONDS", "" + waitSeconds))
+            Map.of("PATH", directory + ":" + System.getenv("PATH"), "WAIT_SECONDS", "" + waitSeconds))
         .run();
   }
 
@@ -166,7 +166,7 @@ class KubernetesRestartIT {
     Cli changed = change();
     stops.put(
         id,
-        Node.start(settings.apply(files.get(id)).with("initialise", false).load(folder))::close);
+        Node.start(settings.apply(files.get(id)).with("initialise", false).load(directory))::close);
     return changed;
   }
 

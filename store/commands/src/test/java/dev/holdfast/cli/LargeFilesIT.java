@@ -33,7 +33,7 @@ class LargeFilesIT {
 
   private static final int OCTETS = TestSize.choose(65, 200) << 20;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private record Run(int exitCode, String out, String err) {}
 
@@ -80,7 +80,7 @@ class LargeFilesIT {
   }
 
   private Path file(String name, String head, IntFunction<String> line) throws IOException {
-    Path file = folder.resolve(name);
+    Path file = directory.resolve(name);
     try (Writer out = Files.newBufferedWriter(file)) {
       out.write(head);
       long written = 0;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LargeImportIT {
   private static final String NAME = "n1.large.test.";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   @AutoClose private final TestCluster cluster = TestCluster.start();
   @AutoClose private final HoldfastClient enactor = cluster.client("enactor");
   private final List<String> methods = new ArrayList<>();
@@ -92,7 +92,7 @@ class LargeImportIT {
     for (int n = 0; n < 1_100; n++) {
       zone.append("n%d.large.test. TXT %s%s\n".formatted(n, text, padding));
     }
-    Path file = Files.writeString(folder.resolve("large.test.zone"), zone);
+    Path file = Files.writeString(directory.resolve("large.test.zone"), zone);
     var options = new ClientOptions("ada", TestTimeouts.WAIT, TestTimeouts.WAIT);
     try (var client =
         HoldfastClient.connect(cluster.grpcAddresses(), options, List.of(new EagerEnactor()))) {

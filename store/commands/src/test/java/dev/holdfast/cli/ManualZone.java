@@ -68,7 +68,7 @@ final class ManualZone implements AutoCloseable {
 
   private final Site site;
   private final String name;
-  private final Path folder;
+  private final Path directory;
   private final Optional<String> parentInCluster;
   private final Unbound unbound;
 
@@ -79,10 +79,10 @@ final class ManualZone implements AutoCloseable {
   private ResolverClient client;
 
   /// Delegates the zone at its parent, which is `test.` or else a zone of the cluster.
-  ManualZone(Site site, String name, Path folder) throws IOException {
+  ManualZone(Site site, String name, Path directory) throws IOException {
     this.site = site;
     this.name = name;
-    this.folder = Files.createDirectories(folder);
+    this.directory = Files.createDirectories(directory);
     this.parentInCluster =
         Optional.of(name.substring(name.indexOf('.') + 1)).filter(it -> !it.equals("test."));
     if (parentInCluster.isPresent()) {
@@ -107,7 +107,7 @@ final class ManualZone implements AutoCloseable {
   }
 
   Path file(String file) {
-    return folder.resolve(file);
+    return directory.resolve(file);
   }
 
   /// Writes the zone's records to a file. The usual expire time ends before the shortest signature.
@@ -189,7 +189,7 @@ final class ManualZone implements AutoCloseable {
     if (words.getFirst().equals("holdfast")) {
       return holdfast(words.stream().skip(1).map(word -> word.replace("'", "")));
     }
-    Program.Result result = Program.of("sh", "-c", String.join(" ", words)).in(folder).run();
+    Program.Result result = Program.of("sh", "-c", String.join(" ", words)).in(directory).run();
     return new Cli(result.exitCode(), result.output(), result.errors());
   }
 

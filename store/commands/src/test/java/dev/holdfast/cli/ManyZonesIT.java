@@ -23,10 +23,10 @@ class ManyZonesIT {
       ns1 A 192.0.2.1
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Path write(String name, String more) throws IOException {
-    return Files.writeString(folder.resolve(name), TOP + more);
+    return Files.writeString(directory.resolve(name), TOP + more);
   }
 
   private static String live(String zone) {
@@ -34,14 +34,14 @@ class ManyZonesIT {
   }
 
   @Test
-  void importsFolderWhoseFilesAreNamedAfterTheirZones() throws IOException {
+  void importsDirectoryWhoseFilesAreNamedAfterTheirZones() throws IOException {
     write("one.many.test.zone", "www A 192.0.2.2\n");
     write("db.two.many.test", "www A 192.0.2.2\n");
     write("three.many.test.db", "www A 192.0.2.256\n");
-    Files.writeString(folder.resolve("notes.txt"), "Ask Ada before you change anything.\n");
+    Files.writeString(directory.resolve("notes.txt"), "Ask Ada before you change anything.\n");
 
-    Cli first = SharedNode.run("zone", "import", folder.toString());
-    Cli again = SharedNode.run("zone", "import", folder.toString());
+    Cli first = SharedNode.run("zone", "import", directory.toString());
+    Cli again = SharedNode.run("zone", "import", directory.toString());
 
     assertThat(first.exitCode()).isEqualTo(1);
     assertThat(first.out()).contains("Zone one.many.test. is live", "Zone two.many.test. is live");
@@ -57,13 +57,13 @@ class ManyZonesIT {
     write("good.all.test.zone", "www A 192.0.2.2\n");
     Path bad = write("bad.all.test.zone", "www A 192.0.2.256\n");
 
-    Cli refused = SharedNode.run("backup", "import", folder.toString());
+    Cli refused = SharedNode.run("backup", "import", directory.toString());
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains(bad + ":5: ", "Nothing was sent.");
     assertThat(SharedNode.done("zone", "list").out()).doesNotContain("all.test.");
 
     Files.delete(bad);
-    assertThat(SharedNode.done("backup", "import", folder.toString()).out())
+    assertThat(SharedNode.done("backup", "import", directory.toString()).out())
         .contains("Zone good.all.test. is live with serial 1");
   }
 
@@ -71,10 +71,10 @@ class ManyZonesIT {
   void importsZoneAndOneThatItDelegatesTogetherAndAgain() throws IOException {
     write("above.test.zone", "below NS ns1.below\nns1.below A 192.0.2.3\n");
     write("below.above.test.zone", "www A 192.0.2.2\n");
-    SharedNode.done("zone", "import", folder.toString());
+    SharedNode.done("zone", "import", directory.toString());
 
     write("above.test.zone", "below NS ns1.below\nns1.below A 192.0.2.3\nnew A 192.0.2.4\n");
-    Cli again = SharedNode.done("zone", "import", folder.toString());
+    Cli again = SharedNode.done("zone", "import", directory.toString());
 
     assertThat(again.err()).contains("0 new, 1 changed, 1 unchanged, 0 refused");
     assertThat(live("above.test.")).contains("new 300 IN A 192.0.2.4", "below 300 IN NS");

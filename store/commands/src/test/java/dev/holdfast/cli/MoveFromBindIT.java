@@ -29,7 +29,7 @@ class MoveFromBindIT {
 
   @AutoClose private static TestCluster withSecret;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private final String zone = "moved%d.test.".formatted(ZONES.incrementAndGet());
   private TestCluster cluster = withSecret;
@@ -39,9 +39,9 @@ class MoveFromBindIT {
     withSecret = TestCluster.start(TestNodeFile.single().withSecret());
   }
 
-  /// In all texts of this test, `$Z` is the zone and `$F` is the folder.
+  /// In all texts of this test, `$Z` is the zone and `$F` is the directory.
   private String filled(String text) {
-    return text.replace("$Z", zone).replace("$F", folder.toString());
+    return text.replace("$Z", zone).replace("$F", directory.toString());
   }
 
   private Cli run(String line, String... more) {
@@ -50,7 +50,7 @@ class MoveFromBindIT {
   }
 
   private void write(String file, String text) throws Exception {
-    Files.writeString(folder.resolve(file), filled(text));
+    Files.writeString(directory.resolve(file), filled(text));
   }
 
   private void createZone() {
@@ -72,14 +72,14 @@ class MoveFromBindIT {
     write(
         "update",
         "server 127.0.0.1 %d\nzone $Z\n%s\nsend\n".formatted(port(), String.join("\n", changes)));
-    return Program.of("nsupdate", "-v", "-t", "300", "-k", key, "update").in(folder).run().output();
+    return Program.of("nsupdate", "-v", "-t", "300", "-k", key, "update").in(directory).run().output();
   }
 
   private String dig(String question) throws Exception {
     return Program.of(
             filled("dig @127.0.0.1 -p %d +time=120 +short %s".formatted(port(), question))
                 .split(" "))
-        .in(folder)
+        .in(directory)
         .run()
         .output()
         .strip();
@@ -288,7 +288,7 @@ class MoveFromBindIT {
     run("backup export $F/zones --from $F/backup").succeeded();
 
     assertThat(run("zone export $Z").out()).containsSubsequence(hosts);
-    assertThat(Files.readString(folder.resolve("zones/" + zone + "zone")))
+    assertThat(Files.readString(directory.resolve("zones/" + zone + "zone")))
         .containsSubsequence(hosts);
   }
 

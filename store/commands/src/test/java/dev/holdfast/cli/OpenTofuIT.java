@@ -55,17 +55,17 @@ class OpenTofuIT {
       }
       """;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   @AutoClose private RecommendedZone zone;
   private Path tools;
 
   @Test
   void everyRunPassesAtItsFirstAttempt() throws Exception {
     tools = Path.of(Program.of("../../.ci/opentofu-folder").showErrors().output().strip());
-    zone = new RecommendedZone(folder);
+    zone = new RecommendedZone(directory);
     zone.follow("Terraform and OpenTofu");
     Files.writeString(
-        folder.resolve("main.tf"),
+        directory.resolve("main.tf"),
         zone.configuration("Terraform and OpenTofu", "hcl", "terraform.key") + RECORDS);
     // With this option, OpenTofu contacts no registry.
     tofu("init", "-plugin-dir=" + tools.resolve("plugins"));

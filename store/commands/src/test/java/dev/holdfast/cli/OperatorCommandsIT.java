@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Freezes, history, rollback and guards by the command, against a real node.
 class OperatorCommandsIT {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private String zone;
   private String api;
 
@@ -188,12 +188,12 @@ class OperatorCommandsIT {
   @Test
   void diffPrintsTheCommandThatEnactsExactlyThoseChanges() throws IOException {
     Files.writeString(
-        folder.resolve(zone.substring(0, zone.length() - 1) + ".yaml"),
+        directory.resolve(zone.substring(0, zone.length() - 1) + ".yaml"),
         "api: {type: A, ttl: 60, values: [192.0.2.1, 192.0.2.7]}");
     SealPlanResponse.Builder sealed = SealPlanResponse.newBuilder();
     JsonFormat.parser()
         .merge(
-            SharedNode.done("plan", "submit", folder.toString(), "--output", "json").out(), sealed);
+            SharedNode.done("plan", "submit", directory.toString(), "--output", "json").out(), sealed);
     String generation = Long.toString(sealed.getPlan().getGeneration());
     String command = SharedNode.done("plan", "diff", generation, "--atomic").lines().getLast();
     assertThat(command).startsWith("To do exactly this: holdfast plan enact " + generation);
@@ -206,7 +206,7 @@ class OperatorCommandsIT {
 
     JsonFormat.parser()
         .merge(
-            SharedNode.done("plan", "submit", folder.toString(), "--output", "json").out(),
+            SharedNode.done("plan", "submit", directory.toString(), "--output", "json").out(),
             sealed.clear());
     String again =
         SharedNode.done("plan", "diff", Long.toString(sealed.getPlan().getGeneration()))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Plans by the command, against a real node.
 class PlanCommandsIT {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private String zone;
 
   @BeforeEach
@@ -34,7 +34,7 @@ class PlanCommandsIT {
   @Test
   void aPlanIsSubmittedComparedEnactedAndRolledBack() throws IOException {
     plan("api: {type: A, ttl: 60, value: 192.0.2.1}");
-    SharedNode.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", directory.toString(), "--enact");
     plan("api: {type: A, ttl: 60, value: 192.0.2.2}");
     String generation = submit();
     Cli diff = SharedNode.done("plan", "diff", generation);
@@ -60,11 +60,11 @@ class PlanCommandsIT {
     String file =
         "api: {type: A, ttl: 60, value: 127.0.0.1, dynamic: {rules: [{pool: a}], pools: {a: {fallback: b, values: [{value: 127.0.0.1}]}, b: {values: [{value: 127.0.0.2}]}}}}";
     plan(file);
-    SharedNode.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", directory.toString(), "--enact");
     plan(file.replace("127.0.0.2", "127.0.0.3") + "\nnew: {type: A, value: 192.0.2.1}");
     String generation = submit();
 
-    for (String compared : List.of(generation, folder.toString())) {
+    for (String compared : List.of(generation, directory.toString())) {
       assertThat(SharedNode.done("plan", "diff", compared, "api." + zone).lines())
           .filteredOn(line -> line.startsWith("  "))
           .containsExactly("  - 60 A pool b: 127.0.0.2", "  + 60 A pool b: 127.0.0.3");
@@ -80,7 +80,7 @@ class PlanCommandsIT {
             "  + pool b: 127.0.0.2",
             "Left as they are, because the plan added them: new." + zone);
     plan(file);
-    assertThat(SharedNode.done("plan", "diff", folder.toString()).out())
+    assertThat(SharedNode.done("plan", "diff", directory.toString()).out())
         .contains("would change 0 endpoints");
   }
 
@@ -119,16 +119,16 @@ class PlanCommandsIT {
   @Test
   void aRepositoryOfOctodnsIsComparedAndMovedOver() throws IOException {
     String made = "made." + zone;
-    Files.writeString(folder.resolve(made + "yaml"), "www: {type: CNAME, value: web.example}");
+    Files.writeString(directory.resolve(made + "yaml"), "www: {type: CNAME, value: web.example}");
     Path configuration =
         Files.writeString(
-            folder.resolve("config.yaml"),
+            directory.resolve("config.yaml"),
             """
             providers:
               files: {class: octodns.provider.yaml.YamlProvider, directory: ., default_ttl: 600}
             zones: {'*': {lenient: true, sources: [files]}}
             """);
-    String[] diff = {"plan", "diff", configuration.toString(), "--octodns-root", folder.toString()};
+    String[] diff = {"plan", "diff", configuration.toString(), "--octodns-root", directory.toString()};
 
     Cli before = SharedNode.done(diff);
     assertThat(before.lines()).contains("  + 600 CNAME web.example.");
@@ -140,7 +140,7 @@ class PlanCommandsIT {
             "submit",
             configuration.toString(),
             "--octodns-root",
-            folder.toString(),
+            directory.toString(),
             "--create-zones",
             "ns1.test.",
             "--enact");
@@ -157,7 +157,7 @@ class PlanCommandsIT {
     plan("api.sub: {type: A, value: 192.0.2.2}");
 
     Cli submit =
-        SharedNode.done("plan", "submit", folder.toString(), "--enact", "--default-ttl", "7");
+        SharedNode.done("plan", "submit", directory.toString(), "--enact", "--default-ttl", "7");
 
     assertThat(submit.err()).contains("never answered");
     assertThat(SharedNode.done("records", "get", "api.sub." + zone).out()).contains("192.0.2.1");
@@ -168,9 +168,9 @@ class PlanCommandsIT {
   @Test
   void bothSidesOfACutNeedTheInnerZone() throws IOException {
     plan("sub: {type: NS, value: ns.example.}");
-    Files.writeString(folder.resolve("sub." + zone + "yaml"), "'': {type: TXT, value: text}");
+    Files.writeString(directory.resolve("sub." + zone + "yaml"), "'': {type: TXT, value: text}");
 
-    Cli submit = SharedNode.run("plan", "submit", folder.toString());
+    Cli submit = SharedNode.run("plan", "submit", directory.toString());
 
     assertThat(submit.exitCode()).isEqualTo(1);
     assertThat(submit.err()).contains("sub." + zone, "--create-zones");
@@ -182,7 +182,7 @@ class PlanCommandsIT {
         "web: {type: A, value: 192.0.2.1}\n'': {type: ALIAS, ttl: 60, value: web.%s}\nout: {type: ALIAS, ttl: 60, value: cdn.invalid.}"
             .formatted(zone));
 
-    Cli diff = SharedNode.done("plan", "diff", folder.toString());
+    Cli diff = SharedNode.done("plan", "diff", directory.toString());
 
     assertThat(diff.lines()).contains("  + 60 A 192.0.2.1");
     assertThat(diff.err()).contains("cdn.invalid.");
@@ -191,7 +191,7 @@ class PlanCommandsIT {
   @Test
   void listsReportThatTheyWereCutShort() throws IOException {
     plan("a: {type: A, value: 192.0.2.1}\nb: {type: A, value: 192.0.2.1}");
-    SharedNode.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", directory.toString(), "--enact");
     submit();
 
     Cli plans = SharedNode.done("plan", "list", "--limit", "1");
@@ -212,7 +212,7 @@ class PlanCommandsIT {
             .mapToObj("n%d: {type: A, value: 192.0.2.1}"::formatted)
             .collect(Collectors.joining("\n")));
     String late = submit();
-    SharedNode.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", directory.toString(), "--enact");
 
     assertThat(SharedNode.run("plan", "enact", late).err())
         .contains("Only 1000 of the 1001 refused endpoints", "holdfast plan diff " + late);
@@ -221,7 +221,7 @@ class PlanCommandsIT {
   @Test
   void aWholePlanIsRolledBack() throws IOException {
     plan("a: {type: A, value: 192.0.2.1}\nb: {type: A, value: 192.0.2.1}");
-    SharedNode.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", directory.toString(), "--enact");
     plan("a: {type: A, value: 192.0.2.2}\nb: {type: A, value: 192.0.2.2}");
     String generation = submit();
     SharedNode.done("plan", "enact", generation);
@@ -290,14 +290,14 @@ class PlanCommandsIT {
   @Test
   void aRefusedEndpointStopsTheOthersOnlyIfAtomic() throws IOException {
     plan("kept: {type: A, value: 192.0.2.1}");
-    SharedNode.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", directory.toString(), "--enact");
     plan("kept: []\nnew: {type: A, value: 192.0.2.2}");
-    Cli atomic = SharedNode.run("plan", "submit", folder.toString(), "--enact", "--atomic");
+    Cli atomic = SharedNode.run("plan", "submit", directory.toString(), "--enact", "--atomic");
     assertThat(atomic.exitCode()).isEqualTo(1);
     assertThat(atomic.err()).contains("never-empty", "kept." + zone);
     assertThat(SharedNode.run("records", "get", "new." + zone).exitCode()).isEqualTo(1);
     Cli independent =
-        SharedNode.run("plan", "submit", folder.toString(), "--enact", "--output", "json");
+        SharedNode.run("plan", "submit", directory.toString(), "--enact", "--output", "json");
     assertThat(independent.exitCode()).isEqualTo(1);
     EnactPlanResponse.Builder response = EnactPlanResponse.newBuilder();
     JsonFormat.parser().merge(independent.out(), response);
@@ -323,7 +323,7 @@ class PlanCommandsIT {
   @Test
   void aChangeOfWeightIsShownAndCompared() throws IOException {
     plan("api: {type: A, ttl: 60, values: [{value: 192.0.2.1, weight: 10}]}");
-    SharedNode.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", directory.toString(), "--enact");
     plan("api: {type: A, ttl: 60, values: [{value: 192.0.2.1, weight: 20}]}");
     String generation = submit();
     assertThat(SharedNode.done("plan", "show", generation, "--contents").out())
@@ -344,7 +344,7 @@ class PlanCommandsIT {
   @Test
   void aPlanForTheApexKeepsNameServersAndPrintsRemarks() throws IOException {
     Path file = plan("'': {type: A, ttl: 60, value: 192.0.2.1, octodns: {azuredns: {}}}");
-    Cli run = SharedNode.done("plan", "submit", folder.toString(), "--enact");
+    Cli run = SharedNode.done("plan", "submit", directory.toString(), "--enact");
     assertThat(run.err()).contains(file + ":1: ''.octodns.azuredns: ", "has no effect here");
     assertThat(SharedNode.done("records", "get", zone).out()).contains("192.0.2.1", "ns1.test.");
   }
@@ -352,15 +352,15 @@ class PlanCommandsIT {
   @Test
   void aBadPlanFileMakesNoPlan() throws IOException {
     Path file = plan("api: {type: A, value: 192.0.2.1}\nbad: {type: A, weights: 3}");
-    Cli run = SharedNode.run("plan", "submit", folder.toString(), "--reason", "must not appear");
+    Cli run = SharedNode.run("plan", "submit", directory.toString(), "--reason", "must not appear");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains(file + ":2: bad.weights: ", "No plan was submitted");
     assertThat(SharedNode.done("plan", "list").out()).doesNotContain("must not appear");
   }
 
   @Test
-  void anEmptyFolderMakesNoPlan() {
-    Cli run = SharedNode.run("plan", "submit", folder.toString());
+  void anEmptyDirectoryMakesNoPlan() {
+    Cli run = SharedNode.run("plan", "submit", directory.toString());
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains("names no endpoint");
   }
@@ -377,7 +377,7 @@ class PlanCommandsIT {
   @Test
   void refusesAtomicWithoutEnact() throws IOException {
     plan("api: {type: A, value: 192.0.2.1}");
-    Cli run = SharedNode.run("plan", "submit", folder.toString(), "--atomic");
+    Cli run = SharedNode.run("plan", "submit", directory.toString(), "--atomic");
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("--enact");
   }
@@ -387,7 +387,7 @@ class PlanCommandsIT {
     plan("www: {type: A, value: 192.0.2.1}");
     String wanted = submit();
     plan("api: {type: A, value: 192.0.2.1}");
-    SharedNode.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", directory.toString(), "--enact");
     submit();
     String newest = submit();
     Cli run = SharedNode.done("cleanup", "--keep", "1");
@@ -396,14 +396,14 @@ class PlanCommandsIT {
   }
 
   private Path plan(String yaml) throws IOException {
-    return Files.writeString(folder.resolve(zone.substring(0, zone.length() - 1) + ".yaml"), yaml);
+    return Files.writeString(directory.resolve(zone.substring(0, zone.length() - 1) + ".yaml"), yaml);
   }
 
   private String submit() throws InvalidProtocolBufferException {
     SealPlanResponse.Builder response = SealPlanResponse.newBuilder();
     JsonFormat.parser()
         .merge(
-            SharedNode.done("plan", "submit", folder.toString(), "--output", "json").out(),
+            SharedNode.done("plan", "submit", directory.toString(), "--output", "json").out(),
             response);
     return Long.toString(response.getPlan().getGeneration());
   }

@@ -2,7 +2,7 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.server.DnsServer;
@@ -46,7 +46,7 @@ class PlanCompareTest {
           sub: {type: NS, value: ns.example.org.}
           """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private final List<DnsServer> servers = new ArrayList<>();
 
@@ -103,7 +103,7 @@ class PlanCompareTest {
   @Test
   void aZoneThatBothServersLackDoesNotCountAsEqual() throws IOException {
     int server = serve(FILES);
-    Files.writeString(folder.resolve("us.example.yaml"), "www: {type: CNAME, value: example.}");
+    Files.writeString(directory.resolve("us.example.yaml"), "www: {type: CNAME, value: example.}");
 
     Cli run = compare(server, "--present", "127.0.0.1:" + server);
 
@@ -116,7 +116,7 @@ class PlanCompareTest {
   private Cli compare(int holdfast, String... more) {
     List<String> words =
         new ArrayList<>(
-            List.of("plan", "compare", folder.toString(), "--holdfast", "127.0.0.1:" + holdfast));
+            List.of("plan", "compare", directory.toString(), "--holdfast", "127.0.0.1:" + holdfast));
     words.addAll(List.of(more));
     return Cli.run(words.toArray(String[]::new));
   }
@@ -126,7 +126,7 @@ class PlanCompareTest {
   /// @return the server's port
   private int serve(String yaml) throws IOException {
     PlannedContents contents =
-        PlanFolder.read(Files.writeString(folder.resolve(ZONE + "yaml"), yaml));
+        PlanDirectory.read(Files.writeString(directory.resolve(ZONE + "yaml"), yaml));
     Zone zone = Zone.create(ZONE, new Soa(1, ZONE, ZONE, 1, 1, 1, 1), 0);
     for (Map.Entry<DomainName, RecordSets> endpoint : contents.endpoints().entrySet()) {
       Change change = new Change("test", "", Instant.EPOCH, 1);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A git repository with plan files in its folder `zones`.
+/// A git repository with plan files in its directory `zones`.
 record PlanRepository(Path root) {
   static PlanRepository init(Path root) throws Exception {
     Files.createDirectories(root.resolve("zones"));

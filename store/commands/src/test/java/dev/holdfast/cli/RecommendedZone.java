@@ -38,16 +38,16 @@ final class RecommendedZone implements AutoCloseable {
 
   private final TestCluster cluster = TestCluster.start(TestNodeFile.single().withSecret());
   private final int port = cluster.leader().config().self().dns().port();
-  private final Path folder;
+  private final Path directory;
 
-  RecommendedZone(Path folder) throws IOException {
-    this.folder = folder;
+  RecommendedZone(Path directory) throws IOException {
+    this.directory = directory;
     run("holdfast access grant ada admin --store").succeeded();
     // Without TLS, the request for the metrics has no other name.
     run("holdfast access grant anonymous reader --store").succeeded();
     run("holdfast access enable").succeeded();
     Files.writeString(
-        folder.resolve("eu.example.zone"),
+        directory.resolve("eu.example.zone"),
         "$ORIGIN eu.example.\n$TTL 60\n@ SOA ns1 hostmaster 1 3600 600 604800 60\n@ NS ns1\nns1 A 127.0.0.1\n"
             + IntStream.rangeClosed(1, HOSTS)
                 .mapToObj(i -> "host%d A 198.51.100.%1$d\n".formatted(i))
@@ -78,14 +78,14 @@ final class RecommendedZone implements AutoCloseable {
       var redirected = INTO_FILE.matcher(line);
       if (redirected.matches()) {
         Files.writeString(
-            folder.resolve(redirected.group(2)), run(redirected.group(1)).succeeded().out());
+            directory.resolve(redirected.group(2)), run(redirected.group(1)).succeeded().out());
       } else {
         run(line).succeeded();
       }
     }
   }
 
-  /// Runs a command as the admin. It finds the files of the test's folder.
+  /// Runs a command as the admin. It finds the files of the test's directory.
   Cli run(String line) {
     assertThat(line).startsWith("holdfast ");
     return Cli.at(
@@ -95,22 +95,22 @@ final class RecommendedZone implements AutoCloseable {
             .skip(1)
             .map(word -> word.group(1) == null ? word.group() : word.group(1))
             .map(word ->
-                Files.isRegularFile(folder.resolve(word)) ? folder.resolve(word).toString() : word)
+                Files.isRegularFile(directory.resolve(word)) ? directory.resolve(word).toString() : word)
             .toArray(String[]::new));
   }
 
   /// The manual's configuration of a program, with this node's port and the secret of `keyFile`.
   String configuration(String heading, String language, String keyFile) throws IOException {
-    String secret = Files.readString(folder.resolve(keyFile)).split("secret \"")[1].split("\"")[0];
+    String secret = Files.readString(directory.resolve(keyFile)).split("secret \"")[1].split("\"")[0];
     return block(PROGRAMS, heading, language)
         .replace(PORT_IN_MANUAL, String.valueOf(port))
         .replaceAll("\\bSECRET\\b", secret);
   }
 
-  /// A program that runs in the test's folder, and uses no proxy.
+  /// A program that runs in the test's directory, and uses no proxy.
   Program program(String... command) {
     return Program.of(command)
-        .in(folder)
+        .in(directory)
         .withoutVariables(name -> name.toLowerCase(Locale.ROOT).endsWith("_proxy"));
   }
 

@@ -65,10 +65,10 @@ class RecordCommandsIT {
   }
 
   @Test
-  void theApiKeepsItsReadingAndWarns(@TempDir Path folder) throws IOException {
+  void theApiKeepsItsReadingAndWarns(@TempDir Path directory) throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("put.json"),
+            directory.resolve("put.json"),
             """
             {"then": {"put": [{"name": "raw.records.test.", "type": "TXT", "values": ["v=spf1 mx"]},
               {"name": "raw.records.test.", "type": "MX", "ttl_seconds": 60, "values": ["10 mail"]}]}}

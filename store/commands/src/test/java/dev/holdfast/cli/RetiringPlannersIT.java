@@ -53,7 +53,7 @@ class RetiringPlannersIT {
   private ExecutorService agents;
   private TestCluster cluster;
   private PlanRepository dns;
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void startNode() {
@@ -65,7 +65,7 @@ class RetiringPlannersIT {
     use(shared);
     createZone(zone, "ns1.example.net.");
     // A planner has the name of its repository, and the store remembers its source by that name.
-    dns = PlanRepository.init(folder.resolve("dns" + number));
+    dns = PlanRepository.init(directory.resolve("dns" + number));
   }
 
   @AfterEach
@@ -79,7 +79,7 @@ class RetiringPlannersIT {
     done(
         "plan",
         "submit",
-        Files.writeString(folder.resolve(zone + "yaml"), hosts(1, "a b c")).toString(),
+        Files.writeString(directory.resolve(zone + "yaml"), hosts(1, "a b c")).toString(),
         "--enact");
     dns.write(zone, hosts(1, "www api promo")).commit("Add the shop");
     PlanRepository site = dns.cloneAs("site");
@@ -104,10 +104,10 @@ class RetiringPlannersIT {
   @Test
   void aRestoredStoreKeepsTheNamesOfATeamWhosePlannerIsAbsent() throws Exception {
     startPlanner(dns.write(zone, APPS + hosts(1, "unused")));
-    startPlanner(PlanRepository.init(folder.resolve("shop")).write(zone, hosts(7, "cart pay")));
+    startPlanner(PlanRepository.init(directory.resolve("shop")).write(zone, hosts(7, "cart pay")));
     awaitAddress("unused", "192.0.2.1");
     awaitAddress("pay", "192.0.2.7");
-    String backup = folder.resolve("store.backup").toString();
+    String backup = directory.resolve("store.backup").toString();
     done("backup", "save", backup);
     stopAgents();
 
@@ -115,8 +115,8 @@ class RetiringPlannersIT {
         TestNodeFile.single()
             .with("cluster", "two")
             .with("initialise", false)
-            .with("data", folder.resolve("restored"));
-    Cli.run("backup", "restore", backup, "--config", file.write(folder).toString()).succeeded();
+            .with("data", directory.resolve("restored"));
+    Cli.run("backup", "restore", backup, "--config", file.write(directory).toString()).succeeded();
     restored = TestCluster.start(file);
     use(restored);
     awaitAddress("unused", "192.0.2.1");

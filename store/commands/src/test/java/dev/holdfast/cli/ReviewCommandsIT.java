@@ -24,10 +24,10 @@ class ReviewCommandsIT {
 
   private static final String SERVER = "ns1.example.net.";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private String file(String zone, String text) throws IOException {
-    return Files.writeString(folder.resolve(zone + "yaml"), text).toString();
+    return Files.writeString(directory.resolve(zone + "yaml"), text).toString();
   }
 
   private Cli load(String zone, String text) throws IOException {
@@ -143,12 +143,12 @@ class ReviewCommandsIT {
     file("a.test.", option.formatted("x") + option.formatted("y"));
     file("b.test.", option.formatted("x") + names(50, "gone.a.test.").replace(" A,", " CNAME,"));
 
-    assertThat(Cli.run("plan", "check", folder.toString()).out())
+    assertThat(Cli.run("plan", "check", directory.toString()).out())
         .hasLineCount(5)
         .containsSubsequence("team", "likewise at", "b.test.yaml:1", "gone.a.test.", "and 39 more");
     assertThat(
             JsonParser.parseString(
-                    Cli.run("plan", "check", folder.toString(), "--output", "json").out())
+                    Cli.run("plan", "check", directory.toString(), "--output", "json").out())
                 .getAsJsonObject()
                 .getAsJsonArray("warnings"))
         .hasSize(52)

@@ -27,7 +27,7 @@ class Route53ZonesIT {
   private static final String ZONE = "hosted.test.";
   private static final String TARGET = "edge-53";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private HostedZoneServer server;
 
@@ -50,7 +50,7 @@ class Route53ZonesIT {
     List<String> command = new ArrayList<>(JavaCommand.of(options, Main.class, List.of(arguments)));
     command.addAll(List.of("--route53", "--zone", ZONE, "--caller", "ada", "--timeout", "60s"));
     command.addAll(List.of("--server", String.join(",", SharedNode.cluster().grpcAddresses())));
-    String none = folder.resolve("none").toString();
+    String none = directory.resolve("none").toString();
     return Program.of(command)
         .withoutVariables(name -> name.startsWith("AWS_"))
         .withVariables(

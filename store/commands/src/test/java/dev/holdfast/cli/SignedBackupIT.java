@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class SignedBackupIT {
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static TestCluster cluster;
   private static String server;
   private static Path secret;
@@ -35,7 +35,7 @@ class SignedBackupIT {
 
   @BeforeAll
   static void saveASignedZone() {
-    secret = folder.resolve("secret");
+    secret = directory.resolve("secret");
     cluster =
         TestCluster.start(
             TestNodeFile.single().with("cluster", "saved").with("secret_file", secret));
@@ -44,7 +44,7 @@ class SignedBackupIT {
     done("zone", "sign", "saved.test.");
     assertThat(done("access", "token", "create", "ns2", "--for", "ns2", "--tsig").err())
         .doesNotContain("Warning");
-    backup = folder.resolve("signed.backup");
+    backup = directory.resolve("signed.backup");
     done("backup", "save", backup.toString());
   }
 
@@ -73,7 +73,7 @@ class SignedBackupIT {
     assertThat(save.out()).isEmpty();
     assertThat(save.err()).contains("saved.test.", "No backup contains the secret file");
 
-    Path pipe = folder.resolve("pipe");
+    Path pipe = directory.resolve("pipe");
     Program.of("mkfifo", pipe.toString()).output();
     FutureTask<Path> writing = new FutureTask<>(() -> Files.write(pipe, saved.toByteArray()));
     Thread.ofPlatform().daemon().start(writing);
@@ -89,7 +89,7 @@ class SignedBackupIT {
             .with("data", "data")
             .with("initialise", false)
             .withSecret()
-            .write(folder.resolve("restored"));
+            .write(directory.resolve("restored"));
     Path other = Files.writeString(config.resolveSibling("secret"), "ab".repeat(32) + "\n");
     String needed =
         "secret " + new KeyConfig(Optional.of(secret), Optional.empty()).secret().ids().getFirst();

@@ -12,7 +12,7 @@ import dev.holdfast.server.RunningNode;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.signing.NodeKeys;
-import dev.holdfast.testing.LiveFolder;
+import dev.holdfast.testing.LiveDirectory;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.testing.dns.Unbound;
@@ -74,7 +74,7 @@ class SigningKeysIT {
   /// The node that answers the queries of the tests.
   private static InetSocketAddress first;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @BeforeAll
   static void start() {
@@ -148,7 +148,7 @@ class SigningKeysIT {
         .contains("beside another signer", "of another signer");
     assertThat(run("zone", "roll", zone).err()).contains("another signer shares it");
     importSigned(zone, "192.0.2.2", true);
-    String key = Files.readString(folder.resolve(theirs + ".key")).strip();
+    String key = Files.readString(directory.resolve(theirs + ".key")).strip();
 
     await().atMost(TIMEOUT).until(() -> dig(first, "www." + zone).contains("192.0.2.2"));
     assertThat(dig(first, zone + " DNSKEY")).contains(key.substring(key.lastIndexOf(' ')));
@@ -160,7 +160,7 @@ class SigningKeysIT {
     String zone = create("secret.test.");
     done("zone", "sign", zone);
     String tsig = done("access", "token", "create", "ns2", "--for", "ns2", "--tsig").out();
-    Files.writeString(folder.resolve("ns2.key"), tsig);
+    Files.writeString(directory.resolve("ns2.key"), tsig);
     TestCluster cluster = nodes.cluster();
     RunningNode last = cluster.all().getLast();
     InetSocketAddress node = nodes.dnsAddresses().getLast();
@@ -216,9 +216,9 @@ class SigningKeysIT {
     done("zone", "sign", parent, "--keys=1");
     Path anchor =
         Files.writeString(
-            folder.resolve("anchor"),
+            directory.resolve("anchor"),
             parent + " DNSKEY " + signing(parent).getKeys(0).getDnskey() + "\n");
-    Files.createDirectories(folder.resolve("knot"));
+    Files.createDirectories(directory.resolve("knot"));
     String keymgr = "keymgr -D knot/keys " + zone;
     String ksk = tool(keymgr + " generate algorithm=8 size=2048 ksk=yes").strip();
     String zsk = tool(keymgr + " generate algorithm=8 size=2048 ksk=no").strip();
@@ -230,7 +230,7 @@ class SigningKeysIT {
       CompletableFuture<Cli> follower = follow(zone, knot);
       await().atMost(TIMEOUT).until(() -> dig(first, "www." + zone).contains("RRSIG\tA 8"));
       try (Unbound resolver =
-          Unbound.before(first, first, zone, anchor, folder.resolve("unbound"))) {
+          Unbound.before(first, first, zone, anchor, directory.resolve("unbound"))) {
         await()
             .atMost(TIMEOUT)
             .ignoreExceptions()
@@ -285,12 +285,12 @@ class SigningKeysIT {
 
   /// Knot as the primary and signer of `zone`.
   private SecondaryServer knot(String zone, String policy) throws Exception {
-    Path text = Files.writeString(folder.resolve("knot.zone"), SHORT_TEXT.formatted(zone));
+    Path text = Files.writeString(directory.resolve("knot.zone"), SHORT_TEXT.formatted(zone));
     int port = FreePorts.next();
     SecondaryServer knot =
         SecondaryServer.start(
             SecondaryServer.Kind.KNOT,
-            folder.resolve("knot"),
+            directory.resolve("knot"),
             port,
             KNOT.formatted(policy, zone, text));
     await()
@@ -351,9 +351,9 @@ class SigningKeysIT {
     done("backup", "save", file("backup"));
     Path exported = Path.of(done("zone", "export-keys", zone, file("out")).lines().getFirst());
     String key = Files.readString(exported).replaceFirst("(?s).*PrivateKey: (\\S*).*", "$1");
-    Stream<Path> data = LiveFolder.files(nodes.configs().getFirst().dataFolder()).stream();
-    for (Path file : Stream.concat(data, Stream.of(folder.resolve("backup"))).toList()) {
-      String text = LiveFolder.read(file).map(SigningKeysIT::latin).orElse("");
+    Stream<Path> data = LiveDirectory.files(nodes.configs().getFirst().dataDirectory()).stream();
+    for (Path file : Stream.concat(data, Stream.of(directory.resolve("backup"))).toList()) {
+      String text = LiveDirectory.read(file).map(SigningKeysIT::latin).orElse("");
       for (String secret : List.of(key, tsig)) {
         assertThat(text.contains(latin(Base64.getDecoder().decode(secret))))
             .as("%s", file)
@@ -367,21 +367,21 @@ class SigningKeysIT {
   }
 
   private String create(String zone) throws Exception {
-    Files.writeString(folder.resolve("zone"), TEXT.formatted(zone, "192.0.2.1"));
+    Files.writeString(directory.resolve("zone"), TEXT.formatted(zone, "192.0.2.1"));
     done("zone", "import", file("zone"));
     return zone;
   }
 
   private Cli importSigned(String zone, String address, boolean freeze) throws Exception {
-    Files.writeString(folder.resolve("zone"), TEXT.formatted(zone, address));
+    Files.writeString(directory.resolve("zone"), TEXT.formatted(zone, address));
     tool("dnssec-signzone -q -z -S -3 - -o %s -f signed zone".formatted(zone));
     return done("zone", "import", file("signed"), "--freeze=" + freeze);
   }
 
   private void awaitValidated(String ksk, String zone, String name) throws Exception {
-    String key = Files.readString(folder.resolve(ksk + ".key"));
+    String key = Files.readString(directory.resolve(ksk + ".key"));
     Files.writeString(
-        folder.resolve("anchor"),
+        directory.resolve("anchor"),
         "trust-anchors { %s static-key 257 3 13 \"%s\"; };\n"
             .formatted(zone, key.substring(key.indexOf("257 3 13") + 9).strip()));
     int port = first.getPort();
@@ -396,11 +396,11 @@ class SigningKeysIT {
   }
 
   private String file(String name) {
-    return folder.resolve(name).toString();
+    return directory.resolve(name).toString();
   }
 
   private String tool(String line) throws Exception {
-    return Program.of(line.split(" ", -1)).in(folder).output();
+    return Program.of(line.split(" ", -1)).in(directory).output();
   }
 
   private static Cli run(String... arguments) {

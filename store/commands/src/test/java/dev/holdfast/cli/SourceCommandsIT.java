@@ -137,10 +137,10 @@ class SourceCommandsIT {
   }
 
   @Test
-  void aCloneResolvesRevisionsAndKnowsCommitsThatTheStoreHasMissed(@TempDir Path folder)
+  void aCloneResolvesRevisionsAndKnowsCommitsThatTheStoreHasMissed(@TempDir Path directory)
       throws GitAPIException {
     List<String> ids = new ArrayList<>();
-    try (Git git = Git.init().setDirectory(folder.toFile()).call()) {
+    try (Git git = Git.init().setDirectory(directory.toFile()).call()) {
       for (String subject : List.of("skipped", "live", "coming")) {
         ids.add(
             git.commit()
@@ -166,7 +166,7 @@ class SourceCommandsIT {
                     "--for",
                     "0s",
                     "--clone",
-                    folder.toString(),
+                    directory.toString(),
                     "--wait",
                     it)
                 .exitCode())

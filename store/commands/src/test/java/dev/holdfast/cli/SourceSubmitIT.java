@@ -4,9 +4,9 @@ import static dev.holdfast.cli.PlanRepository.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.folder.FilesCheckout;
-import dev.holdfast.agents.folder.FolderContents;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.directory.FilesCheckout;
+import dev.holdfast.agents.directory.DirectoryContents;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planner.ClusterSources;
 import dev.holdfast.agents.planner.ClusterStore;
@@ -70,7 +70,7 @@ class SourceSubmitIT {
   private final String second = "us." + source + ".test.";
   private PlanRepository dns;
   private String first;
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void start() {
@@ -93,7 +93,7 @@ class SourceSubmitIT {
       done("zone create %s --name-server ns1.example.net.".formatted(name));
       done("retire allow %s --delay 1s --budget 10/1d".formatted(name));
     }
-    dns = PlanRepository.init(folder.resolve("dns")).write(second, OTHERS);
+    dns = PlanRepository.init(directory.resolve("dns")).write(second, OTHERS);
     first = commit(hosts(1, "www old"));
     submit("--enact").succeeded();
   }
@@ -185,7 +185,7 @@ class SourceSubmitIT {
 
   @Test
   void filesWithoutAnOrderReplaceNeitherACommitNorTheirSuccessor() throws Exception {
-    Path file = Files.writeString(folder.resolve(zone + "yaml"), hosts(1, "plain"));
+    Path file = Files.writeString(directory.resolve(zone + "yaml"), hosts(1, "plain"));
     assertThat(as("job", "plan", "submit", file.toString(), "--source", source).err())
         .contains("cannot be compared");
     String[] command = {
@@ -211,7 +211,7 @@ class SourceSubmitIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aWaitingPlanOfAnEarlierCommitNeitherGoesLiveNorHoldsUpARetirement(boolean isWholeFolder)
+  void aWaitingPlanOfAnEarlierCommitNeitherGoesLiveNorHoldsUpARetirement(boolean isWholeDirectory)
       throws Exception {
     commit(hosts(2, "www old typo"));
     String plan = submit().succeeded().out().split(" ")[1];
@@ -220,7 +220,7 @@ class SourceSubmitIT {
             "job",
             "plan",
             "submit",
-            isWholeFolder ? dns.zones() : dns.file(zone).toString(),
+            isWholeDirectory ? dns.zones() : dns.file(zone).toString(),
             "--source",
             source,
             "--enact")
@@ -234,7 +234,7 @@ class SourceSubmitIT {
   @Test
   void theFirstVersionOvertakesAWaitingPlanThatHasNoSource() throws Exception {
     done("records put cart.%s 5 A 192.0.2.7".formatted(zone));
-    Path file = Files.writeString(folder.resolve(zone + "yaml"), hosts(66, "cart"));
+    Path file = Files.writeString(directory.resolve(zone + "yaml"), hosts(66, "cart"));
     String plan = as("job", "plan", "submit", file.toString()).succeeded().out().split(" ")[1];
     submitOtherTeam(hosts(7, "cart"));
     assertThat(as("job", "plan", "enact", plan).exitCode()).isOne();
@@ -242,7 +242,7 @@ class SourceSubmitIT {
   }
 
   @Test
-  void onlyALaterCommitOfTheWholeFolderReportsAZoneWithoutFiles() throws Exception {
+  void onlyALaterCommitOfTheWholeDirectoryReportsAZoneWithoutFiles() throws Exception {
     Files.delete(dns.file(second));
     assertThat(submit().succeeded().err()).doesNotContain("no files");
     dns.commit("Give up a zone");
@@ -315,7 +315,7 @@ class SourceSubmitIT {
 
   private SourceSubmission.Result submitWithPauseBeforeSeal(
       PlanRepository clone, Runnable meanwhile) throws IOException {
-    PlanFolder files = PlanFolder.of(PlanSource.of(Path.of(clone.zones())));
+    PlanDirectory files = PlanDirectory.of(PlanSource.of(Path.of(clone.zones())));
     var contents = files.read();
     AtomicBoolean hasPaused = new AtomicBoolean();
     try (HoldfastClient client = cluster.client("job");
@@ -337,8 +337,8 @@ class SourceSubmitIT {
                     }
                   });
       return SourceSubmission.submit(
-          SourceSubmission.Request.ofFolder(source, "zones"),
-          new FolderContents(contents, checkout.zones(), Optional.empty()),
+          SourceSubmission.Request.ofDirectory(source, "zones"),
+          new DirectoryContents(contents, checkout.zones(), Optional.empty()),
           checkout,
           pausing,
           InstantSource.system());
@@ -457,7 +457,7 @@ class SourceSubmitIT {
 
   @Test
   void theReviewReportsThatItIsNotSureOfTheSource() throws Exception {
-    Path file = Files.writeString(folder.resolve(zone + "yaml"), hosts(1, "www x y z"));
+    Path file = Files.writeString(directory.resolve(zone + "yaml"), hosts(1, "www x y z"));
     assertThat(as("review", "plan", "diff", file.toString()).out())
         .contains("only some names with source " + source, "Their source is not certain");
     Files.writeString(file, hosts(1, "x y z"));
@@ -483,7 +483,7 @@ class SourceSubmitIT {
             "job",
             "plan",
             "submit",
-            Files.writeString(folder.resolve(zone + "yaml"), hosts(1, "once")).toString(),
+            Files.writeString(directory.resolve(zone + "yaml"), hosts(1, "once")).toString(),
             "--enact")
         .succeeded();
     try (HoldfastClient client = cluster.client("review")) {
@@ -517,7 +517,7 @@ class SourceSubmitIT {
             "job",
             "plan",
             "submit",
-            Files.writeString(folder.resolve(zone + "yaml"), hosts(1, "g h i j k l m n o p"))
+            Files.writeString(directory.resolve(zone + "yaml"), hosts(1, "g h i j k l m n o p"))
                 .toString(),
             "--enact")
         .succeeded();
@@ -538,7 +538,7 @@ class SourceSubmitIT {
             "job",
             "plan",
             "submit",
-            Files.writeString(folder.resolve(zone + "yaml"), entries).toString(),
+            Files.writeString(directory.resolve(zone + "yaml"), entries).toString(),
             "--source",
             source + "-shop",
             "--enact")

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class TargetCommandsIT {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// Submits a plan for two endpoints and returns its generation.
   private String plan(String zone) throws IOException {
     SharedNode.run("zone", "create", zone, "--name-server", "ns1.test.");
-    Path plans = Files.createDirectories(folder.resolve(zone));
+    Path plans = Files.createDirectories(directory.resolve(zone));
     Files.writeString(
         plans.resolve(zone + "yaml"),
         """

@@ -19,7 +19,7 @@ class TargetZonesIT {
   private static final String ZONE = "adopted.test.";
   private static final String GUARDED = "guarded-adoption.test.";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private NameServer server;
   private Path key;
@@ -27,8 +27,8 @@ class TargetZonesIT {
   @BeforeEach
   void start() throws Exception {
     server =
-        NameServer.start(NameServer.Kind.KNOT, folder, List.of(ZONE, GUARDED), "api A 192.0.2.99");
-    key = Files.writeString(folder.resolve("edge.key"), NameServer.KEY);
+        NameServer.start(NameServer.Kind.KNOT, directory, List.of(ZONE, GUARDED), "api A 192.0.2.99");
+    key = Files.writeString(directory.resolve("edge.key"), NameServer.KEY);
   }
 
   @AfterEach

@@ -63,9 +63,9 @@ class UndoCommandsIT {
   }
 
   @BeforeEach
-  void createTheZone(@TempDir Path folder) throws IOException {
-    Files.createDirectories(folder.resolve("zones"));
-    files = new PlanRepository(folder);
+  void createTheZone(@TempDir Path directory) throws IOException {
+    Files.createDirectories(directory.resolve("zones"));
+    files = new PlanRepository(directory);
     done("zone", "create", zone, "--name-server", "ns1.example.net.");
   }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class ZoneCommandsIT {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void createsAndChangesTheSoaRecord() {
@@ -54,25 +54,25 @@ class ZoneCommandsIT {
 
   @Test
   void exportReproducesAnImportedZoneFile() throws IOException {
-    Path in = folder.resolve("in.zone");
+    Path in = directory.resolve("in.zone");
     StringBuilder text = new StringBuilder();
     new ZoneGenerator(DomainName.of("round.test."), 3000, 2, 7).write(text);
     Files.writeString(in, text);
     Cli imported = SharedNode.done("zone", "import", in.toString());
     assertThat(imported.out()).contains("Zone round.test. is live", "3003 endpoints");
-    Path out = folder.resolve("out.zone");
+    Path out = directory.resolve("out.zone");
     SharedNode.done("zone", "export", "round.test.", "--file", out.toString());
     ZoneFile before = ZoneFileReader.read(in);
     ZoneFile after = ZoneFileReader.read(out);
     assertThat(after).isEqualTo(before);
     assertThat(SharedNode.done("zone", "export", "round.test.").out())
         .isEqualToIgnoringNewLines(Files.readString(out));
-    assertThat(folder).isDirectoryNotContaining("glob:**.new");
+    assertThat(directory).isDirectoryNotContaining("glob:**.new");
   }
 
   @Test
   void onlyAnotherFrozenImportChangesAFrozenImport() throws IOException {
-    Path file = folder.resolve("kept.zone");
+    Path file = directory.resolve("kept.zone");
     String text = "$ORIGIN kept.test.\n@ 60 SOA ns h %d 1 1 1 1\n@ 60 NS ns\nns 60 A 192.0.2.%d\n";
     Files.writeString(file, text.formatted(1, 1));
     SharedNode.done("zone", "import", file.toString(), "--freeze");
@@ -92,7 +92,7 @@ class ZoneCommandsIT {
 
   @Test
   void anImportLeavesTheFreezesOfOperators() throws IOException {
-    Path file = folder.resolve("held.zone");
+    Path file = directory.resolve("held.zone");
     Files.writeString(
         file, "$ORIGIN held.test.\n@ 60 SOA ns h 1 1 1 1 1\n@ 60 NS ns\nns 60 A 192.0.2.1\n");
     SharedNode.done("freeze", "--zone", "held.test.", "--reason", "an incident");
@@ -111,7 +111,7 @@ class ZoneCommandsIT {
     SharedNode.done("records", "put", "b.heavy.test.", "60", "A", "192.0.2.3=0", "192.0.2.4=0");
 
     Cli shown = SharedNode.done("zone", "export", "heavy.test.");
-    Path file = folder.resolve("heavy.zone");
+    Path file = directory.resolve("heavy.zone");
     Cli written = SharedNode.done("zone", "export", "heavy.test.", "--file", file.toString());
 
     String note = "2 record sets without weights; 1 address of weight 0 omitted.";
@@ -138,7 +138,7 @@ class ZoneCommandsIT {
 
   @Test
   void reportsTheLineOfAnErrorAndImportsNothing() throws IOException {
-    Path file = folder.resolve("bad.zone");
+    Path file = directory.resolve("bad.zone");
     Files.writeString(
         file,
         """
@@ -158,7 +158,7 @@ class ZoneCommandsIT {
 
   @Test
   void reportsAMissingFile() {
-    Cli run = SharedNode.run("zone", "import", folder.resolve("nowhere.zone").toString());
+    Cli run = SharedNode.run("zone", "import", directory.resolve("nowhere.zone").toString());
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("There is no file", "nowhere.zone");
   }

@@ -31,12 +31,12 @@ class ZoneOrNameIT {
   private static TestCluster cluster;
 
   @BeforeAll
-  static void start(@TempDir Path folder) throws IOException {
+  static void start(@TempDir Path directory) throws IOException {
     cluster = TestCluster.start();
     done("zone create eu.test. --name-server ns.example.");
     done("zone create us.test. --name-server ns.example.");
-    Files.createDirectories(folder.resolve("zones"));
-    PlanRepository files = new PlanRepository(folder);
+    Files.createDirectories(directory.resolve("zones"));
+    PlanRepository files = new PlanRepository(directory);
     int closed = FreePorts.next();
     files.write(
         "eu.test.",

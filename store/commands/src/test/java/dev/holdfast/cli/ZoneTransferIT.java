@@ -39,7 +39,7 @@ class ZoneTransferIT {
   private static final String ZONE = "moving.test.";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private NameServer bind;
   private Path key;
@@ -49,10 +49,10 @@ class ZoneTransferIT {
     bind =
         NameServer.start(
             NameServer.Kind.BIND,
-            folder,
+            directory,
             List.of(ZONE, "second.test.", "third.test.", "refused.test."),
             "api A 192.0.2.1\nalias CNAME api\ndown A 192.0.2.2");
-    key = Files.writeString(folder.resolve("transfer.key"), NameServer.KEY);
+    key = Files.writeString(directory.resolve("transfer.key"), NameServer.KEY);
   }
 
   @AfterEach
@@ -139,7 +139,7 @@ class ZoneTransferIT {
     await()
         .atMost(TIMEOUT)
         .until(
-            () -> Files.readString(folder.resolve("log")).contains("'third.test/AXFR/IN' denied"));
+            () -> Files.readString(directory.resolve("log")).contains("'third.test/AXFR/IN' denied"));
 
     SharedNode.done("zone", "take-over", "third.test.", "--unchecked");
 

@@ -54,15 +54,15 @@ public final class NameServer implements AutoCloseable {
       return this == POWERDNS ? "pdns.conf" : "conf";
     }
 
-    private String configuration(Path folder, int port, List<String> zones) {
+    private String configuration(Path directory, int port, List<String> zones) {
       if (this == POWERDNS) {
-        return POWERDNS_OPTIONS.formatted(folder, port);
+        return POWERDNS_OPTIONS.formatted(directory, port);
       }
       StringBuilder text =
           new StringBuilder(
               switch (this) {
-                case BIND -> KEY + BIND_OPTIONS.formatted(folder, port);
-                case KNOT -> KNOT_OPTIONS.formatted(folder, port);
+                case BIND -> KEY + BIND_OPTIONS.formatted(directory, port);
+                case KNOT -> KNOT_OPTIONS.formatted(directory, port);
                 case POWERDNS -> "";
               });
       for (String zone : zones) {
@@ -154,24 +154,24 @@ public final class NameServer implements AutoCloseable {
   private static final Duration START = Duration.ofSeconds(60);
 
   private final Kind kind;
-  private final Path folder;
+  private final Path directory;
   private final InetSocketAddress address;
   private ChildProcess process;
 
-  private NameServer(Kind kind, Path folder, InetSocketAddress address) {
+  private NameServer(Kind kind, Path directory, InetSocketAddress address) {
     this.kind = kind;
-    this.folder = folder;
+    this.directory = directory;
     this.address = address;
   }
 
   /// Starts a server with zones that hold their SOA, one name server and `records`.
   ///
   /// @param records lines of a zone file, with names relative to each zone
-  public static NameServer start(Kind kind, Path folder, List<String> zones, String records)
+  public static NameServer start(Kind kind, Path directory, List<String> zones, String records)
       throws IOException, InterruptedException {
     for (String zone : zones) {
       Files.writeString(
-          folder.resolve(zone + "zone"),
+          directory.resolve(zone + "zone"),
           """
           $ORIGIN %s
           $TTL 60
@@ -182,18 +182,18 @@ public final class NameServer implements AutoCloseable {
               .formatted(zone, records));
     }
     int port = FreePorts.next();
-    Files.writeString(folder.resolve(kind.fileName()), kind.configuration(folder, port, zones));
+    Files.writeString(directory.resolve(kind.fileName()), kind.configuration(directory, port, zones));
     if (kind == Kind.POWERDNS) {
-      new PowerDnsDatabase(folder).create(zones);
+      new PowerDnsDatabase(directory).create(zones);
     }
-    NameServer server = new NameServer(kind, folder, new InetSocketAddress("127.0.0.1", port));
+    NameServer server = new NameServer(kind, directory, new InetSocketAddress("127.0.0.1", port));
     server.run();
     return server;
   }
 
   /// Starts the server again with another text in its configuration.
   public void reconfigure(String old, String next) throws IOException, InterruptedException {
-    Path file = folder.resolve(kind.fileName());
+    Path file = directory.resolve(kind.fileName());
     String text = Files.readString(file);
     if (!text.contains(old)) {
       throw new IllegalArgumentException("The configuration has no '%s'.".formatted(old));
@@ -225,9 +225,9 @@ public final class NameServer implements AutoCloseable {
 
   /// Starts the process after [#stop].
   public void run() throws IOException, InterruptedException {
-    Path log = folder.resolve("log");
+    Path log = directory.resolve("log");
     Files.deleteIfExists(log);
-    process = Program.of(kind.command(folder.resolve(kind.fileName()))).logTo(log).start();
+    process = Program.of(kind.command(directory.resolve(kind.fileName()))).logTo(log).start();
     await(kind.ready());
   }
 

@@ -10,23 +10,23 @@ import java.util.Map;
 
 /// The SQLite database in which PowerDNS has its zones and keys. PowerDNS takes no updates of zone
 /// files.
-record PowerDnsDatabase(Path folder) {
+record PowerDnsDatabase(Path directory) {
 
   private static final Path SCHEMA =
       Path.of("/usr/share/pdns-backend-sqlite3/schema/schema.sqlite3.sql");
 
-  /// Creates it with the zones' files, which are in the folder.
+  /// Creates it with the zones' files, which are in the directory.
   void create(List<String> zones) throws IOException, InterruptedException {
     createTables();
     utility("import-tsig-key", "holdfast", "hmac-sha256", NameServer.secret());
     for (String zone : zones) {
-      utility("load-zone", zone, folder.resolve(zone + "zone").toString());
+      utility("load-zone", zone, directory.resolve(zone + "zone").toString());
       utility("set-meta", zone, "TSIG-ALLOW-AXFR", "holdfast");
       utility("set-meta", zone, "TSIG-ALLOW-DNSUPDATE", "holdfast");
     }
   }
 
-  /// Creates the database with the zones in the folder `zones`, signed or not.
+  /// Creates the database with the zones in the directory `zones`, signed or not.
   ///
   /// @param zones their texts, by name
   void load(Map<String, String> zones) throws IOException {
@@ -34,7 +34,7 @@ record PowerDnsDatabase(Path folder) {
       createTables();
       for (Map.Entry<String, String> zone : zones.entrySet()) {
         String name = zone.getKey().replaceFirst("\\.$", "");
-        utility("load-zone", name, folder.resolve("zones").resolve(name).toString());
+        utility("load-zone", name, directory.resolve("zones").resolve(name).toString());
         if (zone.getValue().contains("RRSIG")) {
           utility("set-presigned", name);
         }
@@ -46,14 +46,14 @@ record PowerDnsDatabase(Path folder) {
   }
 
   private void createTables() throws IOException, InterruptedException {
-    Program.of("sqlite3", folder.resolve("database").toString(), ".read " + SCHEMA)
-        .in(folder)
+    Program.of("sqlite3", directory.resolve("database").toString(), ".read " + SCHEMA)
+        .in(directory)
         .output();
   }
 
   private void utility(String... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("pdnsutil", "--config-dir=" + folder));
+    List<String> command = new ArrayList<>(List.of("pdnsutil", "--config-dir=" + directory));
     command.addAll(List.of(arguments));
-    Program.of(command).in(folder).output();
+    Program.of(command).in(directory).output();
   }
 }

@@ -35,14 +35,14 @@ public final class ZoneFileServer implements AutoCloseable {
       return program;
     }
 
-    private List<String> arguments(Path folder) {
-      String configuration = folder.resolve("config").toString();
+    private List<String> arguments(Path directory) {
+      String configuration = directory.resolve("config").toString();
       return switch (this) {
-        case GDNSD -> List.of("-c", folder.toString(), "start");
+        case GDNSD -> List.of("-c", directory.toString(), "start");
         case KNOT -> List.of("-c", configuration);
         case NSD -> List.of("-d", "-c", configuration);
         case BIND -> List.of("-g", "-n", "1", "-c", configuration);
-        case POWERDNS -> List.of("--config-dir=" + folder);
+        case POWERDNS -> List.of("--config-dir=" + directory);
       };
     }
 
@@ -173,52 +173,52 @@ public final class ZoneFileServer implements AutoCloseable {
     this.address = address;
   }
 
-  /// @param folder for all files of the server
+  /// @param directory for all files of the server
   /// @param apex the zone's name
   /// @param launcher stands before the program on its command line, such as `taskset`
   public static ZoneFileServer start(
-      Kind kind, Path folder, String apex, String zoneText, List<String> launcher)
+      Kind kind, Path directory, String apex, String zoneText, List<String> launcher)
       throws IOException {
-    return start(kind, folder, new TreeMap<>(Map.of(apex, zoneText)), launcher);
+    return start(kind, directory, new TreeMap<>(Map.of(apex, zoneText)), launcher);
   }
 
   /// The same with several zones, by name.
   public static ZoneFileServer start(
-      Kind kind, Path folder, SortedMap<String, String> zones, List<String> launcher)
+      Kind kind, Path directory, SortedMap<String, String> zones, List<String> launcher)
       throws IOException {
-    return start(kind, folder, zones, "", launcher);
+    return start(kind, directory, zones, "", launcher);
   }
 
   /// Starts gdnsd with `plugins` at the end of its configuration.
   public static ZoneFileServer gdnsd(
-      Path folder, String apex, String zoneText, String plugins, List<String> launcher)
+      Path directory, String apex, String zoneText, String plugins, List<String> launcher)
       throws IOException {
-    return start(Kind.GDNSD, folder, new TreeMap<>(Map.of(apex, zoneText)), plugins, launcher);
+    return start(Kind.GDNSD, directory, new TreeMap<>(Map.of(apex, zoneText)), plugins, launcher);
   }
 
   private static ZoneFileServer start(
-      Kind kind, Path folder, SortedMap<String, String> zones, String more, List<String> launcher)
+      Kind kind, Path directory, SortedMap<String, String> zones, String more, List<String> launcher)
       throws IOException {
     int port = FreePorts.next();
-    Files.createDirectories(folder.resolve("zones"));
+    Files.createDirectories(directory.resolve("zones"));
     StringBuilder configuration = new StringBuilder();
     for (Map.Entry<String, String> entry : zones.entrySet()) {
       String zone = entry.getKey().replaceFirst("\\.$", "");
-      Files.writeString(folder.resolve("zones").resolve(zone), entry.getValue());
+      Files.writeString(directory.resolve("zones").resolve(zone), entry.getValue());
       configuration.append(
           (configuration.isEmpty() ? kind.configuration() : anotherZone(kind))
-              .formatted(folder, port, zone));
+              .formatted(directory, port, zone));
     }
-    Files.writeString(folder.resolve("config"), configuration.append(more));
+    Files.writeString(directory.resolve("config"), configuration.append(more));
     if (kind == Kind.POWERDNS) {
-      Files.move(folder.resolve("config"), folder.resolve("pdns.conf"));
-      new PowerDnsDatabase(folder).load(zones);
+      Files.move(directory.resolve("config"), directory.resolve("pdns.conf"));
+      new PowerDnsDatabase(directory).load(zones);
     }
     List<String> command = new ArrayList<>(launcher);
     command.add(kind.program());
-    command.addAll(kind.arguments(folder));
+    command.addAll(kind.arguments(directory));
     return new ZoneFileServer(
-        Program.of(command).logTo(folder.resolve("log")).start(),
+        Program.of(command).logTo(directory.resolve("log")).start(),
         new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
   }
 

@@ -53,7 +53,7 @@ public final class VersionMessages {
 
   public static SampledFiles message(FilesSample files) {
     return SampledFiles.newBuilder()
-        .setFolder(files.folder())
+        .setFolder(files.directory())
         .setLocation(files.location())
         .addAllNames(Names.texts(files.names()))
         .setNameCount(files.total())

@@ -21,10 +21,10 @@ public final class FileTrees {
     }
   }
 
-  /// Deletes everything in `folder` except the file `kept` and the folders that lead to it.
-  public static void deleteExcept(Path folder, Path kept) throws IOException {
+  /// Deletes everything in `directory` except the file `kept` and the directories that lead to it.
+  public static void deleteExcept(Path directory, Path kept) throws IOException {
     deleteUnless(
-        folder,
+        directory,
         path -> path.equals(kept) || (kept.startsWith(path) && !Files.isSymbolicLink(path)));
   }
 
@@ -39,12 +39,12 @@ public final class FileTrees {
           }
 
           @Override
-          public FileVisitResult postVisitDirectory(Path folder, IOException failure)
+          public FileVisitResult postVisitDirectory(Path directory, IOException failure)
               throws IOException {
             if (failure != null) {
               throw failure;
             }
-            return remove(folder);
+            return remove(directory);
           }
 
           private FileVisitResult remove(Path path) throws IOException {

@@ -11,14 +11,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 
-/// A command line, with the folder, the environment and the streams of the process that runs it.
+/// A command line, with the directory, the environment and the streams of the process that runs it.
 ///
-/// By default, the process has the folder and the environment of this JVM, and the caller reads its
+/// By default, the process has the directory and the environment of this JVM, and the caller reads its
 /// output and its errors as one stream. The methods that change these defaults change this object
 /// and return it.
 ///
 /// ```java
-/// String version = Program.of("named", "-v").in(folder).output();
+/// String version = Program.of("named", "-v").in(directory).output();
 /// try (ChildProcess server = Program.of("named", "-g").logTo(log).start()) {
 ///   ...
 /// }
@@ -47,8 +47,8 @@ public final class Program {
   }
 
   /// Sets the working directory.
-  public Program in(Path folder) {
-    builder.directory(folder.toFile());
+  public Program in(Path directory) {
+    builder.directory(directory.toFile());
     return this;
   }
 

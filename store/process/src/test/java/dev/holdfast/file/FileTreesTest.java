@@ -12,13 +12,13 @@ import org.junit.jupiter.api.io.TempDir;
 /// Goal: a deletion removes its whole tree, and nothing outside it.
 class FileTreesTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   @TempDir Path outside;
   private Path tree;
 
   @BeforeEach
   void createTree() throws IOException {
-    tree = folder.resolve("tree");
+    tree = directory.resolve("tree");
     Files.createFile(Files.createDirectories(tree.resolve("a/b")).resolve("file"));
     Files.createFile(outside.resolve("file"));
     Files.createSymbolicLink(tree.resolve("link"), outside);
@@ -29,7 +29,7 @@ class FileTreesTest {
   void deletesLinksButNotTheirTargets() throws IOException {
     FileTrees.delete(tree);
 
-    assertThat(folder).isEmptyDirectory();
+    assertThat(directory).isEmptyDirectory();
     assertThat(outside.resolve("file")).exists();
   }
 
@@ -44,7 +44,7 @@ class FileTreesTest {
   }
 
   @Test
-  void keepsOneFileWithItsFolders() throws IOException {
+  void keepsOneFileWithItsDirectories() throws IOException {
     FileTrees.deleteExcept(tree, Files.createFile(tree.resolve("a/lock")));
 
     assertThat(tree.toFile().list()).containsExactly("a");

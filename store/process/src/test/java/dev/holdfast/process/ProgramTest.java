@@ -18,7 +18,7 @@ class ProgramTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final String IGNORES_SIGTERM = "trap '' TERM; echo ready; exec sleep 600";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private static Program shell(String script) {
     return Program.of("sh", "-c", script);
@@ -46,12 +46,12 @@ class ProgramTest {
   }
 
   @Test
-  void setsTheFolderAndTheEnvironment() throws Exception {
-    Files.writeString(folder.resolve("file"), "here ");
+  void setsTheDirectoryAndTheEnvironment() throws Exception {
+    Files.writeString(directory.resolve("file"), "here ");
 
     String output =
         shell("cat file; echo $KEPT ${REMOVED-unset}")
-            .in(folder)
+            .in(directory)
             .withVariables(Map.of("KEPT", "kept", "REMOVED", "set"))
             .withoutVariables("REMOVED"::equals)
             .output();
@@ -61,7 +61,7 @@ class ProgramTest {
 
   @Test
   void aLogKeepsTheLinesOfEarlierStarts() throws Exception {
-    Path log = folder.resolve("log");
+    Path log = directory.resolve("log");
     shell("echo first").logTo(log).run();
 
     try (ChildProcess second = shell("cat; echo second >&2").withoutInput().logTo(log).start()) {

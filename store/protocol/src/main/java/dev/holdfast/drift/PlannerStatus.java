@@ -23,7 +23,7 @@ public record PlannerStatus(
 
   /// What a planner reports about itself.
   ///
-  /// @param trouble what hinders it in all its zones, such as a missing folder; empty if nothing
+  /// @param trouble what hinders it in all its zones, such as a missing directory; empty if nothing
   /// @param unlisted drifting names beyond those that a report may list
   /// @param missed differences that only its full comparison has found, since its start
   /// @param knowsSources false for the planners of release 0.3.0 and earlier

@@ -11,12 +11,12 @@ import java.util.zip.CRC32;
 
 /// Enough of some plan files to find their source.
 ///
-/// @param folder the name of their folder, after which a new source is named
+/// @param directory the name of their directory, after which a new source is named
 /// @param location their repository and their path in it; empty if they have none
 /// @param names up to [#SIZE] of their names
 /// @param total of how many names these are a sample
 
-public record FilesSample(String folder, String location, List<DomainName> names, int total) {
+public record FilesSample(String directory, String location, List<DomainName> names, int total) {
 
   public static final int SIZE = 256;
 
@@ -25,14 +25,14 @@ public record FilesSample(String folder, String location, List<DomainName> names
       throw new IllegalArgumentException(
           "a sample has at most %d names, and no more than its total".formatted(SIZE));
     }
-    folder = Drift.line(folder);
+    directory = Drift.line(directory);
     location = Drift.line(location);
   }
 
   /// Takes the names with the lowest checksums, so that similar files give similar samples. Apexes
   /// count only if there are no other names, because every team's zone file has one.
   public static FilesSample of(
-      String folder, String location, Collection<DomainName> all, Set<DomainName> zones) {
+      String directory, String location, Collection<DomainName> all, Set<DomainName> zones) {
     boolean hasOnlyApexes = zones.containsAll(all);
     NavigableMap<Long, DomainName> lowest = new TreeMap<>();
     int total = 0;
@@ -47,6 +47,6 @@ public record FilesSample(String folder, String location, List<DomainName> names
         lowest.pollLastEntry();
       }
     }
-    return new FilesSample(folder, location, List.copyOf(lowest.values()), total);
+    return new FilesSample(directory, location, List.copyOf(lowest.values()), total);
   }
 }

@@ -67,7 +67,7 @@ class SourceLimitsTest {
   }
 
   @Test
-  void sourcesOfEqualFoldersGetNumbers() {
+  void sourcesOfEqualDirectoriesGetNumbers() {
     List.of("a", "b", "c").forEach(planner -> join("team", planner, ""));
 
     assertThat(store.state().sources().byName()).containsOnlyKeys("zones", "zones-2", "zones-3");

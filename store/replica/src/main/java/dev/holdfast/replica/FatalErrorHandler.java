@@ -1,6 +1,6 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.NodeDirectory;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -25,13 +25,13 @@ public interface FatalErrorHandler {
     now(reason, Optional.empty());
   }
 
-  /// Replaces the reason of any failure when the data folder is gone: without its folder, a disk
+  /// Replaces the reason of any failure when the data directory is gone: without its directory, a disk
   /// looks full or broken.
-  static FatalErrorHandler of(NodeFolder folder, Path path, FatalErrorHandler halt) {
+  static FatalErrorHandler of(NodeDirectory directory, Path path, FatalErrorHandler halt) {
     return (reason, cause) ->
         halt.now(
-            folder.isGone()
-                ? "its data folder %s is gone: it was deleted or moved, or its disk is no longer mounted"
+            directory.isGone()
+                ? "its data directory %s is gone: it was deleted or moved, or its disk is no longer mounted"
                     .formatted(path)
                 : reason,
             cause);

@@ -21,10 +21,10 @@ import java.util.TreeSet;
 /// @param node id of this node, one of `members`
 /// @param members the members that form a new cluster, this node included. Afterwards the cluster
 ///   stores its members, and of these only this node's own addresses count
-/// @param joining whether this node, if its folder is empty, waits to be added to a cluster that
+/// @param joining whether this node, if its directory is empty, waits to be added to a cluster that
 ///   the other members belong to, instead of forming one with them
-/// @param dataFolder where this node keeps its log and its snapshots, alone
-/// @param mayInitialise whether an empty data folder may be made into a new member's. A member that
+/// @param dataDirectory where this node keeps its log and its snapshots, alone
+/// @param mayInitialise whether an empty data directory may be made into a new member's. A member that
 ///   lost its data must not come back as if it had never voted, so leave this off once a node has
 ///   run
 /// @param beyondLoopback whether to listen at an address that is not loopback. Without `tls` anyone
@@ -37,7 +37,7 @@ public record ReplicaConfig(
     String node,
     SortedMap<String, Member> members,
     boolean joining,
-    Path dataFolder,
+    Path dataDirectory,
     boolean mayInitialise,
     boolean beyondLoopback,
     Timing timing,
@@ -56,15 +56,15 @@ public record ReplicaConfig(
   }
 
   /// A node of `cluster` with every choice at its default: on loopback, and not allowed to
-  /// initialise an empty folder.
+  /// initialise an empty directory.
   public static ReplicaConfig of(
-      String cluster, String node, Map<String, InetSocketAddress> peers, Path dataFolder) {
+      String cluster, String node, Map<String, InetSocketAddress> peers, Path dataDirectory) {
     return new ReplicaConfig(
         cluster,
         node,
         members(peers),
         false,
-        dataFolder,
+        dataDirectory,
         false,
         false,
         Timing.DEFAULT,
@@ -101,7 +101,7 @@ public record ReplicaConfig(
         node,
         known,
         waits,
-        dataFolder,
+        dataDirectory,
         initialises,
         beyond,
         timing,
@@ -143,7 +143,7 @@ public record ReplicaConfig(
         node,
         members,
         joining,
-        dataFolder,
+        dataDirectory,
         mayInitialise,
         beyondLoopback,
         times,
@@ -166,7 +166,7 @@ public record ReplicaConfig(
         node,
         members,
         joining,
-        dataFolder,
+        dataDirectory,
         mayInitialise,
         beyondLoopback,
         timing,

@@ -33,7 +33,7 @@ class AlarmTest {
   private static final ReplicaConfig.Safeguards SMALL_STATE =
       new ReplicaConfig.Safeguards(Duration.ofMillis(100), Duration.ofSeconds(60), 1 << 20, 20_000);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
 
   @AfterEach
@@ -43,7 +43,7 @@ class AlarmTest {
 
   @Test
   void aFullDiskOfOneFollowerStopsOnlyRequestsThatGrowTheState() {
-    cluster = Cluster.startThree(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(directory, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     Request remembered = Story.keyed("before", Story.put(Story.endpoint(0), 1));
     cluster.submit(remembered);
@@ -92,7 +92,7 @@ class AlarmTest {
 
   @Test
   void refusesGrowthOverTheQuotaUntilCleanUp() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.start(directory, Cluster.LARGE);
     cluster.stop("n1");
     cluster.start("n1", config -> config.with(SMALL_STATE));
     cluster.submit(Story.createZone(Story.ZONE));
@@ -113,7 +113,7 @@ class AlarmTest {
 
   @Test
   void theAlarmOfALearnerRefusesNothingUntilItIsPromoted() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.start(directory, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.join("n2", config -> config.with(NO_DISK));
     cluster.change(new MembershipChange.Add(cluster.member("n2")));

@@ -9,7 +9,7 @@ import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.snapshot.SnapshotLeases;
 import dev.holdfast.replica.snapshot.SnapshotService;
 import dev.holdfast.replica.storage.LogPosition;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.WritePace;
 import dev.holdfast.testing.TestTimeouts;
@@ -35,19 +35,19 @@ import org.junit.jupiter.api.io.TempDir;
 /// of the log it has.
 class CatchingUpTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
   private RatisReplica node;
-  private SnapshotFolder offered;
+  private SnapshotDirectory offered;
   private Server others;
 
   /// One real node of three. The other members' snapshots come from `offered`, served at the
   /// address of n2.
   @BeforeEach
   void start() throws IOException {
-    cluster = Cluster.unstarted(folder, Cluster.NODES);
+    cluster = Cluster.unstarted(directory, Cluster.NODES);
     node = cluster.start("n1", config -> config.with(Cluster.NO_ELECTION));
-    offered = SnapshotFolder.open(folder.resolve("offered"), "test");
+    offered = SnapshotDirectory.open(directory.resolve("offered"), "test");
     int port = cluster.config("n2").address().getPort();
     others =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", port))
@@ -79,7 +79,7 @@ class CatchingUpTest {
 
   private void awaitFetched() {
     Path fetched = offered.newest().orElseThrow().file().getFileName();
-    Path here = cluster.folder("n1").resolve("snapshots").resolve(fetched);
+    Path here = cluster.directory("n1").resolve("snapshots").resolve(fetched);
     await().atMost(TestTimeouts.WAIT).until(() -> Files.exists(here));
   }
 

@@ -24,7 +24,7 @@ class ClockTest {
 
   private static final Duration DAY = Duration.ofDays(1);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /// The clock offset of each node, which tests can change.
   private final Map<String, AtomicReference<Duration>> offsets = new TreeMap<>();
@@ -37,7 +37,7 @@ class ClockTest {
 
   @Test
   void aLeaderWhoseClockJumpsAheadIsReplacedAndStoreTimeStaysRight() {
-    try (Cluster cluster = Cluster.unstarted(folder, Cluster.NODES)) {
+    try (Cluster cluster = Cluster.unstarted(directory, Cluster.NODES)) {
       Cluster.NODES.forEach(node -> cluster.start(node, clock(node)));
       cluster.submit(put(1));
       String first = cluster.leader();
@@ -59,7 +59,7 @@ class ClockTest {
 
   @Test
   void storeTimeAdvancesAfterAClockWasAhead() {
-    try (Cluster cluster = Cluster.unstarted(folder, List.of("n1"))) {
+    try (Cluster cluster = Cluster.unstarted(directory, List.of("n1"))) {
       InstantSource clock = clock("n1");
       offsets.get("n1").set(DAY);
       cluster.start("n1", clock);
@@ -80,7 +80,7 @@ class ClockTest {
   @Test
   @Tag("thorough")
   void aJumpOfAllClocksDoesNotMoveTheStoresTime() {
-    try (Cluster cluster = Cluster.unstarted(folder, Cluster.NODES)) {
+    try (Cluster cluster = Cluster.unstarted(directory, Cluster.NODES)) {
       Cluster.NODES.forEach(node -> cluster.start(node, clock(node)));
       cluster.submit(put(1));
 

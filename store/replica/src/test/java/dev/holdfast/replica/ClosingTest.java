@@ -24,7 +24,7 @@ class ClosingTest {
 
   private static final int CALLERS = 8;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
@@ -32,7 +32,7 @@ class ClosingTest {
   @Timeout(60)
   void aNodeStopsDespiteIncomingConnections() {
     AtomicBoolean ended = new AtomicBoolean();
-    Cluster cluster = Cluster.start(folder, Cluster.LARGE);
+    Cluster cluster = Cluster.start(directory, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     int port = cluster.config("n1").address().getPort();
     try (ExecutorService callers = Executors.newCachedThreadPool()) {

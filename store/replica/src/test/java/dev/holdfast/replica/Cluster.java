@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionFactory;
 
-/// Real replicas in this process, on loopback and with real logs in the test's folder. One unless a
+/// Real replicas in this process, on loopback and with real logs in the test's directory. One unless a
 /// test stops a node or is about replication.
 public final class Cluster implements AutoCloseable {
 
@@ -60,35 +60,35 @@ public final class Cluster implements AutoCloseable {
       new ReplicaConfig.Safeguards(
           Duration.ofMillis(100), Duration.ofSeconds(1), 1 << 20, 1L << 30);
 
-  private final Path folder;
+  private final Path directory;
   private final ReplicaConfig.Retention retention;
   private final SortedMap<String, InetSocketAddress> peers = new TreeMap<>();
   private final Map<String, RatisReplica> running = new TreeMap<>();
   public final List<String> halts = new CopyOnWriteArrayList<>();
 
-  private Cluster(Path folder, ReplicaConfig.Retention retention, List<String> nodes) {
-    this.folder = folder;
+  private Cluster(Path directory, ReplicaConfig.Retention retention, List<String> nodes) {
+    this.directory = directory;
     this.retention = retention;
     for (String node : nodes) {
       peers.put(node, freeAddress());
     }
   }
 
-  public static Cluster start(Path folder, ReplicaConfig.Retention retention) {
-    return start(folder, retention, List.of("n1"));
+  public static Cluster start(Path directory, ReplicaConfig.Retention retention) {
+    return start(directory, retention, List.of("n1"));
   }
 
-  public static Cluster startThree(Path folder, ReplicaConfig.Retention retention) {
-    return start(folder, retention, NODES);
+  public static Cluster startThree(Path directory, ReplicaConfig.Retention retention) {
+    return start(directory, retention, NODES);
   }
 
   /// A cluster whose members the test starts itself.
-  public static Cluster unstarted(Path folder, List<String> nodes) {
-    return new Cluster(folder, LARGE, nodes);
+  public static Cluster unstarted(Path directory, List<String> nodes) {
+    return new Cluster(directory, LARGE, nodes);
   }
 
-  private static Cluster start(Path folder, ReplicaConfig.Retention retention, List<String> nodes) {
-    Cluster cluster = new Cluster(folder, retention, nodes);
+  private static Cluster start(Path directory, ReplicaConfig.Retention retention, List<String> nodes) {
+    Cluster cluster = new Cluster(directory, retention, nodes);
     nodes.forEach(cluster::start);
     return cluster;
   }
@@ -99,7 +99,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   public ReplicaConfig config(String node) {
-    return ReplicaConfig.of("test", node, peers, folder.resolve(node))
+    return ReplicaConfig.of("test", node, peers, directory.resolve(node))
         .mayInitialise(true)
         .with(TIMING)
         .with(retention)
@@ -178,8 +178,8 @@ public final class Cluster implements AutoCloseable {
     return new ArrayList<>(running.values());
   }
 
-  Path folder(String node) {
-    return folder.resolve(node);
+  Path directory(String node) {
+    return directory.resolve(node);
   }
 
   /// The node that leads; elects one if necessary.

@@ -29,7 +29,7 @@ class DamagedLogTest {
   private static final int WRITES = 40;
 
   @TempDir static Path kept;
-  @TempDir Path folder;
+  @TempDir Path directory;
   private static ReplicaConfig config;
   private Path log;
 
@@ -47,14 +47,14 @@ class DamagedLogTest {
       for (int i = 0; i < WRITES; i++) {
         cluster.submit(Story.put(Story.endpoint(0), i));
       }
-      Folders.copy(running.resolve("n1"), kept.resolve("killed"));
+      Directories.copy(running.resolve("n1"), kept.resolve("killed"));
     }
   }
 
   @BeforeEach
   void copyLog() throws IOException {
-    Folders.copy(kept.resolve("killed"), folder.resolve("n1"));
-    log = find(folder.resolve("n1"), "log_inprogress_0");
+    Directories.copy(kept.resolve("killed"), directory.resolve("n1"));
+    log = find(directory.resolve("n1"), "log_inprogress_0");
   }
 
   private RatisReplica replica;
@@ -68,7 +68,7 @@ class DamagedLogTest {
 
   /// The value that a node answers which starts from this log.
   private int answerAfterStart() {
-    replica = Replicas.start(at(folder.resolve("n1")));
+    replica = Replicas.start(at(directory.resolve("n1")));
     Leaders.among(List.of(replica));
     long confirmed = replica.confirm().join();
     return Story.valueAt(Cluster.awaitApplied(replica, confirmed).state(), Story.endpoint(0));
@@ -103,7 +103,7 @@ class DamagedLogTest {
     overwrite(end - 10, new byte[10]);
 
     assertThat(answerAfterStart()).isEqualTo(WRITES - 2);
-    assertThat(find(folder.resolve("n1"), "torn-log_inprogress_0")).exists();
+    assertThat(find(directory.resolve("n1"), "torn-log_inprogress_0")).exists();
   }
 
   @Test
@@ -147,7 +147,7 @@ class DamagedLogTest {
       Files.write(log, whole);
       flip(at);
       int where = at;
-      assertThatThrownBy(() -> Replicas.start(at(folder.resolve("n1"))).close())
+      assertThatThrownBy(() -> Replicas.start(at(directory.resolve("n1"))).close())
           .as("octet %d of %d", where, end)
           .isInstanceOf(StorageException.class)
           .hasMessageContaining("see 'A node that lost its data' in docs/tasks/operating.md");
@@ -177,7 +177,7 @@ class DamagedLogTest {
   }
 
   private void assertRefused(String why) {
-    assertThatThrownBy(() -> Replicas.start(at(folder.resolve("n1"))))
+    assertThatThrownBy(() -> Replicas.start(at(directory.resolve("n1"))))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining(why)
         .hasMessageContaining("see 'A node that lost its data' in docs/tasks/operating.md");
@@ -185,7 +185,7 @@ class DamagedLogTest {
 
   /// Without the marks, only the content of the log shows whether an entry was acknowledged.
   private void deleteMarks() throws IOException {
-    Files.delete(folder.resolve("n1/applied"));
+    Files.delete(directory.resolve("n1/applied"));
     Files.delete(log.resolveSibling("synced"));
   }
 

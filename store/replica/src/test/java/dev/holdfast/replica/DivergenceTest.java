@@ -26,13 +26,13 @@ class DivergenceTest {
 
   private static final int VALUE = 0x0a63_1f27;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
   private String odd;
 
   @BeforeEach
   void start() {
-    cluster = Cluster.startThree(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(directory, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.submit(Story.put(Story.endpoint(0), VALUE));
     cluster.settle();
@@ -140,7 +140,7 @@ class DivergenceTest {
   private void changeInLog(String node) throws IOException {
     byte[] value = ByteBuffer.allocate(4).putInt(VALUE).array();
     byte[] other = ByteBuffer.allocate(4).putInt(VALUE + 1).array();
-    LogEntryEditor.replace(cluster.folder(node), value, other);
+    LogEntryEditor.replace(cluster.directory(node), value, other);
   }
 
   /// The octets inside a value, by reflection: it has no accessor for them.

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class FailureTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
 
   @AfterEach
@@ -47,7 +47,7 @@ class FailureTest {
 
   @Test
   void anEntryThatCannotBeAppliedIsNeverSkippedAndLeavesTheStateReadable() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.start(directory, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.stop("n1");
     Instant endOfTime = Instant.MAX.minusSeconds(60);
@@ -82,7 +82,7 @@ class FailureTest {
 
   @Test
   void theLeaderReportsAMemberThatIsOneEntryBehindAndMakesNoProgress() throws Exception {
-    cluster = Cluster.startThree(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(directory, Cluster.LARGE);
     String stuck = cluster.followers().getFirst();
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.settle();
@@ -100,7 +100,7 @@ class FailureTest {
   /// An entry that ends the leader's process must not reach the followers' state machines.
   @Test
   void followersApplyAnEntryOnlyAfterTheLeaderHas() throws Exception {
-    cluster = Cluster.startThree(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(directory, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.settle();
     RatisReplica leader = cluster.node(cluster.leader());
@@ -148,7 +148,7 @@ class FailureTest {
 
   @Test
   void aServerThatClosesItselfStopsTheNode() throws IOException {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.start(directory, Cluster.LARGE);
     cluster.leader();
 
     cluster.node("n1").division().close();
@@ -158,7 +158,7 @@ class FailureTest {
 
   @Test
   void aLogThatCannotBeWrittenStopsTheNode() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.start(directory, Cluster.LARGE);
     cluster.leader();
 
     cluster
@@ -172,16 +172,16 @@ class FailureTest {
     awaitHalt("n1: the Raft log could not be written; check the disk");
   }
 
-  /// The missing folder also looks like a full disk and like a failed write; neither may be
+  /// The missing directory also looks like a full disk and like a failed write; neither may be
   /// reported as the cause.
   @Test
-  void aDeletedDataFolderStopsTheNode() throws IOException {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+  void aDeletedDataDirectoryStopsTheNode() throws IOException {
+    cluster = Cluster.start(directory, Cluster.LARGE);
     cluster.leader();
 
-    FileTrees.delete(cluster.folder("n1"));
+    FileTrees.delete(cluster.directory("n1"));
 
-    String gone = "n1: its data folder %s is gone: it was deleted".formatted(cluster.folder("n1"));
+    String gone = "n1: its data directory %s is gone: it was deleted".formatted(cluster.directory("n1"));
     awaitHalt(gone);
     assertThat(cluster.halts).allMatch(halt -> halt.startsWith(gone));
     assertThat(cluster.node("n1").checkup().alarms()).isEmpty();
@@ -189,7 +189,7 @@ class FailureTest {
 
   @Test
   void aNormalStopIsNoFailure() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.start(directory, Cluster.LARGE);
     cluster.leader();
 
     cluster.stop("n1");
@@ -199,7 +199,7 @@ class FailureTest {
 
   @Test
   void aStoppingNodeFailsWaitingCallsWithTheReason() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.start(directory, Cluster.LARGE);
     cluster.leader();
     var waiting = cluster.node("n1").awaitApplied(1_000_000);
 
@@ -215,7 +215,7 @@ class FailureTest {
   void startsFromAnOlderSnapshotIfTheNewestIsDamaged() throws IOException {
     ReplicaConfig.Retention keepLog =
         new ReplicaConfig.Retention(20, 1 << 20, 3, 16 << 20, 1 << 20, 1 << 20);
-    cluster = Cluster.start(folder, keepLog);
+    cluster = Cluster.start(directory, keepLog);
     cluster.submit(Story.createZone(Story.ZONE));
     for (int taken = 1; taken <= 2; taken++) {
       int snapshots = taken;
@@ -240,14 +240,14 @@ class FailureTest {
   void aDamagedCompleteLogFileIsRefused() throws IOException {
     ReplicaConfig.Retention smallFiles =
         new ReplicaConfig.Retention(10_000, 1 << 30, 3, 16 << 20, 8 << 10, 1 << 20);
-    cluster = Cluster.start(folder, smallFiles);
+    cluster = Cluster.start(directory, smallFiles);
     cluster.submit(Story.createZone(Story.ZONE));
     for (int i = 0; i < 200; i++) {
       cluster.submit(Story.put(Story.endpoint(i), i));
     }
     cluster.stop("n1");
     Path complete;
-    try (Stream<Path> files = Files.walk(cluster.folder("n1").resolve("raft"))) {
+    try (Stream<Path> files = Files.walk(cluster.directory("n1").resolve("raft"))) {
       complete =
           files
               .filter(it -> it.getFileName().toString().startsWith("log_0-"))
@@ -265,7 +265,7 @@ class FailureTest {
 
   @Test
   void refusesToStartWithoutAReadableSnapshotOrAFullLog() throws IOException {
-    cluster = Cluster.start(folder, Cluster.SMALL);
+    cluster = Cluster.start(directory, Cluster.SMALL);
     cluster.submit(Story.createZone(Story.ZONE));
     for (int i = 0; i < 150; i++) {
       cluster.submit(Story.put(Story.endpoint(i), i));
@@ -289,10 +289,10 @@ class FailureTest {
 
   @Test
   void reportsAPortThatIsInUse() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.start(directory, Cluster.LARGE);
     ReplicaConfig taken =
         ReplicaConfig.of(
-                "other", "m1", Map.of("m1", cluster.config("n1").address()), folder.resolve("m1"))
+                "other", "m1", Map.of("m1", cluster.config("n1").address()), directory.resolve("m1"))
             .mayInitialise(true)
             .with(Cluster.LARGE);
 
@@ -310,7 +310,7 @@ class FailureTest {
                 "test",
                 "n1",
                 Map.of("n1", InetSocketAddress.createUnresolved("0.0.0.0", 7001)),
-                folder.resolve("n1"))
+                directory.resolve("n1"))
             .mayInitialise(true);
 
     assertThatThrownBy(() -> Replicas.start(open))
@@ -321,7 +321,7 @@ class FailureTest {
   @Test
   void aDiskWithTooLittleFreeSpaceIsRefused() {
     ReplicaConfig full =
-        ReplicaConfig.of("test", "n1", Map.of("n1", Cluster.freeAddress()), folder.resolve("n1"))
+        ReplicaConfig.of("test", "n1", Map.of("n1", Cluster.freeAddress()), directory.resolve("n1"))
             .mayInitialise(true)
             .with(new ReplicaConfig.Retention(1, 1, 1, 0, 1 << 20, Long.MAX_VALUE));
 
@@ -337,7 +337,7 @@ class FailureTest {
   }
 
   private List<Path> snapshots() throws IOException {
-    try (Stream<Path> files = Files.list(cluster.folder("n1").resolve("snapshots"))) {
+    try (Stream<Path> files = Files.list(cluster.directory("n1").resolve("snapshots"))) {
       return files
           .filter(it -> it.getFileName().toString().matches("snapshot-[0-9-]+"))
           .sorted()

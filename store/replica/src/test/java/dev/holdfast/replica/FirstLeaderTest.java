@@ -20,12 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class FirstLeaderTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
 
   @BeforeEach
   void start() {
-    cluster = Cluster.unstarted(folder, Cluster.NODES);
+    cluster = Cluster.unstarted(directory, Cluster.NODES);
   }
 
   @AfterEach

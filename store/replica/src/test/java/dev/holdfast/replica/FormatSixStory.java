@@ -258,7 +258,7 @@ final class FormatSixStory {
       story.submit(
           new Command.ReportPlanner(
               planner,
-              new PlannerStatus.Summary("the folder is missing", 2, 1),
+              new PlannerStatus.Summary("the directory is missing", 2, 1),
               false,
               List.of(new Command.ReportedZone(FormatStory.ZONE, "eu.example.yaml:3: no type")),
               List.of(FormatStory.IMPORTED),

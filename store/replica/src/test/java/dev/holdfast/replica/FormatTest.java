@@ -10,7 +10,7 @@ import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.replica.KeptFolder.Entry;
+import dev.holdfast.replica.KeptDirectory.Entry;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.codec.LogEntry;
 import dev.holdfast.replica.codec.StateHash;
@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// This version reads the files of every earlier format with the same meaning. `format/N` holds the
-/// folder of a node that ran the last release of format N, and its contents as text. Neither ever
+/// directory of a node that ran the last release of format N, and its contents as text. Neither ever
 /// changes.
 ///
 /// Only the files of a format that is in no release yet may be rewritten, by [NewestFormatTest].
@@ -82,13 +82,13 @@ class FormatTest {
 
   private final int format;
   private final Path files;
-  private final KeptFolder kept;
-  @TempDir Path folder;
+  private final KeptDirectory kept;
+  @TempDir Path directory;
 
   FormatTest(int format) {
     this.format = format;
     this.files = files(format);
-    this.kept = new KeptFolder(files.resolve("n1"));
+    this.kept = new KeptDirectory(files.resolve("n1"));
   }
 
   static IntStream formats() {
@@ -207,14 +207,14 @@ class FormatTest {
   }
 
   @Test
-  void aNodeStartsFromTheFolder() throws IOException {
+  void aNodeStartsFromTheDirectory() throws IOException {
     InetSocketAddress address = Cluster.freeAddress();
     ReplicaConfig config =
         ReplicaConfig.of(
                 "kept",
                 "n1",
                 Map.of("n1", address),
-                kept.moved(folder, FormatWriter.ADDRESS, address).folder())
+                kept.moved(directory, FormatWriter.ADDRESS, address).directory())
             .with(Cluster.TIMING)
             .with(Cluster.SMALL);
     try (RatisReplica node = Replicas.start(config)) {

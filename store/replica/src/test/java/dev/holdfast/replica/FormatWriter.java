@@ -13,7 +13,7 @@ import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.ratis.Proposal;
 import dev.holdfast.replica.ratis.RaftSettings;
 import dev.holdfast.replica.storage.LogPosition;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.WritePace;
 import dev.holdfast.testing.TestTimeouts;
@@ -99,13 +99,13 @@ final class FormatWriter {
             "kept",
             new LogPosition(replica.standing().term(), replica.applied().index()),
             new TreeMap<>(Map.of("n1", RaftSettings.text(ADDRESS))));
-    SnapshotFolder.open(node.resolve("snapshots"), "kept")
+    SnapshotDirectory.open(node.resolve("snapshots"), "kept")
         .write(header, replica.applied().state(), WritePace.hurried());
   }
 
   private static void describe(Path target, State state) throws IOException {
     List<String> log = new ArrayList<>();
-    for (KeptFolder.Entry entry : new KeptFolder(target.resolve("n1")).entries()) {
+    for (KeptDirectory.Entry entry : new KeptDirectory(target.resolve("n1")).entries()) {
       log.addAll(Listing.of("LogEntry", LogEntry.decode(entry.octets())));
     }
     Files.write(target.resolve("log.txt"), log);

@@ -110,7 +110,7 @@ class InterruptedChangesTest {
           // The leaving node has the longest log. It must keep running, and break the tie.
           new Case(Order.PROMOTE_FIRST, Old.ALIVE, 7, Reach.CHANGED_NODE, Fault.ELECTION));
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// The number of the last entry that a node accepts. Node ids are unique across the cases.
   private final Map<String, Integer> limits = new ConcurrentHashMap<>();
@@ -147,7 +147,7 @@ class InterruptedChangesTest {
       Future<?> run =
           runs.submit(() -> {
             List<String> nodes = List.of(name + "a", name + "b", name + "c");
-            try (Cluster cluster = Cluster.unstarted(folder, nodes)) {
+            try (Cluster cluster = Cluster.unstarted(directory, nodes)) {
               nodes.forEach(node -> cluster.start(node, config -> config.with(TIMING)));
               new Run(each, cluster, name + "d").run();
             }

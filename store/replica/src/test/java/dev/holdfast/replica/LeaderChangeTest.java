@@ -26,12 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class LeaderChangeTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
 
   @BeforeEach
   void start() {
-    cluster = Cluster.startThree(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(directory, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     // Raft counts no vote of a node that has nothing in its log yet.
     cluster.settle();

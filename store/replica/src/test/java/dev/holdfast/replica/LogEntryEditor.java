@@ -13,9 +13,9 @@ final class LogEntryEditor {
 
   private LogEntryEditor() {}
 
-  /// Replaces the first `from` in the log below `folder` by `to`, which is as long.
-  static void replace(Path folder, byte[] from, byte[] to) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
+  /// Replaces the first `from` in the log below `directory` by `to`, which is as long.
+  static void replace(Path directory, byte[] from, byte[] to) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
       Path log =
           files
               .filter(file -> file.getFileName().toString().startsWith("log_inprogress"))

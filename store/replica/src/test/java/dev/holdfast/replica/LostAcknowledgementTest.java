@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.membership.Member;
-import dev.holdfast.testing.LiveFolder;
+import dev.holdfast.testing.LiveDirectory;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,11 +28,11 @@ class LostAcknowledgementTest {
 
   private static final String LABEL = "unacknowledged";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void theEntryIsCommittedWithoutAFurtherChangeOrAnElection() throws Exception {
-    try (Cluster cluster = Cluster.unstarted(folder, List.of("n1", "n2"))) {
+    try (Cluster cluster = Cluster.unstarted(directory, List.of("n1", "n2"))) {
       cluster.start("n2", config -> config.with(Cluster.NO_ELECTION));
       try (Relay relay = new Relay(cluster.config("n2").address().getPort())) {
         List<Member> members = List.of(cluster.member("n1"), Member.at("n2", relay.address()));
@@ -46,7 +46,7 @@ class LostAcknowledgementTest {
         relay.dropReplies();
         CompletableFuture<Committed> change =
             leader.submit(Story.request(Story.createZone(DomainName.of(LABEL + ".example."))));
-        await().atMost(TestTimeouts.WAIT).until(() -> hasLogged(cluster.folder("n2")));
+        await().atMost(TestTimeouts.WAIT).until(() -> hasLogged(cluster.directory("n2")));
         assertThat(change).isNotDone();
         relay.breakConnections();
 
@@ -60,7 +60,7 @@ class LostAcknowledgementTest {
 
   @Test
   void aFollowerCanTakeTheLeadAfterAnotherOneHasCommittedTheEntry() throws Exception {
-    try (Cluster cluster = Cluster.unstarted(folder, Cluster.NODES)) {
+    try (Cluster cluster = Cluster.unstarted(directory, Cluster.NODES)) {
       cluster.start("n2", config -> config.with(Cluster.NO_ELECTION));
       cluster.start("n3", config -> config.with(Cluster.NO_ELECTION));
       try (Relay relay = new Relay(cluster.config("n2").address().getPort())) {
@@ -73,7 +73,7 @@ class LostAcknowledgementTest {
 
         relay.dropReplies();
         long index = cluster.submit(Story.createZone(DomainName.of(LABEL + ".example."))).index();
-        await().atMost(TestTimeouts.WAIT).until(() -> hasLogged(cluster.folder("n2")));
+        await().atMost(TestTimeouts.WAIT).until(() -> hasLogged(cluster.directory("n2")));
         relay.breakConnections();
         Cluster.awaitApplied(cluster.node("n2"), index);
 
@@ -91,9 +91,9 @@ class LostAcknowledgementTest {
   }
 
   private static boolean hasLogged(Path node) throws IOException {
-    for (Path file : LiveFolder.files(node.resolve("raft"))) {
+    for (Path file : LiveDirectory.files(node.resolve("raft"))) {
       if (file.getFileName().toString().startsWith("log_")
-          && LiveFolder.read(file)
+          && LiveDirectory.read(file)
               .filter(log -> new String(log, StandardCharsets.ISO_8859_1).contains(LABEL))
               .isPresent()) {
         return true;

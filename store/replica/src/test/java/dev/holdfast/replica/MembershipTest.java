@@ -34,12 +34,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class MembershipTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
 
   @BeforeEach
   void start() {
-    cluster = Cluster.startThree(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(directory, Cluster.SMALL);
     cluster.submit(Story.createZone(Story.ZONE));
   }
 
@@ -125,8 +125,8 @@ class MembershipTest {
     cluster.join("n4");
     cluster.stop("n4");
     Files.copy(
-        cluster.folder("n1").resolve("members"),
-        cluster.folder("n4").resolve("members"),
+        cluster.directory("n1").resolve("members"),
+        cluster.directory("n4").resolve("members"),
         StandardCopyOption.REPLACE_EXISTING);
 
     cluster.join("n4");
@@ -142,7 +142,7 @@ class MembershipTest {
     Set<String> members = Set.copyOf(leading().configuration().voters().keySet());
     cluster.close();
     for (String node : members) {
-      try (Stream<Path> files = Files.walk(cluster.folder(node))) {
+      try (Stream<Path> files = Files.walk(cluster.directory(node))) {
         for (Path file : files.filter(it -> it.endsWith("raft-meta.conf")).toList()) {
           Files.delete(file);
         }
@@ -208,8 +208,8 @@ class MembershipTest {
     put(0, 3);
     // It learns of the first step when it catches up for the second.
     Files.copy(
-        cluster.folder(leader).resolve("members"),
-        cluster.folder("n4").resolve("members"),
+        cluster.directory(leader).resolve("members"),
+        cluster.directory("n4").resolve("members"),
         StandardCopyOption.REPLACE_EXISTING);
 
     cluster.start("n4", config -> config.mayInitialise(false).joining(true));

@@ -37,7 +37,7 @@ class MixedVersionTest {
 
   private static final List<Integer> NEWEST = Collections.nCopies(3, Formats.NEWEST);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @AfterEach
   void restoreNewestFormat() {
@@ -47,7 +47,7 @@ class MixedVersionTest {
   @Test
   void newCommandsWaitForTheUpgradeOfAllMembers() {
     System.setProperty(NEWEST_FORMAT, "1");
-    try (Cluster cluster = Cluster.startThree(folder, Cluster.LARGE)) {
+    try (Cluster cluster = Cluster.startThree(directory, Cluster.LARGE)) {
       cluster.submit(Story.createZone(Story.ZONE));
       System.clearProperty(NEWEST_FORMAT);
       upgrade(cluster, "n1");
@@ -74,7 +74,7 @@ class MixedVersionTest {
   /// A restarted leader loses the versions of the other members, but keeps the format in use.
   @Test
   void theFormatInUseStaysWhileAMemberIsAway() {
-    try (Cluster cluster = Cluster.startThree(folder, Cluster.SMALL)) {
+    try (Cluster cluster = Cluster.startThree(directory, Cluster.SMALL)) {
       cluster.submit(Story.createZone(Story.ZONE));
       await().atMost(TestTimeouts.WAIT).until(() -> inUse(cluster).equals(NEWEST));
       for (int i = 0; i < 50; i++) {

@@ -41,7 +41,7 @@ class NewestFormatTest {
   void theRecordedDataIsThatOfTheStory() throws IOException {
     FormatLog story = new FormatLog(Formats.NEWEST);
 
-    assertThat(new KeptFolder(FILES.resolve("n1")).entries())
+    assertThat(new KeptDirectory(FILES.resolve("n1")).entries())
         .map(entry -> LogEntry.decode(entry.octets()))
         .zipSatisfy(story.entries(), (recorded, entry) -> assertThat(recorded).isEqualTo(entry));
     assertThat(FILES.resolve("hash")).hasContent(StateHash.of(story.states().getLast()).toString());

@@ -7,7 +7,7 @@ import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.storage.FailingDisk;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.testing.Elections;
-import dev.holdfast.testing.LiveFolder;
+import dev.holdfast.testing.LiveDirectory;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The manual lists every file of a node's folder. A failed write of one of them may stop the node,
+/// The manual lists every file of a node's directory. A failed write of one of them may stop the node,
 /// but never prevents its next start.
 @Tag("thorough")
 class NodeFilesTest {
@@ -42,7 +42,7 @@ class NodeFilesTest {
           "raft/*/current/torn-log_*",
           "raft/*/current/log_*-*");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
 
   @AfterEach
@@ -51,10 +51,10 @@ class NodeFilesTest {
   }
 
   @Test
-  void theManualListsTheFilesOfANodesFolder() throws IOException {
-    cluster = Cluster.startThree(folder, Cluster.SMALL);
+  void theManualListsTheFilesOfANodesDirectory() throws IOException {
+    cluster = Cluster.startThree(directory, Cluster.SMALL);
     write(30);
-    Path data = cluster.folder("n1");
+    Path data = cluster.directory("n1");
     await()
         .atMost(TestTimeouts.WAIT)
         .until(() ->
@@ -77,7 +77,7 @@ class NodeFilesTest {
   /// The names before the colon of each item of the lists.
   private static List<String> listed() throws IOException {
     return Files.readAllLines(MANUAL).stream()
-        .dropWhile(line -> !line.equals("### The files of a data folder"))
+        .dropWhile(line -> !line.equals("### The files of a data directory"))
         .skip(1)
         .takeWhile(line -> !line.startsWith("#"))
         .filter(line -> line.startsWith("- `"))
@@ -86,14 +86,14 @@ class NodeFilesTest {
   }
 
   private static List<Path> files(Path data) throws IOException {
-    return LiveFolder.files(data).stream().map(data::relativize).toList();
+    return LiveDirectory.files(data).stream().map(data::relativize).toList();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"holdfast-node", "raft-meta", "start", "members"})
   void aNodeWhoseWriteFailedStartsAgain(String file) throws IOException {
     boolean first = file.equals("holdfast-node");
-    cluster = Cluster.unstarted(folder, List.of("n1"));
+    cluster = Cluster.unstarted(directory, List.of("n1"));
     Optional<Applied> before = Optional.empty();
     if (!first) {
       cluster.start("n1");

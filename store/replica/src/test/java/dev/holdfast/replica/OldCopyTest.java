@@ -8,7 +8,7 @@ import dev.holdfast.file.FileTrees;
 import dev.holdfast.replica.clock.MemberClocks;
 import dev.holdfast.replica.status.MemberStatusClient;
 import dev.holdfast.replica.storage.KnownNodeIds;
-import dev.holdfast.replica.storage.SeenFolderStates;
+import dev.holdfast.replica.storage.SeenDirectoryStates;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
@@ -23,18 +23,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node restored from an earlier copy of its own folder lacks votes and acknowledged entries. It
-/// does not start if another member has seen a later state of the folder.
+/// A node restored from an earlier copy of its own directory lacks votes and acknowledged entries. It
+/// does not start if another member has seen a later state of the directory.
 @Tag("thorough")
 class OldCopyTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
   private String node;
 
   @BeforeEach
   void start() {
-    cluster = Cluster.startThree(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(directory, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.settle();
     node = cluster.followers().getFirst();
@@ -50,7 +50,7 @@ class OldCopyTest {
   @Test
   void aCopyOfAnEarlierStartIsRefused() throws IOException {
     cluster.stop(node);
-    Folders.copy(cluster.folder(node), folder.resolve("copy"));
+    Directories.copy(cluster.directory(node), directory.resolve("copy"));
     cluster.start(node);
     cluster.stop(node);
 
@@ -67,10 +67,10 @@ class OldCopyTest {
   @Test
   void aCopyWithAnEqualNumberOfStartsIsRefused() throws IOException {
     cluster.stop(node);
-    Folders.copy(cluster.folder(node), folder.resolve("copy"));
+    Directories.copy(cluster.directory(node), directory.resolve("copy"));
     cluster.start(node);
     cluster.close();
-    Folders.copy(cluster.folder(node), folder.resolve("newest"));
+    Directories.copy(cluster.directory(node), directory.resolve("newest"));
     putBack();
     cluster.start(node);
     cluster.close();
@@ -81,8 +81,8 @@ class OldCopyTest {
         .hasMessageContaining("it holds start 2 ")
         .hasMessageContaining(" has seen start 2 ");
 
-    FileTrees.delete(cluster.folder(node));
-    Folders.copy(folder.resolve("newest"), cluster.folder(node));
+    FileTrees.delete(cluster.directory(node));
+    Directories.copy(directory.resolve("newest"), cluster.directory(node));
     cluster.start(node);
     assertThat(cluster.hashes()).hasSize(1);
   }
@@ -91,7 +91,7 @@ class OldCopyTest {
   @Test
   void detectsACopyWhenAnotherMemberAnswersLater() throws IOException {
     cluster.stop(node);
-    Folders.copy(cluster.folder(node), folder.resolve("copy"));
+    Directories.copy(cluster.directory(node), directory.resolve("copy"));
     cluster.start(node);
     cluster.close();
     putBack();
@@ -106,13 +106,13 @@ class OldCopyTest {
     cluster.stop(node);
     assertThatThrownBy(() -> cluster.start(node))
         .isInstanceOf(StorageException.class)
-        .hasMessageContaining("took itself out of service, because data folder");
+        .hasMessageContaining("took itself out of service, because data directory");
   }
 
   /// As a snapshot of a virtual machine leaves it, which is made while the node runs.
   @Test
   void aCopyWithAShorterLogIsRefused() throws IOException {
-    Folders.copy(cluster.folder(node), folder.resolve("copy"));
+    Directories.copy(cluster.directory(node), directory.resolve("copy"));
     for (int i = 0; i < 10; i++) {
       cluster.submit(Story.put(Story.endpoint(i), i));
     }
@@ -134,8 +134,8 @@ class OldCopyTest {
     Map<String, String> others = new TreeMap<>();
     Cluster.NODES.forEach(it -> others.put(it, cluster.member(it).raft()));
     others.remove(node);
-    Path own = folder.resolve("asks");
-    try (SeenFolderStates seen = SeenFolderStates.read(own);
+    Path own = directory.resolve("asks");
+    try (SeenDirectoryStates seen = SeenDirectoryStates.read(own);
         MemberStatusClient caller =
             new MemberStatusClient(
                 cluster.config(node),
@@ -154,7 +154,7 @@ class OldCopyTest {
   }
 
   private void putBack() throws IOException {
-    FileTrees.delete(cluster.folder(node));
-    Folders.copy(folder.resolve("copy"), cluster.folder(node));
+    FileTrees.delete(cluster.directory(node));
+    Directories.copy(directory.resolve("copy"), cluster.directory(node));
   }
 }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.ratis.LogCheck;
 import dev.holdfast.replica.ratis.RaftSettings;
-import dev.holdfast.replica.storage.FolderOwner;
-import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.DirectoryOwner;
+import dev.holdfast.replica.storage.NodeDirectory;
 import dev.holdfast.replica.storage.StorageException;
-import dev.holdfast.testing.LiveFolder;
+import dev.holdfast.testing.LiveDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class PowerCutTest {
   private static final int SECTOR = 512;
   private static final int LAST = 121;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
   private SimulatedLeader leader;
   private Path log;
@@ -43,10 +43,10 @@ class PowerCutTest {
 
   @BeforeEach
   void write() throws IOException {
-    cluster = Cluster.unstarted(folder, Cluster.NODES);
+    cluster = Cluster.unstarted(directory, Cluster.NODES);
     leader = new SimulatedLeader("n2", 1, start().division());
     assertThat(leader.append(0, 0, 1, -1)).isEqualTo(AppendResult.SUCCESS);
-    log = LiveFolder.find(folder, "log_inprogress_0");
+    log = LiveDirectory.find(directory, "log_inprogress_0");
     mark = log.resolveSibling("synced");
     markBeforeTheWrite = Files.readAllBytes(mark);
     assertThat(leader.append(1, 2, LAST, -1)).isEqualTo(AppendResult.SUCCESS);
@@ -125,9 +125,9 @@ class PowerCutTest {
   @Test
   void damageIsRefusedAfterARunOfAReleaseWithoutTheMark() throws IOException {
     stopBeforeTheSyncReturns();
-    FolderOwner owner = new FolderOwner("test", "n1", new TreeMap<>());
-    try (NodeFolder data =
-        NodeFolder.open(cluster.folder("n1"), RaftSettings.groupId("test"), owner, false)) {
+    DirectoryOwner owner = new DirectoryOwner("test", "n1", new TreeMap<>());
+    try (NodeDirectory data =
+        NodeDirectory.open(cluster.directory("n1"), RaftSettings.groupId("test"), owner, false)) {
       data.countStart();
     }
     loseTheSecondPage();
@@ -147,7 +147,7 @@ class PowerCutTest {
   @Test
   void aStartSyncsTheEntriesThatItFinds() throws IOException {
     cluster.stop("n1");
-    Path recorded = folder.resolve("syncs.jfr");
+    Path recorded = directory.resolve("syncs.jfr");
 
     try (Recording syncs = new Recording()) {
       syncs.enable("jdk.FileForce").withoutThreshold();

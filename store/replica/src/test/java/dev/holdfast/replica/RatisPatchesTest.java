@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.storage.FailingDisk;
-import dev.holdfast.testing.LiveFolder;
+import dev.holdfast.testing.LiveDirectory;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -54,12 +54,12 @@ class RatisPatchesTest {
   /// Ratis runs injected code with this name when it begins to process a leader's message.
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
 
   @BeforeEach
   void prepare() {
-    cluster = Cluster.unstarted(folder, Cluster.NODES);
+    cluster = Cluster.unstarted(directory, Cluster.NODES);
   }
 
   @AfterEach
@@ -75,9 +75,9 @@ class RatisPatchesTest {
     return cluster.config(node).address().getPort();
   }
 
-  /// The folder in which Ratis keeps the log of `node`.
-  private Path logFolder(String node) throws IOException {
-    return LiveFolder.find(cluster.folder(node), "raft-meta").getParent();
+  /// The directory in which Ratis keeps the log of `node`.
+  private Path logDirectory(String node) throws IOException {
+    return LiveDirectory.find(cluster.directory(node), "raft-meta").getParent();
   }
 
   /// Ratis' own writer does not use the failing disk, so it would store the term.
@@ -171,11 +171,11 @@ class RatisPatchesTest {
 
   /// The JDK's flight recorder reports each sync with its path.
   @Test
-  void theFolderOfANewLogFileIsSyncedBeforeTheAcknowledgement() throws IOException {
+  void theDirectoryOfANewLogFileIsSyncedBeforeTheAcknowledgement() throws IOException {
     SimulatedLeader leader = new SimulatedLeader("n2", 1, start("n1").division());
-    // Storing a new term syncs the folder too, so a heartbeat brings the term beforehand.
+    // Storing a new term syncs the directory too, so a heartbeat brings the term beforehand.
     assertThat(leader.append(0, 0, -1, -1)).isEqualTo(AppendResult.SUCCESS);
-    Path recorded = folder.resolve("syncs.jfr");
+    Path recorded = directory.resolve("syncs.jfr");
 
     try (Recording syncs = new Recording()) {
       syncs.enable("jdk.FileForce").withoutThreshold();
@@ -188,7 +188,7 @@ class RatisPatchesTest {
     assertThat(RecordingFile.readAllEvents(recorded))
         .filteredOn(event -> event.getEventType().getName().equals("jdk.FileForce"))
         .extracting(event -> event.getString("path"))
-        .contains(logFolder("n1").toString());
+        .contains(logDirectory("n1").toString());
   }
 
   /// Regular heartbeats are 3 s apart. If the follower had to wait for one after each change, the
@@ -232,7 +232,7 @@ class RatisPatchesTest {
             .toList()
             .indexOf("n3");
     older.getConfigurationEntryBuilder().removePeers(third);
-    Files.write(logFolder("n1").resolve("raft-meta.conf"), older.build().toByteArray());
+    Files.write(logDirectory("n1").resolve("raft-meta.conf"), older.build().toByteArray());
 
     assertThat(start("n1").members().configuration()).isEqualTo(members);
   }
@@ -284,12 +284,12 @@ class RatisPatchesTest {
   void droppedEntriesOfClosedLogFilesAreReadFromTheDiskAgain() throws IOException {
     cluster.close();
     var smallFiles = new ReplicaConfig.Retention(10_000, 1 << 30, 3, 16 << 20, 4 << 10, 1 << 20);
-    cluster = Cluster.unstarted(folder, List.of("n1"));
+    cluster = Cluster.unstarted(directory, List.of("n1"));
     cluster.start("n1", config -> config.with(smallFiles));
     long first = cluster.submit(Story.createZone(Story.ZONE)).index();
     RaftLog log = cluster.node("n1").division().getRaftLog();
     // Ratis also closes a file when the term changes.
-    Path files = logFolder("n1");
+    Path files = logDirectory("n1");
     long closed = closedLogFiles(files);
     for (int value = 0; closedLogFiles(files) == closed; value++) {
       cluster.submit(Story.put(Story.endpoint(1), value));
@@ -305,8 +305,8 @@ class RatisPatchesTest {
     assertThat(log.get(last)).isSameAs(inOpenFile);
   }
 
-  private static long closedLogFiles(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static long closedLogFiles(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(file -> file.getFileName().toString().matches("log_[0-9]+-[0-9]+"))
           .count();

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// it uses the newest members in its log. The test plays the leaders, over real connections.
 class RepeatedEntriesTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
   private RatisReplica node;
   private ManagedChannel channel;
@@ -42,7 +42,7 @@ class RepeatedEntriesTest {
 
   @BeforeEach
   void start() {
-    cluster = Cluster.unstarted(folder, Cluster.NODES);
+    cluster = Cluster.unstarted(directory, Cluster.NODES);
     node = cluster.start("n1", config -> config.with(Cluster.NO_ELECTION));
     channel =
         NettyChannelBuilder.forAddress("127.0.0.1", cluster.config("n1").address().getPort())
@@ -88,7 +88,7 @@ class RepeatedEntriesTest {
   /// The log is synced under this lock.
   private Object disk() throws ReflectiveOperationException {
     StateMachine.DataApi hooks = node.division().getStateMachine().data();
-    var field = hooks.getClass().getDeclaredField("folderSync");
+    var field = hooks.getClass().getDeclaredField("directorySync");
     field.setAccessible(true);
     return field.get(hooks);
   }

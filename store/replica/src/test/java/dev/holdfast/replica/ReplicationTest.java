@@ -26,12 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// Three nodes agree on every change, and one of them leads.
 class ReplicationTest {
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static Cluster cluster;
 
   @BeforeAll
   static void start() {
-    cluster = Cluster.startThree(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(directory, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     // The entry that raises the format must not fall between the steps of a test.
     await()

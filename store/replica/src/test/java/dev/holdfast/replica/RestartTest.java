@@ -10,11 +10,11 @@ import dev.holdfast.record.Digest;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.storage.LogPosition;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.replica.storage.WritePace;
-import dev.holdfast.testing.LiveFolder;
+import dev.holdfast.testing.LiveDirectory;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class RestartTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
 
   @AfterEach
@@ -47,7 +47,7 @@ class RestartTest {
 
   @Test
   void aNodeThatMissedSomeEntriesCatchesUpFromTheLog() {
-    cluster = Cluster.startThree(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(directory, Cluster.LARGE);
     write(0, 30);
     String away = cluster.followers().getFirst();
     cluster.stop(away);
@@ -62,7 +62,7 @@ class RestartTest {
   /// The leader cannot send its first entry, because it lacks the term of the entry before it.
   @Test
   void aNodeCatchesUpFromASnapshotThatEndsJustBeforeTheLeadersLog() throws IOException {
-    cluster = Cluster.startThree(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(directory, Cluster.SMALL);
     write(0, 10);
     cluster.settle();
     RatisReplica leader = cluster.node(cluster.leader());
@@ -78,7 +78,7 @@ class RestartTest {
     awaitLogWithout(states.firstKey() + 1);
     Map.Entry<Long, State> before = states.lowerEntry(logBegin(leader));
     LogPosition position = new LogPosition(leader.standing().term(), before.getKey());
-    SnapshotFolder.open(cluster.folder(away).resolve("snapshots"), "test")
+    SnapshotDirectory.open(cluster.directory(away).resolve("snapshots"), "test")
         .write(
             new SnapshotHeader(
                 before.getValue().rules().format(), "test", position, new TreeMap<>()),
@@ -100,7 +100,7 @@ class RestartTest {
 
   @Test
   void allNodesRestartWithTheirState() {
-    cluster = Cluster.startThree(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(directory, Cluster.SMALL);
     write(0, 100);
     Set<Digest> before = cluster.hashes();
     awaitSnapshots();
@@ -118,7 +118,7 @@ class RestartTest {
 
   @Test
   void aNodeThatIsFarBehindFetchesASnapshot() {
-    cluster = Cluster.startThree(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(directory, Cluster.SMALL);
     write(0, 10);
     cluster.settle();
     String away = cluster.followers().getFirst();
@@ -144,7 +144,7 @@ class RestartTest {
   /// log.
   @Test
   void aNodeStartsWithASnapshotNewerThanItsLog() throws IOException {
-    cluster = Cluster.startThree(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(directory, Cluster.SMALL);
     write(0, 10);
     cluster.settle();
     String away = cluster.followers().getFirst();
@@ -158,7 +158,7 @@ class RestartTest {
             .filter(file -> !file.toString().endsWith(".part"))
             .max(Comparator.naturalOrder())
             .orElseThrow();
-    Files.copy(fetched, cluster.folder(away).resolve("snapshots").resolve(fetched.getFileName()));
+    Files.copy(fetched, cluster.directory(away).resolve("snapshots").resolve(fetched.getFileName()));
 
     cluster.start(away);
 
@@ -169,7 +169,7 @@ class RestartTest {
 
   @Test
   void aNodeThatStartsAloneHasItsLastState() {
-    cluster = Cluster.startThree(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(directory, Cluster.LARGE);
     write(0, 50);
     cluster.settle();
     String one = cluster.followers().getFirst();
@@ -187,7 +187,7 @@ class RestartTest {
   /// As a full disk left the file under earlier releases, at all nodes that were voting.
   @Test
   void nodesStartWithAnEmptyVoteFile() throws IOException {
-    cluster = Cluster.startThree(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(directory, Cluster.SMALL);
     write(0, 30);
     Set<Digest> before = cluster.hashes();
     cluster.close();
@@ -203,25 +203,25 @@ class RestartTest {
   }
 
   private Path vote(String node) throws IOException {
-    return LiveFolder.find(cluster.folder(node), "raft-meta");
+    return LiveDirectory.find(cluster.directory(node), "raft-meta");
   }
 
   /// The copy holds the votes of the other node.
   @Test
-  void aCopyOfAnotherNodesFolderIsRefused() throws IOException {
-    cluster = Cluster.startThree(folder, Cluster.SMALL);
+  void aCopyOfAnotherNodesDirectoryIsRefused() throws IOException {
+    cluster = Cluster.startThree(directory, Cluster.SMALL);
     write(0, 10);
     String lost = cluster.followers().getFirst();
     String leader = cluster.leader();
     cluster.stop(lost);
     cluster.stop(leader);
-    FileTrees.delete(cluster.folder(lost));
-    Folders.copy(cluster.folder(leader), cluster.folder(lost));
+    FileTrees.delete(cluster.directory(lost));
+    Directories.copy(cluster.directory(leader), cluster.directory(lost));
 
     assertThatThrownBy(() -> cluster.start(lost))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining("belongs to node '%s' of cluster 'test', not to", leader);
-    Path marker = cluster.folder(lost).resolve("holdfast-node");
+    Path marker = cluster.directory(lost).resolve("holdfast-node");
     Files.writeString(marker, Files.readString(marker).replace("node=" + leader, "node=" + lost));
     assertThatThrownBy(() -> cluster.start(lost))
         .isInstanceOf(StorageException.class)
@@ -231,12 +231,12 @@ class RestartTest {
   /// An operator may have left `initialise` or `join` in the node's configuration.
   @Test
   void refusesToInitialiseANodeThatOthersHaveSeen() throws IOException {
-    cluster = Cluster.startThree(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(directory, Cluster.SMALL);
     write(0, 10);
     String lost = cluster.followers().getFirst();
     await().atMost(TestTimeouts.WAIT).until(() -> isKnownToAllOthers(lost));
     cluster.stop(lost);
-    FileTrees.delete(cluster.folder(lost));
+    FileTrees.delete(cluster.directory(lost));
 
     assertThatThrownBy(() -> cluster.start(lost))
         .isInstanceOf(StorageException.class)
@@ -250,7 +250,7 @@ class RestartTest {
 
   private boolean isKnownToAllOthers(String node) throws IOException {
     for (String other : Cluster.NODES) {
-      Path known = cluster.folder(other).resolve("acquaintances");
+      Path known = cluster.directory(other).resolve("acquaintances");
       if (!other.equals(node)
           && !(Files.exists(known) && Files.readAllLines(known).contains(node))) {
         return false;
@@ -291,7 +291,7 @@ class RestartTest {
   }
 
   private List<Path> snapshots(String node) {
-    try (Stream<Path> files = Files.list(cluster.folder(node).resolve("snapshots"))) {
+    try (Stream<Path> files = Files.list(cluster.directory(node).resolve("snapshots"))) {
       return new ArrayList<>(files.toList());
     } catch (IOException e) {
       throw new AssertionError(e);

@@ -43,7 +43,7 @@ class RestoreTest {
   private static Backup backup;
   private static long sealed;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final List<String> halts = new CopyOnWriteArrayList<>();
   private final Map<String, RatisReplica> running = new TreeMap<>();
   private final Map<String, InetSocketAddress> peers = new TreeMap<>();
@@ -104,7 +104,7 @@ class RestoreTest {
   }
 
   private ReplicaConfig config(String node) {
-    return ReplicaConfig.of("after", node, peers, folder.resolve(node))
+    return ReplicaConfig.of("after", node, peers, directory.resolve(node))
         .with(Cluster.TIMING)
         .with(Cluster.SMALL);
   }
@@ -168,28 +168,28 @@ class RestoreTest {
   }
 
   @Test
-  void restoreNeedsAnEmptyFolderAndANewClusterName() throws IOException {
+  void restoreNeedsAnEmptyDirectoryAndANewClusterName() throws IOException {
     seed.plant(config("n1"));
     assertThatThrownBy(() -> seed.plant(config("n1")))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining("holds something already, and nothing is ever written over");
-    ReplicaConfig same = ReplicaConfig.of("test", "n2", peers, folder.resolve("n2"));
+    ReplicaConfig same = ReplicaConfig.of("test", "n2", peers, directory.resolve("n2"));
     assertThatThrownBy(() -> seed.plant(same))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("choose another name");
-    assertThat(folder.resolve("n2")).doesNotExist();
-    ReplicaConfig old = ReplicaConfig.of("test", "n1", peers, folder.resolve("n1"));
+    assertThat(directory.resolve("n2")).doesNotExist();
+    ReplicaConfig old = ReplicaConfig.of("test", "n1", peers, directory.resolve("n1"));
     assertThatThrownBy(() -> Replicas.start(old))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining(
             "belongs to node 'n1' of cluster 'after', not to node 'n1' of cluster 'test'");
   }
 
-  /// A killed restore leaves nothing that a node would start from, and can be repeated. The folder
+  /// A killed restore leaves nothing that a node would start from, and can be repeated. The directory
   /// may be a disk of its own.
   @Test
   void repeatsAnInterruptedRestore() throws IOException {
-    Path disk = folder.resolve("n1");
+    Path disk = directory.resolve("n1");
     Files.createDirectories(disk.resolve("lost+found"));
     seed.plant(config("n1"));
     Path half = Files.createDirectory(disk.resolve("part"));

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class StartStateTest {
   @Test
-  void aRunningNodeDoesNotKeepTheStateOfItsSnapshot(@TempDir Path folder) {
+  void aRunningNodeDoesNotKeepTheStateOfItsSnapshot(@TempDir Path directory) {
     List<WeakReference<State>> replayed = new CopyOnWriteArrayList<>();
-    try (Cluster cluster = Cluster.start(folder, Cluster.SMALL)) {
+    try (Cluster cluster = Cluster.start(directory, Cluster.SMALL)) {
       cluster.submit(Story.createZone(Story.ZONE));
       for (int i = 0; i < Cluster.SMALL.snapshotChanges(); i++) {
         cluster.submit(Story.put(Story.endpoint(i), 1));

@@ -27,7 +27,7 @@ class StuckConnectionTest {
 
   private final List<Socket> stuck = new CopyOnWriteArrayList<>();
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @AfterEach
   void closeSockets() throws IOException {
@@ -38,7 +38,7 @@ class StuckConnectionTest {
 
   @Test
   void aMajorityElectsALeaderAndConfirmsReadsOverNewConnections() throws Exception {
-    try (Cluster cluster = Cluster.startThree(folder, Cluster.LARGE)) {
+    try (Cluster cluster = Cluster.startThree(directory, Cluster.LARGE)) {
       cluster.settle();
       String candidate = cluster.leader();
       String voter = cluster.followers().getFirst();

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/// Chooses the folder from which native libraries are loaded.
+/// Chooses the directory from which native libraries are loaded.
 ///
-/// Netty writes them to the temporary folder first. Hardened machines mount that with `noexec`, and
+/// Netty writes them to the temporary directory first. Hardened machines mount that with `noexec`, and
 /// Raft over TLS cannot start without them.
 final class NativeLibraries {
 
@@ -22,27 +22,27 @@ final class NativeLibraries {
 
   private NativeLibraries() {}
 
-  /// Makes the libraries use the folder `native` in `data` if programs cannot run from the
-  /// temporary folder, unless the user has set a folder.
+  /// Makes the libraries use the directory `native` in `data` if programs cannot run from the
+  /// temporary directory, unless the user has set a directory.
   static void prepare(Path data) {
     if (holdsPrograms(Path.of(System.getProperty("java.io.tmpdir")))) {
       return;
     }
-    String folder = data.resolve("native").toAbsolutePath().toString();
+    String directory = data.resolve("native").toAbsolutePath().toString();
     for (String property : PROPERTIES) {
       if (System.getProperty(property) == null) {
-        System.setProperty(property, folder);
+        System.setProperty(property, directory);
       }
     }
   }
 
-  /// Whether programs can run from `folder`. On a `noexec` mount, the system reports no file as
+  /// Whether programs can run from `directory`. On a `noexec` mount, the system reports no file as
   /// executable, whatever its permissions.
-  static boolean holdsPrograms(Path folder) {
+  static boolean holdsPrograms(Path directory) {
     try {
       Path probe =
           Files.createTempFile(
-              folder,
+              directory,
               "holdfast",
               ".so",
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

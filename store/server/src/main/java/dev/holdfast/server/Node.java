@@ -154,7 +154,7 @@ public final class Node implements AutoCloseable {
   /// Starts the node that `config` describes. On return it listens on all its ports; it may not
   /// have found its cluster yet.
   public static Node start(NodeConfig config) {
-    NativeLibraries.prepare(config.dataFolder());
+    NativeLibraries.prepare(config.dataDirectory());
     CarrierThreads.prepare();
     OwnAddresses addresses = OwnAddresses.of(config);
     return start(
@@ -515,7 +515,7 @@ public final class Node implements AutoCloseable {
         text(self.dns(), config.listen().dns()),
         config.dns().tls().map(address -> ", over TLS at %s,".formatted(address)).orElse(""),
         text(self.http(), config.listen().http()),
-        config.dataFolder());
+        config.dataDirectory());
   }
 
   private static String text(HostPort advertised, List<HostPort> listen) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /// The addresses that a node binds. Its configuration may have host names, and the DNS that
 /// resolves them may be this very cluster. So the node keeps their last addresses in its data
-/// folder, and waits for a name only if it has no such address.
+/// directory, and waits for a name only if it has no such address.
 final class OwnAddresses {
 
   private static final Logger log = LoggerFactory.getLogger(OwnAddresses.class);
@@ -133,7 +133,7 @@ final class OwnAddresses {
 
   private Optional<InetAddress> remembered(String name) {
     try {
-      return Files.readAllLines(config.dataFolder().resolve(FILE)).stream()
+      return Files.readAllLines(config.dataDirectory().resolve(FILE)).stream()
           .filter(line -> line.startsWith(name + " "))
           .findFirst()
           .map(line -> InetAddress.ofLiteral(line.substring(name.length() + 1)));
@@ -143,7 +143,7 @@ final class OwnAddresses {
     }
   }
 
-  /// Stores the addresses of the names, once the node holds its data folder and has bound them.
+  /// Stores the addresses of the names, once the node holds its data directory and has bound them.
   void remember() {
     if (byName.entrySet().stream()
         .allMatch(it -> remembered(it.getKey()).equals(Optional.of(it.getValue())))) {
@@ -151,7 +151,7 @@ final class OwnAddresses {
     }
     try {
       Files.write(
-          config.dataFolder().resolve(FILE),
+          config.dataDirectory().resolve(FILE),
           byName.entrySet().stream()
               .map(it -> it.getKey() + " " + it.getValue().getHostAddress())
               .toList());

@@ -38,7 +38,7 @@ final class Replication {
   }
 
   /// Checks that the Raft port is free. Ratis would report a port in use with fifty lines of log,
-  /// and only after it has touched the data folder.
+  /// and only after it has touched the data directory.
   private static void checkFree(InetSocketAddress raft) {
     try (ServerSocket probe = new ServerSocket()) {
       probe.setReuseAddress(true);
@@ -59,7 +59,7 @@ final class Replication {
                 config.cluster(),
                 config.node(),
                 Map.of(config.node(), CurrentMembers.member(config.self()).raftAddress()),
-                config.dataFolder())
+                config.dataDirectory())
             .with(config.members().stream().map(CurrentMembers::member).toList())
             .joining(config.join())
             .mayInitialise(config.mayInitialise())

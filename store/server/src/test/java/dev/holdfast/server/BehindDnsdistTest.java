@@ -64,7 +64,7 @@ class BehindDnsdistTest {
               .with("dns.catalog", "catalog.invalid.")
               .with("dns.local_updates", true));
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   @AutoClose private static ChildProcess dnsdist;
 
   @BeforeAll
@@ -74,7 +74,7 @@ class BehindDnsdistTest {
         .importZone(Planner.address("db.corp.example.", "10.0.0.1"));
     Path config =
         Files.writeString(
-            folder.resolve("dnsdist.conf"),
+            directory.resolve("dnsdist.conf"),
             DNSDIST.formatted(
                 TO_PLAIN,
                 TO_TLS,
@@ -83,7 +83,7 @@ class BehindDnsdistTest {
                 CERTIFICATES.nobody().ca()));
     dnsdist =
         Program.of("dnsdist", "--supervised", "--disable-syslog", "-C", config.toString())
-            .logTo(folder.resolve("log"))
+            .logTo(directory.resolve("log"))
             .start();
     await()
         .atMost(TestTimeouts.WAIT)

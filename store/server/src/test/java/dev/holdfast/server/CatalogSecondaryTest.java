@@ -24,7 +24,7 @@ class CatalogSecondaryTest {
   private final OneNode one =
       new OneNode(file -> file.withSecondary(SECONDARY).with("dns.catalog", "catalog.example."));
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void knotFollowsTheCatalog() throws IOException {
@@ -71,7 +71,7 @@ class CatalogSecondaryTest {
     new Planner(one.node(), "first.example.").importZone();
     try (SecondaryServer server =
         SecondaryServer.start(
-            kind, folder, SECONDARY, configuration.formatted(one.config().self().dns().port()))) {
+            kind, directory, SECONDARY, configuration.formatted(one.config().self().dns().port()))) {
       awaitResponse(server, "first.example.", "NOERROR");
       awaitResponse(server, "second.example.", "REFUSED");
 

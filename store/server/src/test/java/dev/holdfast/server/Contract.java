@@ -15,10 +15,10 @@ final class Contract {
 
   static List<io.grpc.ServiceDescriptor> services() {
     try {
-      Path folder =
+      Path directory =
           Path.of(StatusRequest.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       List<io.grpc.ServiceDescriptor> services = new ArrayList<>();
-      try (Stream<String> classes = classes(folder)) {
+      try (Stream<String> classes = classes(directory)) {
         for (String name : classes.toList()) {
           Method descriptor =
               Class.forName("dev.holdfast.v1." + name).getMethod("getServiceDescriptor");
@@ -32,11 +32,11 @@ final class Contract {
   }
 
   private static Stream<String> classes(Path origin) throws Exception {
-    Path folder =
+    Path directory =
         Files.isDirectory(origin)
             ? origin.resolve("dev/holdfast/v1")
             : java.nio.file.FileSystems.newFileSystem(origin).getPath("dev/holdfast/v1");
-    return Files.list(folder)
+    return Files.list(directory)
         .map(file -> file.getFileName().toString())
         .filter(name -> name.endsWith("ServiceGrpc.class"))
         .map(name -> name.substring(0, name.length() - ".class".length()))

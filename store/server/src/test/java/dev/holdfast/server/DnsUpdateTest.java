@@ -62,7 +62,7 @@ class DnsUpdateTest {
 
   private static final TestCluster cluster = TestCluster.sharedThree();
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final RunningNode leader = cluster.leader();
   private final RunningNode follower = cluster.follower();
@@ -95,12 +95,12 @@ class DnsUpdateTest {
       throws IOException, InterruptedException {
     Path key =
         Files.writeString(
-            folder.resolve("key"),
+            directory.resolve("key"),
             "key \"updater\" { algorithm hmac-sha256; secret \"%s\"; };"
                 .formatted(Base64.getEncoder().encodeToString(SECRET)));
     Path input =
         Files.writeString(
-            folder.resolve("input"),
+            directory.resolve("input"),
             "server 127.0.0.1 %d\nzone updated.\n%s\nsend\nanswer\n"
                 .formatted(node.config().self().dns().port(), String.join("\n", commands)));
     return Program.of("nsupdate", "-k", key.toString(), input.toString()).run().output();

@@ -32,7 +32,7 @@ import org.xbill.DNS.Type;
 class DnstapTest {
   private static final String LONG_NAME = ("x".repeat(60) + ".").repeat(4) + "example.";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static RunningNode start(TestNodeFile file) {
     return RunningNode.start(file.load(), config -> new MemoryReplica(config.node()));
@@ -78,7 +78,7 @@ class DnstapTest {
 
   @Test
   void writesQueriesAndResponsesToAFile() throws Exception {
-    Path file = folder.resolve("tap");
+    Path file = directory.resolve("tap");
     try (RunningNode node =
         start(TestNodeFile.single().with("dnstap.file", file).with("traffic.lists", false))) {
       new Planner(node).importZone(Planner.address("api.example.", "192.0.2.1"));
@@ -109,13 +109,13 @@ class DnstapTest {
       awaitMetric(node, "written_total", 40);
     }
     assertThat(read(file)).hasSize(40);
-    assertThat(read(folder.resolve("tap.1"))).hasSize(4);
+    assertThat(read(directory.resolve("tap.1"))).hasSize(4);
   }
 
   @Test
   void staysWithinItsSizeAndReplacesNoOtherFile() throws Exception {
-    Path file = Files.writeString(folder.resolve("tap"), "notes");
-    Path previous = folder.resolve("tap.1");
+    Path file = Files.writeString(directory.resolve("tap"), "notes");
+    Path previous = directory.resolve("tap.1");
     try (RunningNode node =
         start(TestNodeFile.single().with("dnstap.file", file).with("dnstap.max_size", "1MiB"))) {
       ask(node, "api.example.", 1);
@@ -128,7 +128,7 @@ class DnstapTest {
       ask(node, "last.example.", 1);
       awaitMetric(node, "written_total", 8002);
     }
-    assertThat(folder.toFile().list()).containsExactlyInAnyOrder("tap", "tap.1");
+    assertThat(directory.toFile().list()).containsExactlyInAnyOrder("tap", "tap.1");
     assertThat(Files.size(file) + Files.size(previous)).isLessThanOrEqualTo(1 << 20);
     assertThat(read(previous).size()).isGreaterThan(1000);
     assertThat(read(file).getLast()).contains("last.example");
@@ -136,7 +136,7 @@ class DnstapTest {
 
   private ChildProcess capture(String file) throws IOException {
     return Program.of("fstrm_capture", "-t", "protobuf:dnstap.Dnstap", "-u", "socket", "-w", file)
-        .in(folder)
+        .in(directory)
         .discardOutput()
         .start();
   }
@@ -148,14 +148,14 @@ class DnstapTest {
         .ignoreExceptions()
         .untilAsserted(() -> {
           reader.signal("HUP");
-          assertThat(read(folder.resolve(file)).size()).isEqualTo(messages);
+          assertThat(read(directory.resolve(file)).size()).isEqualTo(messages);
         });
   }
 
   @Test
   void countsWhatAnAbsentOrStalledReaderLosesAndKeepsAnswering() throws Exception {
     try (RunningNode node =
-        start(TestNodeFile.single().with("dnstap.socket", folder.resolve("socket")))) {
+        start(TestNodeFile.single().with("dnstap.socket", directory.resolve("socket")))) {
       ask(node, "api.example.", 5);
       awaitMetric(node, "lost_total", 10);
       assertThat(metric(node, "disconnected")).isOne();
@@ -203,7 +203,7 @@ class DnstapTest {
             "set dnstap.file or dnstap.socket too",
             file.with("dnstap.one_in", 5))
         .forEach((message, wrong) ->
-            assertThatThrownBy(() -> wrong.load(folder))
+            assertThatThrownBy(() -> wrong.load(directory))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(message));
   }

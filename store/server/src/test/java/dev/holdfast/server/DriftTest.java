@@ -362,7 +362,7 @@ class DriftTest {
     send(report("planner-1", ""));
     assertThat(gauge("holdfast_planner_trouble")).isZero();
 
-    send(report("planner-1", "").setTrouble("no folder").setUnlistedCount(7).setMissedCount(3));
+    send(report("planner-1", "").setTrouble("no directory").setUnlistedCount(7).setMissedCount(3));
 
     assertThat(gauge("holdfast_planner_trouble")).isOne();
     assertThat(gauge("holdfast_planner_unlisted_names")).isEqualTo(7);

@@ -63,9 +63,9 @@ class ExpiryTest {
             .containsExactly("The certificate of caller planner-eu expires in 23 hours");
       }
 
-      CertificateAuthority.load(certificates.folder())
+      CertificateAuthority.load(certificates.directory())
           .caller("planner-eu", Duration.ofDays(365))
-          .write(certificates.folder(), "renewed");
+          .write(certificates.directory(), "renewed");
       try (RunningNode.Connection planner = followers.getLast().connectAs("renewed")) {
         overview(planner.channel());
       }

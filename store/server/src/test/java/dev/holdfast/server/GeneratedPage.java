@@ -9,7 +9,7 @@ import java.nio.file.Path;
 /// A page in `docs/reference` whose whole text a test generates from the code.
 public final class GeneratedPage {
 
-  private static final Path FOLDER = Path.of("../../docs/reference");
+  private static final Path DIRECTORY = Path.of("../../docs/reference");
 
   private GeneratedPage() {}
 
@@ -17,7 +17,7 @@ public final class GeneratedPage {
   ///
   /// @param test named in the page, for readers who want to change it
   public static void assertHasText(String file, Class<?> test, String text) throws IOException {
-    Path page = FOLDER.resolve(file);
+    Path page = DIRECTORY.resolve(file);
     String expected =
         "<!-- Do not edit. %s generates this page when it runs with -Dgolden.rewrite=true. -->\n\n%s"
             .formatted(test.getSimpleName(), text);

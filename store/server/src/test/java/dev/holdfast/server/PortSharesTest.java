@@ -10,11 +10,11 @@ import org.junit.jupiter.api.io.TempDir;
 /// Goal: connections never take the files that a node needs for its own data.
 class PortSharesTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void givesEachPortWhatIsConfiguredWhereFilesSuffice() {
-    NodeConfig config = TestNodeFile.single().load(folder);
+    NodeConfig config = TestNodeFile.single().load(directory);
 
     PortShares shares = PortShares.of(config, 65_536);
 
@@ -24,7 +24,7 @@ class PortSharesTest {
 
   @Test
   void leavesFilesForTheNodeWhereThereAreFew() {
-    PortShares shares = PortShares.of(TestNodeFile.single().load(folder), 1_500);
+    PortShares shares = PortShares.of(TestNodeFile.single().load(directory), 1_500);
 
     assertThat(shares.grpc() + shares.http() + shares.dns().total()).isBetween(400, 900);
     assertThat(shares.dns().perClient()).isLessThan(shares.dns().total());

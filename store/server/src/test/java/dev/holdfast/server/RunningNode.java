@@ -64,7 +64,7 @@ public final class RunningNode implements AutoCloseable {
   /// Starts a node with Raft. Its time limit for a change has no key in the configuration, and a
   /// pause of this JVM would exceed it, so it is raised here.
   static RunningNode start(NodeConfig config) {
-    NativeLibraries.prepare(config.dataFolder());
+    NativeLibraries.prepare(config.dataDirectory());
     CarrierThreads.prepare();
     ReplicaConfig usual = Replication.replicaConfig(config);
     ReplicaConfig.Timing timing =

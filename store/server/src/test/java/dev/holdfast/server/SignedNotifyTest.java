@@ -39,7 +39,7 @@ class SignedNotifyTest {
       new OneNode(file ->
           file.withTransfers().with("dns.notify", "127.0.0.1:%d key ns2".formatted(SECONDARY)));
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void knotAcceptsNotify() throws IOException {
@@ -88,7 +88,7 @@ class SignedNotifyTest {
     try (SecondaryServer _ =
         SecondaryServer.start(
             kind,
-            folder,
+            directory,
             SECONDARY,
             configuration.formatted(
                 one.config().self().dns().port(), Base64.getEncoder().encodeToString(SECRET)))) {

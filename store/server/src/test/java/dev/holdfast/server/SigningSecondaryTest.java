@@ -45,7 +45,7 @@ class SigningSecondaryTest {
 
   @RegisterExtension private final OneNode one = new OneNode(file -> file.withSecondary(KNOT));
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void aResolverAcceptsAnswersThatKnotSigned() throws IOException {
@@ -53,13 +53,13 @@ class SigningSecondaryTest {
     try (SecondaryServer knot =
         SecondaryServer.start(
             SecondaryServer.Kind.KNOT,
-            folder.resolve("knot"),
+            directory.resolve("knot"),
             KNOT,
             CONFIGURATION.formatted(one.config().self().dns().port()))) {
       awaitAddress("www.example.", "192.0.2.1");
-      Path anchor = Files.writeString(folder.resolve("anchor"), anchor());
+      Path anchor = Files.writeString(directory.resolve("anchor"), anchor());
       try (Unbound resolver =
-          Unbound.before(knot.address(), "example.", anchor, folder.resolve("unbound"))) {
+          Unbound.before(knot.address(), "example.", anchor, directory.resolve("unbound"))) {
         await()
             .atMost(Duration.ofMinutes(1))
             .ignoreExceptions()

@@ -38,15 +38,15 @@ class StartingTest {
   }
 
   @Test
-  void checksTheRaftPortBeforeItCreatesData(@TempDir Path folder) throws IOException {
-    NodeConfig real = TestNodeFile.single().load(folder);
+  void checksTheRaftPortBeforeItCreatesData(@TempDir Path directory) throws IOException {
+    NodeConfig real = TestNodeFile.single().load(directory);
     try (ServerSocket taken =
         new ServerSocket(real.self().raft().port(), 1, InetAddress.getLoopbackAddress())) {
       assertThatThrownBy(() -> Node.start(real))
           .hasMessageContaining("cannot listen for the other nodes at " + real.self().raft());
       assertThat(taken.isClosed()).isFalse();
     }
-    assertThat(real.dataFolder()).doesNotExist();
+    assertThat(real.dataDirectory()).doesNotExist();
   }
 
   @Test

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Certificates for tests, in a folder of their own.
-record TestCertificates(Path folder) {
+/// Certificates for tests, in a directory of their own.
+record TestCertificates(Path directory) {
 
   private static final Duration VALID = Duration.ofDays(1);
   private static final List<String> HOSTS = List.of("127.0.0.1");
@@ -21,7 +21,7 @@ record TestCertificates(Path folder) {
     try {
       Path build = Path.of("target").toAbsolutePath();
       TestCertificates made = new TestCertificates(Files.createTempDirectory(build, "certs"));
-      CertificateAuthority.create("test", VALID).write(made.folder());
+      CertificateAuthority.create("test", VALID).write(made.directory());
       return made;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
@@ -29,12 +29,12 @@ record TestCertificates(Path folder) {
   }
 
   private CertificateAuthority authority() {
-    return CertificateAuthority.load(folder);
+    return CertificateAuthority.load(directory);
   }
 
   private TlsFiles files(String name) {
     return TlsFiles.of(
-        folder.resolve("ca.crt"), folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
+        directory.resolve("ca.crt"), directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
   }
 
   private interface Making {
@@ -45,7 +45,7 @@ record TestCertificates(Path folder) {
   private TlsFiles kept(String name, Making making) {
     try {
       synchronized (TestCertificates.class) {
-        if (!Files.exists(folder.resolve(name + ".crt"))) {
+        if (!Files.exists(directory.resolve(name + ".crt"))) {
           making.run();
         }
       }
@@ -58,11 +58,11 @@ record TestCertificates(Path folder) {
   TlsFiles node(String cluster, String id) {
     return kept(
         cluster + "-" + id,
-        () -> authority().node(cluster, id, HOSTS, VALID).write(folder, cluster + "-" + id));
+        () -> authority().node(cluster, id, HOSTS, VALID).write(directory, cluster + "-" + id));
   }
 
   TlsFiles caller(String name) {
-    return kept(name, () -> authority().caller(name, VALID).write(folder, name));
+    return kept(name, () -> authority().caller(name, VALID).write(directory, name));
   }
 
   TlsFiles expired(String name) {
@@ -71,13 +71,13 @@ record TestCertificates(Path folder) {
         () ->
             authority()
                 .caller(name, Instant.now().minus(VALID), Duration.ofHours(1))
-                .write(folder, name));
+                .write(directory, name));
   }
 
   /// Replaces the certificate of a node by one that has expired.
   void expireNode(String cluster, String id) {
     try {
-      authority().node(cluster, id, HOSTS, Duration.ofMillis(1)).write(folder, "old");
+      authority().node(cluster, id, HOSTS, Duration.ofMillis(1)).write(directory, "old");
       replaceBy(this, cluster + "-" + id, "old");
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
@@ -86,7 +86,7 @@ record TestCertificates(Path folder) {
 
   /// Trusts this authority, without a certificate of its own.
   TlsFiles nobody() {
-    return TlsFiles.trusting(folder.resolve("ca.crt"));
+    return TlsFiles.trusting(directory.resolve("ca.crt"));
   }
 
   TestNodeFile protect(TestNodeFile file) {
@@ -98,10 +98,10 @@ record TestCertificates(Path folder) {
     try {
       for (String ending : List.of(".crt", ".key")) {
         Files.copy(
-            other.folder().resolve(othersName + ending), folder.resolve(name + ending + ".new"));
+            other.directory().resolve(othersName + ending), directory.resolve(name + ending + ".new"));
         Files.move(
-            folder.resolve(name + ending + ".new"),
-            folder.resolve(name + ending),
+            directory.resolve(name + ending + ".new"),
+            directory.resolve(name + ending),
             java.nio.file.StandardCopyOption.REPLACE_EXISTING);
       }
     } catch (IOException failed) {

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionFactory;
 
-/// Real nodes in the test's JVM, with Raft, ports and data folders. Other modules get this class
+/// Real nodes in the test's JVM, with Raft, ports and data directories. Other modules get this class
 /// from the server's test jar.
 ///
 /// A cluster has one node. Three nodes are only for tests that stop a node or are about
@@ -34,7 +34,7 @@ public final class TestCluster implements AutoCloseable {
   /// Two elections that overlap can both fail, so each gets some time before the next begins.
   private static final Duration BETWEEN_ELECTIONS = Duration.ofSeconds(1);
 
-  private final Path folder;
+  private final Path directory;
   private final Map<String, RunningNode> running = new ConcurrentSkipListMap<>();
   private List<TestNodeFile> files;
   private int elections;
@@ -42,7 +42,7 @@ public final class TestCluster implements AutoCloseable {
 
   private TestCluster(List<TestNodeFile> files) {
     try {
-      this.folder = Files.createTempDirectory("holdfast-test-");
+      this.directory = Files.createTempDirectory("holdfast-test-");
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -115,7 +115,7 @@ public final class TestCluster implements AutoCloseable {
     atOnce(
         files.stream()
             .filter(file -> !running.containsKey(file.id()))
-            .map(file -> file.load(folder))
+            .map(file -> file.load(directory))
             .toList(),
         config -> running.put(config.node(), RunningNode.start(config)));
     soon()
@@ -196,7 +196,7 @@ public final class TestCluster implements AutoCloseable {
   public void close() {
     atOnce(all(), this::stop);
     try {
-      FileTrees.delete(folder);
+      FileTrees.delete(directory);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -51,7 +51,7 @@ public record TestNodeFile(List<Member> members, Map<String, String> settings) {
     return members.stream().map(member -> of(member.id(), members)).toList();
   }
 
-  /// The file of one of these members. Its data folder lies beside the file, and is named `id`.
+  /// The file of one of these members. Its data directory lies beside the file, and is named `id`.
   public static TestNodeFile of(String id, List<Member> members) {
     return new TestNodeFile(members, Map.of())
         .with("cluster", "test")
@@ -96,32 +96,32 @@ public record TestNodeFile(List<Member> members, Map<String, String> settings) {
     return withTransfers().with("dns.notify", "127.0.0.1:" + port);
   }
 
-  /// Writes the file into `folder`, as `n1.yaml` for the node `n1`, and returns its path.
-  public Path write(Path folder) {
+  /// Writes the file into `directory`, as `n1.yaml` for the node `n1`, and returns its path.
+  public Path write(Path directory) {
     try {
-      Files.createDirectories(folder);
+      Files.createDirectories(directory);
       String secret = settings.get("secret_file");
-      if (secret != null && Files.notExists(folder.resolve(secret))) {
-        Files.writeString(folder.resolve(secret), "5e".repeat(32) + "\n");
+      if (secret != null && Files.notExists(directory.resolve(secret))) {
+        Files.writeString(directory.resolve(secret), "5e".repeat(32) + "\n");
       }
-      return Files.writeString(folder.resolve(id() + ".yaml"), yaml());
+      return Files.writeString(directory.resolve(id() + ".yaml"), yaml());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
-  /// Writes the file into `folder`, and reads it as a node does.
-  public NodeConfig load(Path folder) {
-    return NodeConfig.load(write(folder));
+  /// Writes the file into `directory`, and reads it as a node does.
+  public NodeConfig load(Path directory) {
+    return NodeConfig.load(write(directory));
   }
 
-  /// The configuration for a node that has its state in memory, with an empty folder for its
+  /// The configuration for a node that has its state in memory, with an empty directory for its
   /// journal.
   NodeConfig load() {
     try {
       Path all = Files.createDirectories(Path.of("target", "node-files"));
       NodeConfig config = load(Files.createTempDirectory(all, "node"));
-      Files.createDirectories(config.dataFolder());
+      Files.createDirectories(config.dataDirectory());
       return config;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);

@@ -300,7 +300,7 @@ class TlsTest {
   @Test
   void aNodeWhoseCertificateHasExpiredStillAnswersDns() {
     TestCertificates own = TestCertificates.create();
-    var config = own.protect(TestNodeFile.single()).load(own.folder());
+    var config = own.protect(TestNodeFile.single()).load(own.directory());
     try (RunningNode node = RunningNode.start(config)) {
       node.standForElection();
       await().atMost(Duration.ofMinutes(1)).until(() -> node.get("/readyz").statusCode() == 200);

@@ -38,7 +38,7 @@ class TransferOverTlsTest {
   private static final OneNode ONE =
       new OneNode(file -> CERTIFICATES.protect(file).with("dns.tls", "127.0.0.1:" + PORT));
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @AutoClose private final LogLines log = LogLines.of(Secondaries.class);
 
@@ -121,7 +121,7 @@ class TransferOverTlsTest {
                 files.own().orElseThrow().key(),
                 PORT);
     try (SecondaryServer bind =
-        SecondaryServer.start(SecondaryServer.Kind.BIND, folder, FreePorts.next(), zone)) {
+        SecondaryServer.start(SecondaryServer.Kind.BIND, directory, FreePorts.next(), zone)) {
       Dig secondary = new Dig(bind.address().getPort());
       await()
           .atMost(Duration.ofSeconds(60))

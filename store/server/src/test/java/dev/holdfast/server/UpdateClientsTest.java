@@ -42,7 +42,7 @@ class UpdateClientsTest {
 
   @RegisterExtension private static final OneNode one = new OneNode();
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final int port = one.config().self().dns().port();
   private Path keyFile;
@@ -67,15 +67,15 @@ class UpdateClientsTest {
   }
 
   private Path write(String name, String text) throws IOException {
-    return Files.writeString(folder.resolve(name), text);
+    return Files.writeString(directory.resolve(name), text);
   }
 
   private ChildProcess start(String... command) throws IOException {
-    return Program.of(command).logTo(folder.resolve(command[0] + ".log")).start();
+    return Program.of(command).logTo(directory.resolve(command[0] + ".log")).start();
   }
 
   private void run(String... command) throws Exception {
-    Program.of(command).in(folder).output();
+    Program.of(command).in(directory).output();
   }
 
   private void update(int server, String name) throws Exception {
@@ -149,7 +149,7 @@ class UpdateClientsTest {
               allow-update-forwarding { any; };
             };
             """
-                .formatted(Files.readString(keyFile), folder, secondary, port));
+                .formatted(Files.readString(keyFile), directory, secondary, port));
     try (ChildProcess named = start("named", "-g", "-n", "1", "-c", config.toString())) {
       await().atMost(TIMEOUT).until(() -> named.printed().contains("Transfer completed"));
       update(secondary, "forwarded.example.");

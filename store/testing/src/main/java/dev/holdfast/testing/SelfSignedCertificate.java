@@ -33,12 +33,12 @@ public final class SelfSignedCertificate {
     trusted.init(keys);
   }
 
-  /// Writes a new certificate for `host` to [#FILE] in `folder`.
+  /// Writes a new certificate for `host` to [#FILE] in `directory`.
   ///
   /// @param otherNames in the form of `keytool`, such as `dns:*.example` or `ip:127.0.0.1`
-  public static SelfSignedCertificate create(Path folder, String host, String... otherNames)
+  public static SelfSignedCertificate create(Path directory, String host, String... otherNames)
       throws IOException, InterruptedException, GeneralSecurityException {
-    Path file = folder.resolve(FILE);
+    Path file = directory.resolve(FILE);
     StringJoiner names = new StringJoiner(",").add("dns:" + host);
     List.of(otherNames).forEach(names::add);
     Program.of(

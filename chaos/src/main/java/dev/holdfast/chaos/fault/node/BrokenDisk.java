@@ -103,7 +103,7 @@ public record BrokenDisk(Kind kind) implements Fault {
     }
 
     private void look() throws Exception {
-      LogFile now = LogFile.of(node.dataFolder());
+      LogFile now = LogFile.of(node.dataDirectory());
       if (!now.equals(log)) {
         if (strace != null) {
           strace.close();

@@ -37,7 +37,7 @@ public record DamagedLog() implements Fault {
 
   private static Optional<ActiveFault> damage(NodeProcess node) throws Exception {
     node.kill();
-    LogFile log = LogFile.of(node.dataFolder());
+    LogFile log = LogFile.of(node.dataDirectory());
     int middle = log.end() / 2;
     log.flip(middle);
     long logged = Files.size(node.logFile());

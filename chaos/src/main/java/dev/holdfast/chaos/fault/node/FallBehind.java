@@ -85,9 +85,9 @@ public record FallBehind() implements Fault {
   private static long oldest(FaultContext world, NodeProcess but) throws IOException {
     long oldest = Long.MAX_VALUE;
     for (NodeProcess node : world.cluster().nodes()) {
-      // A node that another fault replaces has lost its folder.
-      if (!node.equals(but) && Files.exists(node.dataFolder().resolve("raft"))) {
-        oldest = Math.min(oldest, LogFile.beginning(node.dataFolder()));
+      // A node that another fault replaces has lost its directory.
+      if (!node.equals(but) && Files.exists(node.dataDirectory().resolve("raft"))) {
+        oldest = Math.min(oldest, LogFile.beginning(node.dataDirectory()));
       }
     }
     return oldest;

@@ -42,7 +42,7 @@ public record PowerCut(NodeSelection victims) implements Fault {
     }
     List<WriteCache> caches = new ArrayList<>();
     for (NodeProcess node : nodes) {
-      caches.add(WriteCache.of(node.pid(), node.dataFolder()));
+      caches.add(WriteCache.of(node.pid(), node.dataDirectory()));
     }
     Thread.sleep(LOOK_MILLIS);
     nodes.parallelStream().forEach(NodeProcess::kill);

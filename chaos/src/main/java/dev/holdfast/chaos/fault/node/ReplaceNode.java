@@ -2,7 +2,7 @@ package dev.holdfast.chaos.fault.node;
 
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.NodeProcess;
-import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.cluster.TemporaryDirectory;
 import dev.holdfast.chaos.fault.ActiveFault;
 import dev.holdfast.chaos.fault.BackgroundTask;
 import dev.holdfast.chaos.fault.Fault;
@@ -45,7 +45,7 @@ public record ReplaceNode() implements Fault {
   private static Optional<ActiveFault> begin(FaultContext world, NodeProcess lost)
       throws Exception {
     lost.kill();
-    new TemporaryFolder(lost.dataFolder()).delete();
+    new TemporaryDirectory(lost.dataDirectory()).delete();
     NodeProcess next = world.cluster().join(successor(lost.id()));
     BackgroundTask replacing =
         BackgroundTask.start("replace-node", () -> replace(world, lost, next));

@@ -43,7 +43,7 @@ public final class HoldfastSide implements Side {
     this.enactors = HoldfastEnactors.start(cluster, diary, holds);
   }
 
-  /// @param traces the folder for the nodes' traces, if wanted
+  /// @param traces the directory for the nodes' traces, if wanted
   /// @param server a DNS server that holds the zone too, if wanted
   public static HoldfastSide start(Optional<Path> traces, Optional<NameServer.Kind> server)
       throws IOException, InterruptedException {

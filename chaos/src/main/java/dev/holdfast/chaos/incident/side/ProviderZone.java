@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.incident.side;
 
 import dev.holdfast.agents.outside.TsigKey;
-import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.cluster.TemporaryDirectory;
 import dev.holdfast.lab.NameServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// The region's zone on a DNS server that is not Holdfast, empty at first.
-record ProviderZone(TemporaryFolder folder, NameServer server, TsigKey key)
+record ProviderZone(TemporaryDirectory directory, NameServer server, TsigKey key)
     implements AutoCloseable {
 
   static ProviderZone start(NameServer.Kind kind) throws IOException, InterruptedException {
-    TemporaryFolder folder = TemporaryFolder.create("incident-target");
-    Path key = Files.writeString(folder.path().resolve("key"), NameServer.KEY);
-    NameServer server = NameServer.start(kind, folder.path(), List.of(Region.ZONE), "");
-    return new ProviderZone(folder, server, TsigKey.read(key));
+    TemporaryDirectory directory = TemporaryDirectory.create("incident-target");
+    Path key = Files.writeString(directory.path().resolve("key"), NameServer.KEY);
+    NameServer server = NameServer.start(kind, directory.path(), List.of(Region.ZONE), "");
+    return new ProviderZone(directory, server, TsigKey.read(key));
   }
 
   InetSocketAddress address() {
@@ -27,6 +27,6 @@ record ProviderZone(TemporaryFolder folder, NameServer server, TsigKey key)
   @Override
   public void close() {
     server.close();
-    folder.delete();
+    directory.delete();
   }
 }

@@ -22,16 +22,16 @@ public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<RuleViolat
 
   private static final String AGREE = "logs agree";
 
-  /// @param dataFolders by node, of all nodes of the cluster, which have stopped
+  /// @param dataDirectories by node, of all nodes of the cluster, which have stopped
   /// @param archive log files that nodes have deleted, and those of removed nodes
-  public static CommittedLog of(Map<String, Path> dataFolders, LogArchive archive)
+  public static CommittedLog of(Map<String, Path> dataDirectories, LogArchive archive)
       throws IOException {
     List<NodeLog> logs = new ArrayList<>();
-    for (Map.Entry<String, Path> node : new TreeMap<>(dataFolders).entrySet()) {
+    for (Map.Entry<String, Path> node : new TreeMap<>(dataDirectories).entrySet()) {
       logs.add(NodeLog.of(node.getKey(), node.getValue(), archive.of(node.getKey())));
     }
     for (String gone : archive.nodes()) {
-      if (!dataFolders.containsKey(gone)) {
+      if (!dataDirectories.containsKey(gone)) {
         logs.add(NodeLog.ofGone(gone, archive.of(gone)));
       }
     }

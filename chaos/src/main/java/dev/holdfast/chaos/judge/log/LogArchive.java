@@ -20,25 +20,25 @@ public final class LogArchive {
 
   private static final int ORDER_DIGITS = 6;
 
-  private final Path folder;
+  private final Path directory;
   private int files;
 
-  private LogArchive(Path folder) {
-    this.folder = folder;
+  private LogArchive(Path directory) {
+    this.directory = directory;
   }
 
-  /// @param folder on the same disk as the nodes' folders
-  public static LogArchive in(Path folder) throws IOException {
-    return new LogArchive(Files.createDirectories(folder));
+  /// @param directory on the same disk as the nodes' directories
+  public static LogArchive in(Path directory) throws IOException {
+    return new LogArchive(Files.createDirectories(directory));
   }
 
   /// Links the files that a node has completed since the last call.
-  public synchronized void take(String node, Path dataFolder) throws IOException {
-    Path kept = Files.createDirectories(folder.resolve(node));
+  public synchronized void take(String node, Path dataDirectory) throws IOException {
+    Path kept = Files.createDirectories(directory.resolve(node));
     try (Stream<Path> known = Files.list(kept)) {
       SortedSet<String> names = new TreeSet<>();
       known.forEach(file -> names.add(name(file).substring(ORDER_DIGITS + 1)));
-      for (Path file : complete(dataFolder)) {
+      for (Path file : complete(dataDirectory)) {
         if (!names.contains(name(file))) {
           link(file, kept.resolve("%06d-%s".formatted(++files, name(file))));
         }
@@ -46,8 +46,8 @@ public final class LogArchive {
     }
   }
 
-  private static List<Path> complete(Path dataFolder) throws IOException {
-    Path raft = dataFolder.resolve("raft");
+  private static List<Path> complete(Path dataDirectory) throws IOException {
+    Path raft = dataDirectory.resolve("raft");
     if (!Files.isDirectory(raft)) {
       return List.of();
     }
@@ -71,7 +71,7 @@ public final class LogArchive {
   SortedSet<String> nodes() throws IOException {
     SortedSet<String> nodes = new TreeSet<>();
     if (this != NONE) {
-      try (Stream<Path> all = Files.list(folder)) {
+      try (Stream<Path> all = Files.list(directory)) {
         all.forEach(node -> nodes.add(name(node)));
       }
     }
@@ -83,7 +83,7 @@ public final class LogArchive {
     if (!nodes().contains(node)) {
       return List.of();
     }
-    try (Stream<Path> all = Files.list(folder.resolve(node))) {
+    try (Stream<Path> all = Files.list(directory.resolve(node))) {
       return all.sorted().toList();
     }
   }

@@ -30,12 +30,12 @@ public record NodeLog(String node, NavigableMap<Long, RaftEntry> entries, boolea
   private static final int MACHINE_ENTRY = 3;
   private static final int LOG_DATA = 1;
 
-  /// @param dataFolder of a node that has stopped
+  /// @param dataDirectory of a node that has stopped
   /// @param earlier complete files that it may have deleted, in the order in which they were
   ///   written
   /// @throws IOException if a complete file is damaged
-  static NodeLog of(String node, Path dataFolder, List<Path> earlier) throws IOException {
-    return of(node, Stream.concat(earlier.stream(), segments(dataFolder).stream()).toList(), false);
+  static NodeLog of(String node, Path dataDirectory, List<Path> earlier) throws IOException {
+    return of(node, Stream.concat(earlier.stream(), segments(dataDirectory).stream()).toList(), false);
   }
 
   /// The log of a removed node, as far as it was archived.
@@ -59,8 +59,8 @@ public record NodeLog(String node, NavigableMap<Long, RaftEntry> entries, boolea
     return entries.containsKey(index);
   }
 
-  private static List<Path> segments(Path dataFolder) throws IOException {
-    Path raft = dataFolder.resolve("raft");
+  private static List<Path> segments(Path dataDirectory) throws IOException {
+    Path raft = dataDirectory.resolve("raft");
     if (!Files.isDirectory(raft)) {
       return List.of();
     }

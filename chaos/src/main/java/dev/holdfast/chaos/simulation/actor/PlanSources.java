@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.simulation.actor;
 
 import dev.holdfast.access.Scope;
-import dev.holdfast.agents.folder.FolderContents;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.directory.DirectoryContents;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.engine.Tally;
@@ -107,7 +107,7 @@ public final class PlanSources {
   /// All versions of the files, by their numbers.
   private final List<SortedMap<DomainName, Entry>> versions = new ArrayList<>();
 
-  private final Map<SortedMap<DomainName, Entry>, FolderContents> parsed = new HashMap<>();
+  private final Map<SortedMap<DomainName, Entry>, DirectoryContents> parsed = new HashMap<>();
   private final Map<DomainName, Integer> changedIn = new HashMap<>();
   private final Map<String, Integer> delivered = new HashMap<>();
   private final Set<Integer> down = new HashSet<>();
@@ -172,7 +172,7 @@ public final class PlanSources {
     return isFinal;
   }
 
-  /// The number of the files in this planner's folder.
+  /// The number of the files in this planner's directory.
   int delivered(String planner) {
     return delivered.getOrDefault(planner, 0);
   }
@@ -229,33 +229,33 @@ public final class PlanSources {
     }
   }
 
-  /// The folder of this planner, read by the product's parser.
-  FolderContents folder(String planner) {
+  /// The directory of this planner, read by the product's parser.
+  DirectoryContents directory(String planner) {
     return parsed.computeIfAbsent(versions.get(delivered(planner)), PlanSources::parse);
   }
 
-  private static FolderContents parse(SortedMap<DomainName, Entry> files) {
+  private static DirectoryContents parse(SortedMap<DomainName, Entry> files) {
     StringBuilder yaml = new StringBuilder();
     files.forEach((owner, entry) ->
         yaml.append(
             "%s: %s\n".formatted(owner.toString().replaceFirst("\\..*", ""), entry.yaml())));
-    return new FolderContents(
+    return new DirectoryContents(
         read(SimulatedNames.RECONCILED, yaml.toString()),
-        SortedTable.<DomainName, FolderContents.Zone>empty()
-            .plus(SimulatedNames.RECONCILED, new FolderContents.Zone(true, Optional.empty())),
+        SortedTable.<DomainName, DirectoryContents.Zone>empty()
+            .plus(SimulatedNames.RECONCILED, new DirectoryContents.Zone(true, Optional.empty())),
         Optional.empty());
   }
 
   /// Reads the plan file of a zone with the product's parser.
   public static PlannedContents read(DomainName zone, String yaml) {
     try {
-      Path folder = Files.createTempDirectory("holdfast-simulated-plans");
-      Path file = Files.writeString(folder.resolve(zone + "yaml"), yaml);
+      Path directory = Files.createTempDirectory("holdfast-simulated-plans");
+      Path file = Files.writeString(directory.resolve(zone + "yaml"), yaml);
       try {
-        return PlanFolder.read(folder);
+        return PlanDirectory.read(directory);
       } finally {
         Files.delete(file);
-        Files.delete(folder);
+        Files.delete(directory);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("the plan files cannot be written and read", e);

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.actor;
 
-import dev.holdfast.agents.folder.FilesHistory;
+import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
@@ -69,7 +69,7 @@ final class PlannerProgram implements Process.Program {
       this.planner =
           new Planner(
               new Planner.Identity(me.name(), "plans", ""),
-              () -> sources.folder(me.name()),
+              () -> sources.directory(me.name()),
               FilesHistory.NONE,
               new SimulatedHealth(me.name(), client, this::check),
               new SimulatedPlannerStore(

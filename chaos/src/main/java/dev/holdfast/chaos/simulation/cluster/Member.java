@@ -7,7 +7,7 @@ import dev.holdfast.chaos.simulation.disk.SnapshotRecord;
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.replica.storage.FolderState;
+import dev.holdfast.replica.storage.DirectoryState;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -98,7 +98,7 @@ public final class Member {
   /// Starts, unless the disk is too full for the files that a start writes.
   public void start() {
     if (!isUp() && !disk.isFull()) {
-      new FolderCopy(this, disk, epoch()).requireNewest();
+      new DirectoryCopy(this, disk, epoch()).requireNewest();
       begin();
       log(() -> "starts again at entry %d of %d in its log".formatted(copy.index(), disk.last()));
       cluster.audience().restarted(this, wiped);
@@ -122,13 +122,13 @@ public final class Member {
     wiped = true;
   }
 
-  /// Replaces the node's folder with an earlier copy and starts the node, which has to refuse and
+  /// Replaces the node's directory with an earlier copy and starts the node, which has to refuse and
   /// then continues with an empty disk. The copy cannot be recognised as old just after it was made
   /// and while the other nodes are away; then nothing is done.
-  public void restore(FolderCopy copy) {
+  public void restore(DirectoryCopy copy) {
     if (isUp() && cluster.allHaveVotes() && copy.isSeenToBeOld()) {
       tally(CoverageGoal.COPY_RESTORED);
-      log(() -> "is put back to an old copy of its folder");
+      log(() -> "is put back to an old copy of its directory");
       life.end();
       if (copy.isRefused()) {
         replaceDisk();
@@ -139,8 +139,8 @@ public final class Member {
     }
   }
 
-  public FolderCopy copyFolder() {
-    return new FolderCopy(this, disk.copy(), epoch());
+  public DirectoryCopy copyDirectory() {
+    return new DirectoryCopy(this, disk.copy(), epoch());
   }
 
   List<Member> reachable() {
@@ -236,8 +236,8 @@ public final class Member {
   // Messages.
 
   void send(int to, Message message) {
-    FolderState folder = disk.folder(consensus.committed());
-    Envelope letter = new Envelope(id, cluster.voteEpoch(id), time.own(), nanos(), folder, message);
+    DirectoryState directory = disk.directory(consensus.committed());
+    Envelope letter = new Envelope(id, cluster.voteEpoch(id), time.own(), nanos(), directory, message);
     Member receiver = cluster.member(to);
     cluster
         .network()
@@ -252,7 +252,7 @@ public final class Member {
     int from = letter.from();
     if (letter.epoch() == cluster.voteEpoch(from)) {
       time.read(from, letter.clock(), letter.sentNanos());
-      disk.saw(from, letter.folder());
+      disk.saw(from, letter.directory());
       consensus.receive(from, letter.message());
     }
   }

@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.disk;
 
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
-import dev.holdfast.replica.storage.FolderState;
+import dev.holdfast.replica.storage.DirectoryState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +33,8 @@ public final class Disk {
   /// The total space for the node's files; other files use the rest.
   private long room = Long.MAX_VALUE;
 
-  private FolderState folder = new FolderState(0, "", 0, -1);
-  private final Map<Integer, FolderState> seen = new TreeMap<>();
+  private DirectoryState directory = new DirectoryState(0, "", 0, -1);
+  private final Map<Integer, DirectoryState> seen = new TreeMap<>();
 
   public Disk() {}
 
@@ -51,32 +51,32 @@ public final class Disk {
     copy.mark = mark;
     copy.syncedMark = syncedMark;
     copy.octets = octets;
-    copy.folder = folder;
+    copy.directory = directory;
     copy.seen.putAll(seen);
     return copy;
   }
 
   /// Counts a start of the node with this disk.
   public void countStart(String id) {
-    folder = new FolderState(folder.start() + 1, id, term, last());
+    directory = new DirectoryState(directory.start() + 1, id, term, last());
   }
 
   /// Its progress, which the other nodes record.
   ///
   /// @param index up to which the log is known to be committed
-  public FolderState folder(long index) {
-    return new FolderState(folder.start(), folder.startId(), term, index);
+  public DirectoryState directory(long index) {
+    return new DirectoryState(directory.start(), directory.startId(), term, index);
   }
 
-  public void saw(int node, FolderState state) {
-    seen.merge(node, state, FolderState::and);
+  public void saw(int node, DirectoryState state) {
+    seen.merge(node, state, DirectoryState::and);
   }
 
-  public Optional<FolderState> seen(int node) {
+  public Optional<DirectoryState> seen(int node) {
     return Optional.ofNullable(seen.get(node));
   }
 
-  /// Another node has a new disk, so earlier records of its folder do not count.
+  /// Another node has a new disk, so earlier records of its directory do not count.
   public void forget(int node) {
     seen.remove(node);
   }

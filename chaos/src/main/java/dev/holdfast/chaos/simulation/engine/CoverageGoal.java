@@ -8,7 +8,7 @@ public enum CoverageGoal {
   NODE_WIPED("nodes wiped"),
   CLOCK_JUMPED("clock jumps"),
   DISK_FULL("nodes that ended for a full disk"),
-  COPY_RESTORED("folders put back to an old copy"),
+  COPY_RESTORED("directories put back to an old copy"),
   MEMORY_SHORT("requests refused for want of memory"),
   TIME_PASSED("times in which nothing happened anywhere"),
   PARTITION("partitions"),

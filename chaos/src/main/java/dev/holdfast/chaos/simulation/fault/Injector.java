@@ -4,7 +4,7 @@ import dev.holdfast.agents.enactor.EnactorStep;
 import dev.holdfast.chaos.simulation.actor.Process;
 import dev.holdfast.chaos.simulation.actor.SimulatedProcesses;
 import dev.holdfast.chaos.simulation.cluster.Cluster;
-import dev.holdfast.chaos.simulation.cluster.FolderCopy;
+import dev.holdfast.chaos.simulation.cluster.DirectoryCopy;
 import dev.holdfast.chaos.simulation.cluster.Member;
 import dev.holdfast.chaos.simulation.cluster.Network;
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
@@ -169,7 +169,7 @@ public final class Injector {
             });
       }
       case RESTORE_COPY -> {
-        FolderCopy copy = node.copyFolder();
+        DirectoryCopy copy = node.copyDirectory();
         after(fault, () -> node.restore(copy));
       }
       case MISTUNE_CLOCK -> node.clock().mistune(Duration.ofSeconds(fault.strength()));

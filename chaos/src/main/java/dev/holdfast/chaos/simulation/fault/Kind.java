@@ -22,7 +22,7 @@ public enum Kind {
   SLOW_APPLY("%1$s takes up to %3$d ms longer for each entry, for %2$s"),
   JUMP_CLOCK("the clock of %1$s jumps by %3$d s, and is set right after %2$s"),
   FILL_DISK("other files leave %3$d octets on the disk of %1$s, for %2$s"),
-  RESTORE_COPY("the folder of %1$s is copied, and put back after %2$s"),
+  RESTORE_COPY("the directory of %1$s is copied, and put back after %2$s"),
   MISTUNE_CLOCK("the clock of %1$s is %3$d s off, for good"),
   LET_TIME_PASS("nothing happens anywhere for %3$d s"),
   TAKE_SNAPSHOT("%1$s takes a snapshot"),

@@ -6,8 +6,8 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.enactor.EnactorPass;
-import dev.holdfast.agents.folder.FilesHistory;
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.backend.Reporter;
@@ -56,7 +56,7 @@ final class Agents {
   private final Set<String> cutOff = new HashSet<>();
 
   private PlanFiles files = new PlanFiles(new TreeMap<>());
-  private FolderContents parsed = FolderContents.NONE;
+  private DirectoryContents parsed = DirectoryContents.NONE;
   private boolean areFilesBroken;
 
   /// Whether a planner has found in this round that it must send its whole drift again.
@@ -121,7 +121,7 @@ final class Agents {
     files = next;
     store.chronicle().published(next);
     version += version > 0 ? 1 : 0;
-    parsed = folder(next.contents(), version, Optional.empty());
+    parsed = directory(next.contents(), version, Optional.empty());
     areFilesBroken = false;
   }
 
@@ -130,15 +130,15 @@ final class Agents {
     areFilesBroken = true;
   }
 
-  private static FolderContents folder(
+  private static DirectoryContents directory(
       PlannedContents contents, long version, Optional<String> problem) {
-    SortedMap<DomainName, FolderContents.Zone> zones = new TreeMap<>();
+    SortedMap<DomainName, DirectoryContents.Zone> zones = new TreeMap<>();
     Catalogue.ZONES.forEach(zone ->
         zones.put(
             zone,
-            new FolderContents.Zone(
+            new DirectoryContents.Zone(
                 !contents.isEmpty(), problem, Optional.of(Checkout.of(version)), false)));
-    return new FolderContents(contents, SortedTable.copyOf(zones), Optional.empty());
+    return new DirectoryContents(contents, SortedTable.copyOf(zones), Optional.empty());
   }
 
   int somePlanner() {
@@ -198,7 +198,7 @@ final class Agents {
 
   /// One planner gets no newer files until the next rest.
   ///
-  /// @param losesFiles whether it finds its folder empty meanwhile
+  /// @param losesFiles whether it finds its directory empty meanwhile
   void interruptDelivery(int number, boolean losesFiles) {
     PlannerProcess planner = planners.get(number);
     cutOff.add(planner.name);
@@ -291,9 +291,9 @@ final class Agents {
     private final Checks checks;
     private final Planner planner;
 
-    private RetirementJudge.Folder found = RetirementJudge.Folder.GONE;
+    private RetirementJudge.Directory found = RetirementJudge.Directory.GONE;
     private PlanFiles own = new PlanFiles(new TreeMap<>());
-    private FolderContents folder = FolderContents.NONE;
+    private DirectoryContents directory = DirectoryContents.NONE;
 
     private boolean isPaused;
     private boolean hasZones;
@@ -307,7 +307,7 @@ final class Agents {
       this.planner =
           new Planner(
               new Planner.Identity(reporter.planner(), "plans", ""),
-              () -> folder,
+              () -> directory,
               FilesHistory.NONE,
               checks,
               new SimulatedPlannerStore(name, chance, EventLog.OFF, calls, () -> {}),
@@ -388,13 +388,13 @@ final class Agents {
       ifRunning(() -> {
         hasZones = true;
         if (areFilesBroken) {
-          folder = folder(folder.contents(), ownVersion, Optional.of("a syntax error"));
-          found = RetirementJudge.Folder.BROKEN;
+          directory = directory(directory.contents(), ownVersion, Optional.of("a syntax error"));
+          found = RetirementJudge.Directory.BROKEN;
         } else if (!cutOff.contains(name) && (getsFiles || own.entries().isEmpty())) {
           own = files;
           ownVersion = version;
-          folder = parsed;
-          found = RetirementJudge.Folder.GOOD;
+          directory = parsed;
+          found = RetirementJudge.Directory.GOOD;
         }
         planner.followFiles();
         planner.report();
@@ -404,8 +404,8 @@ final class Agents {
     void loseFiles() {
       ifRunning(() -> {
         own = new PlanFiles(new TreeMap<>());
-        folder = FolderContents.NONE;
-        found = RetirementJudge.Folder.GONE;
+        directory = DirectoryContents.NONE;
+        found = RetirementJudge.Directory.GONE;
         planner.followFiles();
         planner.report();
       });

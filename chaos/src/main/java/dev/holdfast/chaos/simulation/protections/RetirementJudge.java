@@ -21,8 +21,8 @@ import java.util.TreeSet;
 /// marks that the store keeps. The simulation of sources checks which files the store accepts.
 final class RetirementJudge {
 
-  /// What a planner has found in its folder.
-  enum Folder {
+  /// What a planner has found in its directory.
+  enum Directory {
     GOOD,
     BROKEN,
     GONE
@@ -34,7 +34,7 @@ final class RetirementJudge {
 
   private record Deletion(DomainName zone, Instant at) {}
 
-  private record Report(Instant at, Folder folder) {}
+  private record Report(Instant at, Directory directory) {}
 
   private final World world;
   private final Map<DomainName, Permission> permissions = new HashMap<>();
@@ -59,8 +59,8 @@ final class RetirementJudge {
   }
 
   /// The store has accepted a planner's report on itself.
-  void reported(String planner, Folder folder) {
-    reports.put(planner, new Report(world.now(), folder));
+  void reported(String planner, Directory directory) {
+    reports.put(planner, new Report(world.now(), directory));
   }
 
   /// The store has made these files the head of a zone.
@@ -149,7 +149,7 @@ final class RetirementJudge {
           "a name is retired that has not left the files a delay ago", owner, last);
     }
     reports.forEach((planner, report) -> {
-      if (!isSilent(report) && report.folder == Folder.BROKEN) {
+      if (!isSilent(report) && report.directory == Directory.BROKEN) {
         throw Property.RETIREMENT.broken(
             "a name is retired while a planner reports broken files", owner, planner, report);
       }

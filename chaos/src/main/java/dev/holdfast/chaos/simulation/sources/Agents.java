@@ -91,8 +91,8 @@ final class Agents {
             () -> {
               try {
                 SourceSubmission.submit(
-                        SourceSubmission.Request.ofFolder(files.team().source(), "plans"),
-                        files.folder,
+                        SourceSubmission.Request.ofDirectory(files.team().source(), "plans"),
+                        files.directory,
                         files.repository.newClone(),
                         new SimulatedPlannerStore(
                             caller.name, chance, EventLog.OFF, caller, () -> {}),

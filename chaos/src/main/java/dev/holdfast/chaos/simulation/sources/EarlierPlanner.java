@@ -25,22 +25,22 @@ import java.util.function.Supplier;
 /// last count as the newest, and it votes for retirements with lists of orphans.
 final class EarlierPlanner {
   private final Caller caller;
-  private final Supplier<Snapshot> folder;
+  private final Supplier<Snapshot> directory;
   private final SeededRandom chance;
   private FilesVersion version = FilesVersion.UNKNOWN;
   private final Map<Snapshot, Long> digests = new HashMap<>();
 
-  EarlierPlanner(Caller caller, Supplier<Snapshot> folder, SeededRandom chance) {
+  EarlierPlanner(Caller caller, Supplier<Snapshot> directory, SeededRandom chance) {
     this.caller = caller;
-    this.folder = folder;
+    this.directory = directory;
     this.chance = chance;
   }
 
   void step() {
     long revision = caller.read().revision();
-    Snapshot files = folder.get();
+    Snapshot files = directory.get();
     long digest =
-        digests.computeIfAbsent(files, it -> FilesDigest.of(it.folder.contents()).whole());
+        digests.computeIfAbsent(files, it -> FilesDigest.of(it.directory.contents()).whole());
     if (digest != version.digest()) {
       version = new FilesVersion(digest, revision);
     }
@@ -50,7 +50,7 @@ final class EarlierPlanner {
             instanceof Outcome.PlanOpened(long generation)) {
       List<Command.Desired> desired = differences(files);
       if (desired.isEmpty()
-          || !folder.get().equals(files)
+          || !directory.get().equals(files)
           || !SubmitterProgram.submit(caller, generation, desired, chance)) {
         caller.call(new Command.AbandonPlan(generation), "");
       }
@@ -67,7 +67,7 @@ final class EarlierPlanner {
                 && name.waiting()
                     .filter(plan -> plan.origin().files().isNewerThan(version))
                     .isEmpty())
-        .map(name -> files.folder.contents().desired(name.owner()))
+        .map(name -> files.directory.contents().desired(name.owner()))
         .toList();
   }
 

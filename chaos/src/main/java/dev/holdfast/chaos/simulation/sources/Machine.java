@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.sources;
 
-import dev.holdfast.agents.folder.FilesHistory;
+import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.chaos.simulation.actor.SimulatedHealth;
 import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
@@ -22,7 +22,7 @@ final class Machine {
   private boolean hasWork;
   private boolean isOfEarlierRelease;
 
-  /// After it has opened a plan, a planner looks at its folder only to see whether that has
+  /// After it has opened a plan, a planner looks at its directory only to see whether that has
   /// changed.
   private boolean hasOpenedPlan;
 
@@ -54,7 +54,7 @@ final class Machine {
     Planner planner =
         new Planner(
             new Planner.Identity(name, "plans", repository.team.source()),
-            () -> look().folder,
+            () -> look().directory,
             history,
             new SimulatedHealth(name, caller, _ -> List.of()),
             new SimulatedPlannerStore(name, chance, EventLog.OFF, caller, () -> {}),

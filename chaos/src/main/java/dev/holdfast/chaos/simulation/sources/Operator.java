@@ -140,7 +140,7 @@ final class Operator {
           .ifPresent(stored -> {
             Version version =
                 new Version(
-                    FilesDigest.of(files.folder.contents()).ofZone(zone), files.checkout, false);
+                    FilesDigest.of(files.directory.contents()).ofZone(zone), files.checkout, false);
             store.order().acceptedByOperator(files, zone);
             store.apply(
                 "operator",

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.sources;
 
-import dev.holdfast.agents.folder.FilesHistory;
+import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.sources;
 
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.state.State;
@@ -20,7 +20,7 @@ final class Snapshot {
   final Optional<Snapshot> parent;
   final Checkout checkout;
   final SortedMap<DomainName, RecordSets> entries;
-  final FolderContents folder;
+  final DirectoryContents directory;
 
   Snapshot(
       Repository repository,
@@ -33,7 +33,7 @@ final class Snapshot {
     this.parent = parent;
     this.checkout = checkout;
     this.entries = entries;
-    SortedMap<DomainName, FolderContents.Zone> zones = new TreeMap<>();
+    SortedMap<DomainName, DirectoryContents.Zone> zones = new TreeMap<>();
     repository
         .team
         .layout()
@@ -41,9 +41,9 @@ final class Snapshot {
         .forEach(zone ->
             zones.put(
                 zone,
-                new FolderContents.Zone(true, Optional.empty(), Optional.of(checkout), false)));
-    this.folder =
-        new FolderContents(
+                new DirectoryContents.Zone(true, Optional.empty(), Optional.of(checkout), false)));
+    this.directory =
+        new DirectoryContents(
             new PlannedContents(
                 SortedTable.copyOf(entries),
                 SortedTable.empty(),

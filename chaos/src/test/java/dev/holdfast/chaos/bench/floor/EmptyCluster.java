@@ -2,7 +2,7 @@ package dev.holdfast.chaos.bench.floor;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.cluster.TemporaryDirectory;
 import dev.holdfast.chaos.etcd.EtcdTarget;
 import dev.holdfast.cli.load.Result;
 import dev.holdfast.cli.load.Work;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Three processes of [EmptyNode] on loopback, with their logs in a temporary folder.
+/// Three processes of [EmptyNode] on loopback, with their logs in a temporary directory.
 final class EmptyCluster implements AutoCloseable {
 
   private static final int NODES = 3;
@@ -33,7 +33,7 @@ final class EmptyCluster implements AutoCloseable {
       -XX:MaxInlineLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:CICompilerCount=6\
       """;
 
-  private final TemporaryFolder folder = TemporaryFolder.create("ratis-");
+  private final TemporaryDirectory directory = TemporaryDirectory.create("ratis-");
   private final List<Integer> ports = freePorts();
   private final List<ChildProcess> nodes = new ArrayList<>();
 
@@ -43,10 +43,10 @@ final class EmptyCluster implements AutoCloseable {
       List<String> arguments =
           new ArrayList<>(
               List.of(
-                  "" + node, folder.path().resolve("n" + node).toString(), "" + ports.get(node)));
+                  "" + node, directory.path().resolve("n" + node).toString(), "" + ports.get(node)));
       arguments.addAll(raftPorts);
       List<String> command = JavaCommand.of(List.of(JVM.split("\\s+")), EmptyNode.class, arguments);
-      nodes.add(Program.of(command).logTo(folder.path().resolve(node + ".log")).start());
+      nodes.add(Program.of(command).logTo(directory.path().resolve(node + ".log")).start());
     }
   }
 
@@ -89,6 +89,6 @@ final class EmptyCluster implements AutoCloseable {
   @Override
   public void close() {
     nodes.forEach(ChildProcess::close);
-    folder.delete();
+    directory.delete();
   }
 }

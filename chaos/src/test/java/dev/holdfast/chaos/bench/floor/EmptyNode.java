@@ -54,7 +54,7 @@ public final class EmptyNode extends KVGrpc.KVImplBase {
     this.server = server;
   }
 
-  /// @param arguments its number from 0, its folder, its port for puts, and the Raft ports of all
+  /// @param arguments its number from 0, its directory, its port for puts, and the Raft ports of all
   public static void main(String... arguments) throws IOException, InterruptedException {
     List<Integer> ports =
         List.of(arguments).subList(3, arguments.length).stream().map(Integer::valueOf).toList();
@@ -71,7 +71,7 @@ public final class EmptyNode extends KVGrpc.KVImplBase {
     }
   }
 
-  private static RaftServer start(int number, String folder, List<Integer> ports)
+  private static RaftServer start(int number, String directory, List<Integer> ports)
       throws IOException {
     List<RaftPeer> peers =
         IntStream.range(0, ports.size())
@@ -85,7 +85,7 @@ public final class EmptyNode extends KVGrpc.KVImplBase {
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf("n" + number))
             .setGroup(RaftGroup.valueOf(GROUP, peers))
-            .setProperties(properties(folder, ports.get(number)))
+            .setProperties(properties(directory, ports.get(number)))
             .setStateMachine(
                 new BaseStateMachine() {
                   @Override
@@ -101,9 +101,9 @@ public final class EmptyNode extends KVGrpc.KVImplBase {
   }
 
   /// Those of Holdfast's settings that change speed or memory.
-  private static RaftProperties properties(String folder, int port) {
+  private static RaftProperties properties(String directory, int port) {
     RaftProperties properties = new RaftProperties();
-    RaftServerConfigKeys.setStorageDir(properties, List.of(new File(folder)));
+    RaftServerConfigKeys.setStorageDir(properties, List.of(new File(directory)));
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
     GrpcConfigKeys.Server.setPort(properties, port);
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));

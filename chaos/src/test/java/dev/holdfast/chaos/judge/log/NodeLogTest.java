@@ -34,13 +34,13 @@ class NodeLogTest {
   }
 
   private void write(String name, byte[]... parts) throws IOException {
-    Path folder = Files.createDirectories(data.resolve("raft/group/current"));
+    Path directory = Files.createDirectories(data.resolve("raft/group/current"));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.writeBytes("RaftLog1".getBytes(StandardCharsets.US_ASCII));
     for (byte[] part : parts) {
       out.writeBytes(part);
     }
-    Files.write(folder.resolve(name), out.toByteArray());
+    Files.write(directory.resolve(name), out.toByteArray());
   }
 
   private static byte[] damaged(byte[] frame) {

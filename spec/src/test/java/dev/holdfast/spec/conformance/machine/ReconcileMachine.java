@@ -1,6 +1,6 @@
 package dev.holdfast.spec.conformance.machine;
 
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.FilesDigest;
 import dev.holdfast.agents.planner.PlannerDecisions;
@@ -46,7 +46,7 @@ final class ReconcileMachine implements Counterpart<ReconcileMachine.World> {
   record Read(
       Map<DomainName, Integer> entries,
       int number,
-      FolderContents folder,
+      DirectoryContents directory,
       FilesVersion version,
       Map<DomainName, Long> entered) {}
 
@@ -77,7 +77,7 @@ final class ReconcileMachine implements Counterpart<ReconcileMachine.World> {
           store.state(),
           Sender.ROOT,
           SourceCommands.SOURCE,
-          read.folder(),
+          read.directory(),
           read.version(),
           read.entered());
     }
@@ -168,13 +168,13 @@ final class ReconcileMachine implements Counterpart<ReconcileMachine.World> {
             List.of(),
             List.of(),
             List.of());
-    FolderContents.Zone zone =
-        new FolderContents.Zone(true, Optional.empty(), Optional.of(Checkout.of(number)), false);
+    DirectoryContents.Zone zone =
+        new DirectoryContents.Zone(true, Optional.empty(), Optional.of(Checkout.of(number)), false);
     return new Read(
         entries,
         number,
-        new FolderContents(
-            contents, FolderContents.NONE.zones().plus(Numbers.APEX, zone), Optional.empty()),
+        new DirectoryContents(
+            contents, DirectoryContents.NONE.zones().plus(Numbers.APEX, zone), Optional.empty()),
         new FilesVersion(FilesDigest.of(contents).whole(), revision),
         entered);
   }

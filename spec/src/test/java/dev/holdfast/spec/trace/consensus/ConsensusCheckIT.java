@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("thorough")
 class ConsensusCheckIT {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static ConsensusReport check(List<Path> files) throws InterruptedException {
     return ConsensusCheck.check(files, SharedTlc.POOL);
@@ -28,7 +28,7 @@ class ConsensusCheckIT {
 
   @Test
   void explainsARunWithTheStepsThatAKilledNodeDidNotWrite() throws Exception {
-    ConsensusReport report = check(RecordedRun.write(RecordedRun.NODES, folder));
+    ConsensusReport report = check(RecordedRun.write(RecordedRun.NODES, directory));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
     assertThat(report.records()).containsEntry("leader", 2).containsEntry("start", 4);
@@ -57,7 +57,7 @@ class ConsensusCheckIT {
     assertThat(run.get(node)).contains(sound);
     run.computeIfPresent(node, (_, text) -> text.replace(sound, changed));
 
-    ConsensusReport report = check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, directory));
 
     assertThat(report.unexplained()).as(fault).isPresent();
     assertThat(report.unexplained().orElseThrow())
@@ -75,7 +75,7 @@ class ConsensusCheckIT {
             text.replace("[\"a\",\"b\"]", "[\"a\",\"c\"]")
                 .replace("\"applied\":5", "\"applied\":3"));
     run.computeIfPresent("c", (_, text) -> text.replace("\"vote\":\"\"", "\"vote\":\"a\""));
-    List<Path> files = RecordedRun.write(run, folder);
+    List<Path> files = RecordedRun.write(run, directory);
     Files.writeString(files.get(1), Files.readString(files.get(1)).replace("2026-", "2025-"));
 
     ConsensusReport report = check(files);
@@ -88,11 +88,11 @@ class ConsensusCheckIT {
   @Test
   void aReadNeedsAMajorityOfTheMembersSinceItBegan() throws Exception {
     Map<String, String> run = new TreeMap<>(RecordedRun.REMOVAL);
-    ConsensusReport report = check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, directory));
     assertThat(report.accepted()).as(report.text()).isTrue();
 
     run.computeIfPresent("a", (_, text) -> text.replace("[{\"index\":4,", "[{\"index\":6,"));
-    ConsensusReport late = check(RecordedRun.write(run, folder));
+    ConsensusReport late = check(RecordedRun.write(run, directory));
     assertThat(late.unexplained()).as(late.text()).isPresent();
   }
 
@@ -112,7 +112,7 @@ class ConsensusCheckIT {
     assertThat(run.get("a")).contains("\"index\":8,");
     run.computeIfPresent("a", (_, text) -> text.replace("\"index\":8,", index));
 
-    ConsensusReport report = check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, directory));
 
     assertThat(report.accepted()).as("%s: %s", entry, report.text()).isEqualTo(allowed);
   }
@@ -128,7 +128,7 @@ class ConsensusCheckIT {
     run.computeIfPresent("b", (_, text) -> text.replace("leader \"term\":2\n", early));
     assertThat(run.get("b")).contains(early);
 
-    ConsensusReport report = check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, directory));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
   }
@@ -139,7 +139,7 @@ class ConsensusCheckIT {
     run.replaceAll((_, text) -> text.replaceFirst("(?ms)^[^\\n]*\"last_term\":2.*", ""));
     assertThat(run.get("b")).contains("leader \"term\":2");
 
-    ConsensusReport report = check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, directory));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
   }
@@ -153,11 +153,11 @@ class ConsensusCheckIT {
     assertThat(run.get("b")).contains(none);
 
     run.put("b", RecordedRun.NODES.get("b").replace(none, one.formatted(1)));
-    ConsensusReport early = check(RecordedRun.write(run, folder));
+    ConsensusReport early = check(RecordedRun.write(run, directory));
     assertThat(early.accepted()).as(early.text()).isTrue();
 
     run.put("b", RecordedRun.NODES.get("b").replace(none, one.formatted(2)));
-    ConsensusReport wrong = check(RecordedRun.write(run, folder));
+    ConsensusReport wrong = check(RecordedRun.write(run, directory));
     assertThat(wrong.unexplained()).as(wrong.text()).isPresent();
   }
 
@@ -171,7 +171,7 @@ class ConsensusCheckIT {
       run.computeIfPresent(node, (_, text) -> text.replace(all, all.replace('8', '7')));
     }
 
-    ConsensusReport report = check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, directory));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
   }
@@ -185,14 +185,14 @@ class ConsensusCheckIT {
     run.computeIfPresent(
         "b", (_, text) -> text.replace(sent, "\"last_term\":1,\"last\":7,\"synced\":7"));
 
-    ConsensusReport report = check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, directory));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
   }
 
   @Test
   void refusesFilesWithNothingToCheck() throws Exception {
-    List<Path> starts = RecordedRun.write(Map.of("a", "", "b", ""), folder);
+    List<Path> starts = RecordedRun.write(Map.of("a", "", "b", ""), directory);
     assertThatThrownBy(() -> check(starts))
         .isInstanceOf(CheckException.class)
         .hasMessageContaining("no step after them");

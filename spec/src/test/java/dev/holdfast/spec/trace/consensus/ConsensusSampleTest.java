@@ -13,12 +13,12 @@ class ConsensusSampleTest {
 
   private static final Path SAMPLE = Path.of("tla", "conformance", "ConsensusData.tla");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void theSampleEqualsTheRecords() throws Exception {
     List<NodeFile> files =
-        RecordedRun.write(RecordedRun.NODES, folder).stream().map(NodeFile::read).toList();
+        RecordedRun.write(RecordedRun.NODES, directory).stream().map(NodeFile::read).toList();
     Facts facts = Facts.of(files);
     String sample =
         ClusterModule.text(

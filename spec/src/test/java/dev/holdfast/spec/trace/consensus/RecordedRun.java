@@ -94,17 +94,17 @@ final class RecordedRun {
   private RecordedRun() {}
 
   /// @return the files, by name
-  static List<Path> write(Map<String, String> run, Path folder) throws IOException {
+  static List<Path> write(Map<String, String> run, Path directory) throws IOException {
     for (Map.Entry<String, String> node : run.entrySet()) {
       String text =
           (FIRST.formatted(node.getKey()) + node.getValue())
               .replaceAll(
                   "(?m)^(\\w+) (.*)$", "{\"record\":\"$1\",\"at\":\"2026-01-01T00:00:00Z\",$2}");
-      Files.writeString(folder.resolve(node.getKey() + ".consensus.jsonl"), text);
+      Files.writeString(directory.resolve(node.getKey() + ".consensus.jsonl"), text);
     }
     return run.keySet().stream()
         .sorted()
-        .map(node -> folder.resolve(node + ".consensus.jsonl"))
+        .map(node -> directory.resolve(node + ".consensus.jsonl"))
         .toList();
   }
 }

@@ -13,15 +13,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The files of one commit and of its submodules, by their paths in the work tree. It reads only
-/// the folders that are asked for, and no contents, so a partial clone has all that it needs.
+/// the directories that are asked for, and no contents, so a partial clone has all that it needs.
 public final class CommittedFiles implements AutoCloseable {
 
-  private record Folder(GitRepository repository, Map<String, Entry> entries) {}
+  private record Directory(GitRepository repository, Map<String, Entry> entries) {}
 
   private final GitRepository repository;
   private final String commit;
   private final boolean isCheckedOut;
-  private final Map<Path, Folder> folders = new HashMap<>();
+  private final Map<Path, Directory> directories = new HashMap<>();
   private final List<GitRepository> submodules = new ArrayList<>();
 
   /// The submodules that are not at the commit that this commit gives them.
@@ -37,7 +37,7 @@ public final class CommittedFiles implements AutoCloseable {
     return new CommittedFiles(repository, commit, true);
   }
 
-  /// A partial clone may lack the folders of a commit that is not checked out. They count as empty.
+  /// A partial clone may lack the directories of a commit that is not checked out. They count as empty.
   public static CommittedFiles ofOther(GitRepository repository, String commit) {
     return new CommittedFiles(repository, commit, false);
   }
@@ -48,7 +48,7 @@ public final class CommittedFiles implements AutoCloseable {
   }
 
   public Map<String, Entry> entries(Path real) {
-    return folder(real).entries();
+    return directory(real).entries();
   }
 
   /// Describes a submodule around a path that was asked for, if its files may be those of another
@@ -57,8 +57,8 @@ public final class CommittedFiles implements AutoCloseable {
     return Stream.concat(
             outdated.stream().filter(real::startsWith),
             submodules.stream()
-                .filter(it -> real.startsWith(it.folder().root()) && isMoving(it))
-                .map(it -> it.folder().root()))
+                .filter(it -> real.startsWith(it.directory().root()) && isMoving(it))
+                .map(it -> it.directory().root()))
         .findFirst()
         .map(it ->
             it
@@ -66,34 +66,34 @@ public final class CommittedFiles implements AutoCloseable {
   }
 
   private boolean isMoving(GitRepository submodule) {
-    return submodule.folder().unfinishedWrite().isPresent()
-        || submodule.hasIndexOfOtherCommit(find(submodule.folder().root()).orElseThrow().id());
+    return submodule.directory().unfinishedWrite().isPresent()
+        || submodule.hasIndexOfOtherCommit(find(submodule.directory().root()).orElseThrow().id());
   }
 
   public boolean hasOutdatedSubmodule() {
     return !outdated.isEmpty();
   }
 
-  private Folder folder(Path real) {
-    Folder known = folders.get(real);
+  private Directory directory(Path real) {
+    Directory known = directories.get(real);
     if (known == null) {
       known = read(real);
-      folders.put(real, known);
+      directories.put(real, known);
     }
     return known;
   }
 
-  private Folder read(Path real) {
-    if (real.equals(repository.folder().root())) {
+  private Directory read(Path real) {
+    if (real.equals(repository.directory().root())) {
       return tree(repository, repository.treeOf(commit));
     }
     Entry entry = find(real).orElse(null);
-    if (entry != null && entry.kind() == Kind.FOLDER) {
-      return tree(folder(real.getParent()).repository(), entry.id());
+    if (entry != null && entry.kind() == Kind.DIRECTORY) {
+      return tree(directory(real.getParent()).repository(), entry.id());
     }
     if (entry != null && entry.kind() == Kind.SUBMODULE) {
-      if (GitFolder.isRoot(real)) {
-        GitRepository submodule = GitRepository.open(new GitFolder(real));
+      if (GitDirectory.isRoot(real)) {
+        GitRepository submodule = GitRepository.open(new GitDirectory(real));
         submodules.add(submodule);
         if (submodule.head().equals(Optional.of(entry.id()))) {
           return tree(submodule, submodule.treeOf(entry.id()));
@@ -101,11 +101,11 @@ public final class CommittedFiles implements AutoCloseable {
       }
       outdated.add(real);
     }
-    return new Folder(repository, Map.of());
+    return new Directory(repository, Map.of());
   }
 
-  private Folder tree(GitRepository owner, String id) {
-    return new Folder(owner, isCheckedOut || owner.has(id) ? owner.entries(id) : Map.of());
+  private Directory tree(GitRepository owner, String id) {
+    return new Directory(owner, isCheckedOut || owner.has(id) ? owner.entries(id) : Map.of());
   }
 
   @Override

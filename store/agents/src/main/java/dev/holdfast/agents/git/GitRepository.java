@@ -44,13 +44,13 @@ public final class GitRepository implements AutoCloseable {
     FixedSettings.install();
   }
 
-  /// One name in a folder of a commit.
+  /// One name in a directory of a commit.
   public record Entry(Kind kind, String id) {}
 
   public enum Kind {
     FILE,
     LINK,
-    FOLDER,
+    DIRECTORY,
     SUBMODULE
   }
 
@@ -61,30 +61,30 @@ public final class GitRepository implements AutoCloseable {
     T from(ObjectReader reader) throws IOException;
   }
 
-  private final GitFolder folder;
+  private final GitDirectory directory;
   private final Repository repository;
   private final List<Object> identity;
 
-  private GitRepository(GitFolder folder, Repository repository) throws IOException {
-    this.folder = folder;
+  private GitRepository(GitDirectory directory, Repository repository) throws IOException {
+    this.directory = directory;
     this.repository = repository;
     this.identity = identity();
   }
 
-  /// Opens the repository in which a file or folder lies, if there is one.
+  /// Opens the repository in which a file or directory lies, if there is one.
   public static Optional<GitRepository> around(Path path) throws IOException {
-    return GitFolder.around(path.toRealPath()).map(GitRepository::open);
+    return GitDirectory.around(path.toRealPath()).map(GitRepository::open);
   }
 
-  public static GitRepository open(GitFolder folder) {
+  public static GitRepository open(GitDirectory directory) {
     try {
-      Path metadata = folder.metadata();
+      Path metadata = directory.metadata();
       // JGit would report a missing permission as a missing repository.
       Files.newInputStream(metadata.resolve(Constants.HEAD)).close();
       Repository repository =
           new FileRepositoryBuilder()
               .setGitDir(metadata.toFile())
-              .setWorkTree(folder.root().toFile())
+              .setWorkTree(directory.root().toFile())
               .setMustExist(true)
               .build();
       String format = repository.getConfig().getString("extensions", null, "objectformat");
@@ -93,14 +93,14 @@ public final class GitRepository implements AutoCloseable {
         throw new IOException(
             "its object format is %s, and only sha1 is supported".formatted(format));
       }
-      return new GitRepository(folder, repository);
+      return new GitRepository(directory, repository);
     } catch (IOException | RuntimeException e) {
-      throw new UnreadableRepositoryException(folder.root(), e);
+      throw new UnreadableRepositoryException(directory.root(), e);
     }
   }
 
-  public GitFolder folder() {
-    return folder;
+  public GitDirectory directory() {
+    return directory;
   }
 
   /// Whether the repository has to be opened again, because it was replaced, configured or
@@ -111,7 +111,7 @@ public final class GitRepository implements AutoCloseable {
 
   private List<Object> identity() throws IOException {
     List<Object> parts = new ArrayList<>();
-    parts.add(folder.metadata());
+    parts.add(directory.metadata());
     for (Path file : List.of(common("config"), common("shallow"), common("reftable/tables.list"))) {
       if (Files.exists(file)) {
         parts.add(Files.readAttributes(file, "fileKey,lastModifiedTime,size"));
@@ -201,7 +201,7 @@ public final class GitRepository implements AutoCloseable {
         .map(remote -> config.getString("remote", remote, "url"))
         .filter(Objects::nonNull)
         .findFirst()
-        .map(url -> hostAndPath(url) + "//" + folder.root().relativize(real))
+        .map(url -> hostAndPath(url) + "//" + directory.root().relativize(real))
         .orElse("");
   }
 
@@ -239,7 +239,7 @@ public final class GitRepository implements AutoCloseable {
     } catch (IOException e) {
       throw new UnreadableRepositoryException(
           "%s: git's index is damaged, split or sparse, so edited files are not supported; commit or restore them"
-              .formatted(folder.root()),
+              .formatted(directory.root()),
           e);
     }
   }
@@ -248,7 +248,7 @@ public final class GitRepository implements AutoCloseable {
   public Optional<Noted> noted(String name) {
     return read(_ -> {
       Path file = repository.getDirectory().toPath().resolve(name);
-      String id = Files.exists(file) ? GitFolder.firstLine(file).split("\t", 2)[0] : "";
+      String id = Files.exists(file) ? GitDirectory.firstLine(file).split("\t", 2)[0] : "";
       Optional<Commit> commit = ObjectId.isId(id) ? resolve(id) : Optional.empty();
       return commit.isEmpty()
           ? Optional.empty()
@@ -272,7 +272,7 @@ public final class GitRepository implements AutoCloseable {
           parser.next(1)) {
         Kind kind =
             switch (parser.getEntryRawMode() & FileMode.TYPE_MASK) {
-              case FileMode.TYPE_TREE -> Kind.FOLDER;
+              case FileMode.TYPE_TREE -> Kind.DIRECTORY;
               case FileMode.TYPE_SYMLINK -> Kind.LINK;
               case FileMode.TYPE_GITLINK -> Kind.SUBMODULE;
               default -> Kind.FILE;
@@ -296,7 +296,7 @@ public final class GitRepository implements AutoCloseable {
     } catch (UnreadableRepositoryException described) {
       throw described;
     } catch (IOException | RuntimeException e) {
-      throw new UnreadableRepositoryException(folder.root(), e);
+      throw new UnreadableRepositoryException(directory.root(), e);
     }
   }
 

@@ -134,10 +134,10 @@ final class ZoneFiles {
   /// the link's target.
   private static Path located(Path zoneFile, Path named) {
     try {
-      Path folder = zoneFile.toAbsolutePath().getParent();
+      Path directory = zoneFile.toAbsolutePath().getParent();
       return Files.exists(named)
           ? named
-          : zoneFile.toRealPath().resolveSibling(folder.relativize(named.toAbsolutePath()));
+          : zoneFile.toRealPath().resolveSibling(directory.relativize(named.toAbsolutePath()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -123,7 +123,7 @@ final class CheckList {
     ofFiles.differences(files.contents().pools(), (owner, _, _) -> changed.add(owner));
     ofFiles = files.contents().pools();
     hasFiles = true;
-    Set<DomainName> listed = files.folder().zones().keySet();
+    Set<DomainName> listed = files.directory().zones().keySet();
     if (!listed.isEmpty() && !zones.equals(listed)) {
       zones = Set.copyOf(listed);
       changed.addAll(stored.keySet());
@@ -185,7 +185,7 @@ final class CheckList {
     return false;
   }
 
-  /// The zones of the last folder that had any; until then, those of the planner's last report.
+  /// The zones of the last directory that had any; until then, those of the planner's last report.
   synchronized Set<DomainName> zones() {
     return zones;
   }

@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
@@ -36,7 +36,7 @@ final class DriftReport {
 
   private final Map<DomainName, Drift> listed = new HashMap<>();
   private final Map<DomainName, Drift> unlisted = new HashMap<>();
-  private SortedTable<DomainName, FolderContents.Zone> zones = SortedTable.empty();
+  private SortedTable<DomainName, DirectoryContents.Zone> zones = SortedTable.empty();
   private long missed;
 
   /// The names and zones of which the store has an outdated entry.
@@ -69,11 +69,11 @@ final class DriftReport {
     }
   }
 
-  synchronized void zones(SortedTable<DomainName, FolderContents.Zone> present) {
+  synchronized void zones(SortedTable<DomainName, DirectoryContents.Zone> present) {
     zones.differences(
         present,
         (zone, was, is) -> {
-          if (!was.map(FolderContents.Zone::problem).equals(is.map(FolderContents.Zone::problem))) {
+          if (!was.map(DirectoryContents.Zone::problem).equals(is.map(DirectoryContents.Zone::problem))) {
             unsentZones.add(zone);
           }
         });

@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.endpoint.FilesVersion;
@@ -9,16 +9,16 @@ import java.util.Optional;
 
 /// The plan files that a planner works from.
 ///
-/// @param folder as it was read
+/// @param directory as it was read
 /// @param contents the same, with delegations to other zones of the store on the outer side of
 ///   their cuts
 /// @param version by which planners of earlier releases order their files
 public record FilesInForce(
-    FolderContents folder, PlannedContents contents, FilesVersion version, FilesDigest digest) {
+    DirectoryContents directory, PlannedContents contents, FilesVersion version, FilesDigest digest) {
 
   static final FilesInForce NONE =
       new FilesInForce(
-          FolderContents.NONE, PlannedContents.NONE, FilesVersion.UNKNOWN, FilesDigest.NONE);
+          DirectoryContents.NONE, PlannedContents.NONE, FilesVersion.UNKNOWN, FilesDigest.NONE);
 
   boolean has(DomainName owner) {
     return contents.endpoints().containsKey(owner);
@@ -32,12 +32,12 @@ public record FilesInForce(
   }
 
   /// The innermost zone with plan files that this name is in.
-  Optional<FolderContents.Zone> zoneOf(DomainName owner) {
+  Optional<DirectoryContents.Zone> zoneOf(DomainName owner) {
     if (owner.isOuterSide()) {
-      return Optional.ofNullable(folder.zones().get(owner.outerZone()));
+      return Optional.ofNullable(directory.zones().get(owner.outerZone()));
     }
     for (int labels = owner.labelCount(); labels >= 0; labels--) {
-      FolderContents.Zone zone = folder.zones().get(owner.ancestor(labels));
+      DirectoryContents.Zone zone = directory.zones().get(owner.ancestor(labels));
       if (zone != null) {
         return Optional.of(zone);
       }
@@ -45,11 +45,11 @@ public record FilesInForce(
     return Optional.empty();
   }
 
-  /// Whether it is certain that the files lack this name. A missing or empty folder, and a file
+  /// Whether it is certain that the files lack this name. A missing or empty directory, and a file
   /// that could not be read yet, say nothing.
   boolean lacks(DomainName owner) {
     return !has(owner)
-        && !folder.zones().isEmpty()
-        && zoneOf(owner).map(FolderContents.Zone::isRead).orElse(true);
+        && !directory.zones().isEmpty()
+        && zoneOf(owner).map(DirectoryContents.Zone::isRead).orElse(true);
   }
 }

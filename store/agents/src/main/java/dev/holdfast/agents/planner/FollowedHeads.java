@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.folder.FilesHistory;
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.protocol.sources.PlannerHeads;
 import dev.holdfast.record.DomainName;
@@ -111,7 +111,7 @@ public final class FollowedHeads {
   void takeFiles(FilesInForce next) {
     FilesInForce before = files;
     files = next;
-    before.folder().zones().differences(next.folder().zones(), (zone, _, _) -> takeFilesOf(zone));
+    before.directory().zones().differences(next.directory().zones(), (zone, _, _) -> takeFilesOf(zone));
     before.digest().byZone().differences(next.digest().byZone(), (zone, _, _) -> takeFilesOf(zone));
   }
 
@@ -119,8 +119,8 @@ public final class FollowedHeads {
     FilesDigest.OfZone entries = files.digest().of(name);
     changing(name)
         .takeFiles(
-            Optional.ofNullable(files.folder().zones().get(name))
-                .filter(FolderContents.Zone::isRead)
+            Optional.ofNullable(files.directory().zones().get(name))
+                .filter(DirectoryContents.Zone::isRead)
                 .flatMap(it ->
                     it.checkout()
                         .map(checkout -> new Version(entries.sum(), checkout, it.isEdited()))),
@@ -201,7 +201,7 @@ public final class FollowedHeads {
   private void join() {
     boolean isRead =
         !files.contents().isEmpty()
-            && files.folder().zones().values().stream()
+            && files.directory().zones().values().stream()
                 .allMatch(
                     it -> (it.isRead() && it.checkout().isPresent()) || it.problem().isPresent());
     if (isRead
@@ -217,7 +217,7 @@ public final class FollowedHeads {
                   planner.name(),
                   planner.source(),
                   FilesSample.of(
-                      planner.folder(),
+                      planner.directory(),
                       history.location(),
                       files.contents().endpoints().keySet(),
                       files.contents().zones())));
@@ -324,7 +324,7 @@ public final class FollowedHeads {
             .filter(zone ->
                 !unjudged.contains(zone)
                     && (zone.version().isEmpty()
-                        ? refused.isEmpty() && !files.folder().zones().isEmpty()
+                        ? refused.isEmpty() && !files.directory().zones().isEmpty()
                         : !(zone.mayPlan() && zone.hasUnsettled(needy::has))))
             .toList();
     attempt(() -> byCheckout(due, Offer.MAX_ZONES).forEach(this::send));
@@ -343,7 +343,7 @@ public final class FollowedHeads {
   /// heads, so only a later commit or a higher number shows that the files were removed.
   List<DomainName> offerLostZones() {
     List<Checkout> own =
-        files.folder().zones().values().stream()
+        files.directory().zones().values().stream()
             .flatMap(it -> it.checkout().stream())
             .filter(Checkout::isOrdered)
             .distinct()
@@ -378,7 +378,7 @@ public final class FollowedHeads {
   }
 
   private boolean hasLostFiles(FollowedZone zone) {
-    return !files.folder().zones().containsKey(zone.name()) && zone.hasLostFiles();
+    return !files.directory().zones().containsKey(zone.name()) && zone.hasLostFiles();
   }
 
   private void send(List<FollowedZone> group) {
@@ -552,7 +552,7 @@ public final class FollowedHeads {
   /// The zone whose files have the name, or would have it.
   public Optional<FollowedZone> zoneOf(DomainName owner) {
     List<FollowedZone> over = zonesOver(owner);
-    over.removeIf(zone -> !files.folder().zones().containsKey(zone.name()));
+    over.removeIf(zone -> !files.directory().zones().containsKey(zone.name()));
     return over.size() > 1
         ? over.stream()
             .filter(zone -> files.digest().of(zone.name()).entries().containsKey(owner))

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.folder.FilesHistory;
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
@@ -33,7 +33,7 @@ public record FoundSource(Optional<Membership> membership, List<PreviewedFiles> 
   public static FoundSource of(
       HoldfastClient client,
       Optional<String> named,
-      FolderContents files,
+      DirectoryContents files,
       FilesHistory history,
       ReadOptions read) {
     FilesSample sample =
@@ -69,7 +69,7 @@ public record FoundSource(Optional<Membership> membership, List<PreviewedFiles> 
   }
 
   private static List<PreviewedFiles> described(
-      FindSourceResponse found, FolderContents files, FilesHistory history) {
+      FindSourceResponse found, DirectoryContents files, FilesHistory history) {
     FilesDigest digest = FilesDigest.NONE.next(files.contents());
     List<PreviewedFiles.Builder> parts = new ArrayList<>();
     parts.add(PreviewedFiles.newBuilder().setSource(found.getSource()).setDigest(digest.whole()));

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.folder.FilesHistory;
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.Delegations;
@@ -40,17 +40,17 @@ import org.slf4j.LoggerFactory;
 public final class Planner {
 
   /// Where the plan files come from.
-  public interface Folder {
+  public interface Directory {
 
     /// What they say at this moment; the same object as before if nothing has changed.
-    FolderContents look() throws InterruptedException;
+    DirectoryContents look() throws InterruptedException;
   }
 
   /// @param name under which the planner reports; no other planner has it, and it is the same after
   ///   a restart
-  /// @param folder the name of the folder with its files
+  /// @param directory the name of the directory with its files
   /// @param source empty to let the store find it
-  public record Identity(String name, String folder, String source) {}
+  public record Identity(String name, String directory, String source) {}
 
   /// Edits in a frozen zone make one waiting plan each. They must not use up the store's limit of
   /// sealed plans, which all zones share.
@@ -72,7 +72,7 @@ public final class Planner {
 
   private static final Logger log = LoggerFactory.getLogger(Planner.class);
 
-  private final Folder folder;
+  private final Directory directory;
   private final PlannerStore store;
   private final PoolHealth health;
   private final InstantSource clock;
@@ -124,12 +124,12 @@ public final class Planner {
 
   public Planner(
       Identity identity,
-      Folder folder,
+      Directory directory,
       FilesHistory history,
       PoolHealth health,
       PlannerStore store,
       InstantSource clock) {
-    this.folder = folder;
+    this.directory = directory;
     this.store = store;
     this.health = health;
     this.clock = clock;
@@ -137,7 +137,7 @@ public final class Planner {
     this.heads = new FollowedHeads(identity, history, store.sources(), clock, needy);
     this.known =
         new Reconciler.Known(name, new HashSet<>(), new HashMap<>(), new HashSet<>(), heads);
-    this.proposer = new Proposer(store, known, identity.folder(), new Results());
+    this.proposer = new Proposer(store, known, identity.directory(), new Results());
     this.report = new DriftReport(name, store, clock);
     this.findings = new DriftingNames(clock, report);
     this.checks = new CheckList(name, store, health);
@@ -219,12 +219,12 @@ public final class Planner {
     if (!checks.hasAsked()) {
       return false;
     }
-    FolderContents read = files.folder();
-    SortedTable<DomainName, FolderContents.Zone> zones = read.zones();
+    DirectoryContents read = files.directory();
+    SortedTable<DomainName, DirectoryContents.Zone> zones = read.zones();
     if (zones.isEmpty() && read.problem().isPresent()) {
       // The zones stay in the report, so that they are also checked after the next restart.
       for (DomainName zone : checks.zones()) {
-        zones = zones.plus(zone, new FolderContents.Zone(false, Optional.empty()));
+        zones = zones.plus(zone, new DirectoryContents.Zone(false, Optional.empty()));
       }
     }
     report.zones(zones);
@@ -249,13 +249,13 @@ public final class Planner {
 
   private void takeInFiles() throws InterruptedException {
     FilesInForce before = files;
-    if (folder.look() == before.folder() && !hasNewZone) {
+    if (directory.look() == before.directory() && !hasNewZone) {
       return;
     }
     // The files are read again after the revision. In the other order, a pause in between would
     // make them seem newer to the planners of earlier releases.
     long revision = store.revision();
-    FolderContents read = folder.look();
+    DirectoryContents read = directory.look();
     Set<DomainName> cuts = new HashSet<>(delegations.toOtherZones(read.contents()));
     cuts.addAll(innerZones);
     Set<DomainName> apexes = apexes(store, cuts);
@@ -316,7 +316,7 @@ public final class Planner {
               if (is.isEmpty()) {
                 names.add(owner);
               } else if (was.isEmpty()
-                  && before.zoneOf(owner).filter(FolderContents.Zone::isRead).isPresent()) {
+                  && before.zoneOf(owner).filter(DirectoryContents.Zone::isRead).isPresent()) {
                 known.entered().put(owner, before.version().since());
               }
             });
@@ -324,7 +324,7 @@ public final class Planner {
   }
 
   private void takeInChanges() {
-    PlannerStore.Changes news = store.changes(files.contents(), files.folder().zones().keySet());
+    PlannerStore.Changes news = store.changes(files.contents(), files.directory().zones().keySet());
     isWatching = news.isWatching();
     changed.add(news.isComplete() ? news.names() : files.contents().endpoints().keySet());
     if (!hasFoundOwnPlans) {
@@ -498,7 +498,7 @@ public final class Planner {
     public boolean confirms(long generation, int names) throws InterruptedException {
 
       // A planner that was paused before it drew the generation has old files and a new number.
-      hasYielded = !hasYielded && folder.look().contents() != files.folder().contents();
+      hasYielded = !hasYielded && directory.look().contents() != files.directory().contents();
       return !hasYielded && !leavesToPeer(names, generation);
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.folder.WatchedFolder;
+import dev.holdfast.agents.directory.WatchedDirectory;
 import dev.holdfast.agents.git.UnreadableRepositoryException;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.PoolHealth;
@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a [Planner] on a folder and a cluster, with a thread for each of its steps.
+/// Runs a [Planner] on a directory and a cluster, with a thread for each of its steps.
 public final class PlannerLoop implements AutoCloseable {
 
   /// How often the planner reads which backends the store wants.
@@ -41,7 +41,7 @@ public final class PlannerLoop implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(PlannerLoop.class);
 
-  private final WatchedFolder folder;
+  private final WatchedDirectory directory;
   private final PoolHealth health;
   private final PlannerStore store;
   private final InstantSource clock;
@@ -110,22 +110,22 @@ public final class PlannerLoop implements AutoCloseable {
       Duration settle,
       PoolHealth health,
       InstantSource clock) {
-    this.folder = new WatchedFolder(plans, settle);
+    this.directory = new WatchedDirectory(plans, settle);
     this.health = health;
     this.store = store;
     this.clock = clock;
-    String folderName = String.valueOf(plans.path().getFileName());
+    String directoryName = String.valueOf(plans.path().getFileName());
     this.planner =
         new Planner(
-            new Planner.Identity(name, folderName, source),
-            folder::look,
-            folder.history(),
+            new Planner.Identity(name, directoryName, source),
+            directory::look,
+            directory.history(),
             health,
             store,
             clock);
     this.files =
         new Step(
-            "Following the plan files", planner::followFiles, () -> folder.awaitChange(interval));
+            "Following the plan files", planner::followFiles, () -> directory.awaitChange(interval));
     this.failOver =
         new Step(
             "Following the health checks",
@@ -178,7 +178,7 @@ public final class PlannerLoop implements AutoCloseable {
 
   @Override
   public void close() {
-    folder.close();
+    directory.close();
     health.close();
     store.close();
   }

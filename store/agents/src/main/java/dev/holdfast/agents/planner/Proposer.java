@@ -66,7 +66,7 @@ final class Proposer {
   private final PlannerStore store;
 
   private final Reconciler.Known known;
-  private final String folder;
+  private final String directory;
   private final Listener listener;
 
   /// The revision just after the latest files of an earlier release that this planner replaces. A
@@ -74,13 +74,13 @@ final class Proposer {
   /// repeat its plan without end.
   private long afterEarlierPlanners;
 
-  /// @param folder the name of the folder, for the reasons of plans
-  Proposer(PlannerStore store, Reconciler.Known known, String folder, Listener listener) {
+  /// @param directory the name of the directory, for the reasons of plans
+  Proposer(PlannerStore store, Reconciler.Known known, String directory, Listener listener) {
 
     this.store = store;
 
     this.known = known;
-    this.folder = folder;
+    this.directory = directory;
     this.listener = listener;
   }
 
@@ -239,7 +239,7 @@ final class Proposer {
             false,
             true,
             Optional.of(source));
-    String reason = reason(source, folder);
+    String reason = reason(source, directory);
     PlannerStore.Opened plan = store.open(origin, reason);
     if (!listener.confirms(plan.generation(), owners.size())) {
       listener.postponed(owners);
@@ -337,8 +337,8 @@ final class Proposer {
     return left;
   }
 
-  static String reason(SourceFiles source, String folder) {
-    return source.checkout().isOrdered() ? source.text() : "plan files in " + folder;
+  static String reason(SourceFiles source, String directory) {
+    return source.checkout().isOrdered() ? source.text() : "plan files in " + directory;
   }
 
   private static Action.Propose proposal(ReconcileResult verdict) {

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.folder.FilesHistory;
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.ReconcileResult.Action;
@@ -48,7 +48,7 @@ public final class SourceSubmission {
           Drift.Cause.LOOKUP_FAILED,
           "The target of its ALIAS has no address. Correct the target, and submit the files again");
 
-  /// @param folder the name of the folder with the files
+  /// @param directory the name of the directory with the files
   /// @param reason of the plans; by default the commit
   /// @param isWhole whether these are all files of the source, so that a missing zone has lost its
   ///   files
@@ -56,12 +56,12 @@ public final class SourceSubmission {
   ///   looks them up
   public record Request(
       String source,
-      String folder,
+      String directory,
       Optional<String> reason,
       boolean isWhole,
       UnaryOperator<PlannedContents> resolving) {
-    public static Request ofFolder(String source, String folder) {
-      return new Request(source, folder, Optional.empty(), true, UnaryOperator.identity());
+    public static Request ofDirectory(String source, String directory) {
+      return new Request(source, directory, Optional.empty(), true, UnaryOperator.identity());
     }
   }
 
@@ -89,7 +89,7 @@ public final class SourceSubmission {
       SortedMap<DomainName, Drift> drifts) {}
 
   private final Request request;
-  private final FolderContents folder;
+  private final DirectoryContents directory;
   private final PlannerStore store;
   private final WorkQueue needy = new WorkQueue();
   private final FollowedHeads heads;
@@ -107,16 +107,16 @@ public final class SourceSubmission {
 
   private SourceSubmission(
       Request request,
-      FolderContents folder,
+      DirectoryContents directory,
       FilesHistory history,
       PlannerStore store,
       InstantSource clock) {
     this.request = request;
-    this.folder = folder;
+    this.directory = directory;
     this.store = store;
     this.heads =
         new FollowedHeads(
-            new Planner.Identity("", request.folder(), request.source()),
+            new Planner.Identity("", request.directory(), request.source()),
             history,
             store.sources(),
             clock,
@@ -124,20 +124,20 @@ public final class SourceSubmission {
     this.known = new Reconciler.Known("", Set.of(), Map.of(), new HashSet<>(), heads);
   }
 
-  /// @param folder in which each zone is read and has a checkout
+  /// @param directory in which each zone is read and has a checkout
   /// @throws PlannerStore.NotAcceptedException if the store refuses the caller or the contents
   /// @throws PlannerStore.OvertakenException if other writers are first every time
   public static Result submit(
       Request request,
-      FolderContents folder,
+      DirectoryContents directory,
       FilesHistory history,
       PlannerStore store,
       InstantSource clock) {
-    if (!folder.zones().values().stream()
+    if (!directory.zones().values().stream()
         .allMatch(it -> it.isRead() && it.checkout().isPresent())) {
       throw new IllegalArgumentException("the version of some zone's files is not known");
     }
-    return new SourceSubmission(request, folder, history, store, clock).run();
+    return new SourceSubmission(request, directory, history, store, clock).run();
   }
 
   private Result run() {
@@ -155,7 +155,7 @@ public final class SourceSubmission {
                     / Offer.MAX_NAMES;
         round++) {
       heads.follow();
-      List<FollowedZone> zones = folder.zones().keySet().stream().map(heads::zone).toList();
+      List<FollowedZone> zones = directory.zones().keySet().stream().map(heads::zone).toList();
       if (heads.source().isEmpty()
           || zones.stream().anyMatch(it -> it.standing() == VersionComparison.HEAD_MOVED)) {
         continue;
@@ -205,10 +205,10 @@ public final class SourceSubmission {
           "The cluster stores no sources before format 8. Upgrade all nodes, or submit the files without --source.",
           false);
     }
-    innerZones.addAll(Planner.apexes(store, Delegation.toOtherZones(folder.contents())));
-    PlannedContents contents = Delegation.besideZones(folder.contents(), innerZones);
+    innerZones.addAll(Planner.apexes(store, Delegation.toOtherZones(directory.contents())));
+    PlannedContents contents = Delegation.besideZones(directory.contents(), innerZones);
     FilesDigest digest = files.digest().next(contents);
-    files = new FilesInForce(folder, contents, new FilesVersion(digest.whole(), revision), digest);
+    files = new FilesInForce(directory, contents, new FilesVersion(digest.whole(), revision), digest);
     resolved = request.resolving().apply(contents);
     heads.takeFiles(files);
   }
@@ -280,7 +280,7 @@ public final class SourceSubmission {
 
   private void plan(FollowedHeads.Batch batch) {
     String reason =
-        request.reason().orElseGet(() -> Proposer.reason(batch.files(), request.folder()));
+        request.reason().orElseGet(() -> Proposer.reason(batch.files(), request.directory()));
     PlannerStore.Opened plan =
         store.open(
             new PlanOrigin(

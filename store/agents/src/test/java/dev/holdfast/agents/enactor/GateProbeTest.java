@@ -117,9 +117,9 @@ class GateProbeTest {
   }
 
   @Test
-  void aTokenGoesOnlyToItsGateAndIsNeverShown(@TempDir Path folder) throws Exception {
+  void aTokenGoesOnlyToItsGateAndIsNeverShown(@TempDir Path directory) throws Exception {
     RollOutPolicy own = gate(GateKind.GATE_KIND_HTTP).build();
-    Path file = Files.writeString(folder.resolve("token"), "secret\r\n");
+    Path file = Files.writeString(directory.resolve("token"), "secret\r\n");
     try (GateProbe sending =
         new GateProbe(Duration.ofMinutes(1), Map.of(own.getGateUrl() + "/", file))) {
       status = 200;

@@ -28,9 +28,9 @@ class PrometheusGateTest {
   private final String address = "127.0.0.1:" + FreePorts.next();
 
   @Test
-  void aQueryPassesFailsOrIsUnclearAsTheManualStates(@TempDir Path folder) throws Exception {
+  void aQueryPassesFailsOrIsUnclearAsTheManualStates(@TempDir Path directory) throws Exception {
     Files.writeString(
-        folder.resolve("prometheus.yml"),
+        directory.resolve("prometheus.yml"),
         """
         global: {scrape_interval: 200ms}
         scrape_configs: [{job_name: self, static_configs: [{targets: ['%s']}]}]
@@ -42,8 +42,8 @@ class PrometheusGateTest {
                 "--config.file=prometheus.yml",
                 "--storage.tsdb.path=data",
                 "--web.listen-address=" + address)
-            .in(folder)
-            .logTo(folder.resolve("log"));
+            .in(directory)
+            .logTo(directory.resolve("log"));
     try (ChildProcess _ = server.start()) {
       await()
           .atMost(Duration.ofMinutes(2))

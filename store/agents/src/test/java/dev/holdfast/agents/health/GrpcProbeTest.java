@@ -76,8 +76,8 @@ class GrpcProbeTest {
   }
 
   @Test
-  void needsValidCertificateForHostWithTls(@TempDir Path folder) throws Exception {
-    SelfSignedCertificate certificate = SelfSignedCertificate.create(folder, "www.example");
+  void needsValidCertificateForHostWithTls(@TempDir Path directory) throws Exception {
+    SelfSignedCertificate certificate = SelfSignedCertificate.create(directory, "www.example");
     Probe trusting =
         new Probe(
             SSLSocketFactory::getDefault,

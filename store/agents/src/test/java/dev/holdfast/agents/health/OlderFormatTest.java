@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.live.LiveZone;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.PlannerLoop;
 import dev.holdfast.agents.planner.SubmittedFiles;
@@ -38,7 +38,7 @@ class OlderFormatTest {
 
   private final AtomicLong skippedNanos = new AtomicLong();
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void sendsWholeReportsAndHasTroubleBeyondTheirLimit() throws IOException {
@@ -84,7 +84,7 @@ class OlderFormatTest {
   @Test
   @Tag("thorough")
   void onlyVotesUntilTheStoreHasSources() throws Exception {
-    Path plans = Files.createDirectory(folder.resolve("plans"));
+    Path plans = Files.createDirectory(directory.resolve("plans"));
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
         TestCluster cluster = TestCluster.startInFormat(6);
         HoldfastClient client = cluster.client("planner");
@@ -113,7 +113,7 @@ class OlderFormatTest {
                   .getTrouble())
           .contains("format 8");
 
-      PlannedContents files = PlanFolder.read(plans);
+      PlannedContents files = PlanDirectory.read(plans);
       zone.enact(
           new SubmittedFiles(client, List.of(), _ -> {})
               .submit("a test", () -> files)

@@ -9,7 +9,7 @@ import static dev.holdfast.v1.VoteState.VOTE_STATE_UNCONFIRMED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.folder.WatchedFolder;
+import dev.holdfast.agents.directory.WatchedDirectory;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planner.ClusterStore;
@@ -71,7 +71,7 @@ class PlannerVotesTest {
   private final List<TestBackend> servers = new ArrayList<>();
   private final List<Site> sites = new ArrayList<>();
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @AfterEach
   void close() {
@@ -328,8 +328,8 @@ class PlannerVotesTest {
 
   private void write(String yaml) throws IOException {
     Files.move(
-        Files.writeString(folder.resolve(".new"), yaml),
-        folder.resolve(zone.name() + "yaml"),
+        Files.writeString(directory.resolve(".new"), yaml),
+        directory.resolve(zone.name() + "yaml"),
         StandardCopyOption.ATOMIC_MOVE);
   }
 
@@ -410,7 +410,7 @@ class PlannerVotesTest {
     final HoldfastClient connection;
     final HealthChecks checks;
     final ReportedHealth health;
-    final WatchedFolder files = new WatchedFolder(PlanSource.of(folder), Duration.ZERO);
+    final WatchedDirectory files = new WatchedDirectory(PlanSource.of(directory), Duration.ZERO);
     final ClusterStore store;
     final Planner planner;
     boolean isRunning = true;

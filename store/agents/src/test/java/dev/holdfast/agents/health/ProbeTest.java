@@ -104,8 +104,8 @@ class ProbeTest {
   }
 
   @Test
-  void needsValidCertificateForHostWithHttps(@TempDir Path folder) throws Exception {
-    SSLContext context = SelfSignedCertificate.create(folder, "www.example").context();
+  void needsValidCertificateForHostWithHttps(@TempDir Path directory) throws Exception {
+    SSLContext context = SelfSignedCertificate.create(directory, "www.example").context();
     HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(context));
     server.createContext(

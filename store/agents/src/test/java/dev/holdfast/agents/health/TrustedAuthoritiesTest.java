@@ -33,19 +33,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class TrustedAuthoritiesTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private SelfSignedCertificate certificate;
   private Path file;
 
   @BeforeEach
   void start() throws Exception {
-    certificate = SelfSignedCertificate.create(folder, "www.example");
+    certificate = SelfSignedCertificate.create(directory, "www.example");
     byte[] authority =
         ((X509TrustManager) certificate.trusted()[0]).getAcceptedIssuers()[0].getEncoded();
     file =
         Files.writeString(
-            folder.resolve("ca.pem"),
+            directory.resolve("ca.pem"),
             "Our authority\n-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----\n"
                 .formatted(Base64.getMimeEncoder().encodeToString(authority)));
   }
@@ -106,8 +106,8 @@ class TrustedAuthoritiesTest {
 
   @Test
   void refusesAFileWithoutCertificates() throws IOException {
-    Path empty = Files.createFile(folder.resolve("empty.pem"));
-    Path text = Files.writeString(folder.resolve("text.pem"), "a text", StandardCharsets.US_ASCII);
+    Path empty = Files.createFile(directory.resolve("empty.pem"));
+    Path text = Files.writeString(directory.resolve("text.pem"), "a text", StandardCharsets.US_ASCII);
 
     assertThatThrownBy(() -> TrustedAuthorities.with(empty))
         .hasMessageContaining("empty.pem has no");

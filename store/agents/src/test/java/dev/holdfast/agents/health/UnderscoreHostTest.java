@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("thorough")
 class UnderscoreHostTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private Probe probe;
   private ChildProcess server;
@@ -36,7 +36,7 @@ class UnderscoreHostTest {
   @BeforeEach
   void createCertificate() throws Exception {
     SelfSignedCertificate certificate =
-        SelfSignedCertificate.create(folder, "www.example", "dns:*.apps.example");
+        SelfSignedCertificate.create(directory, "www.example", "dns:*.apps.example");
     probe = new Probe(certificate.context()::getSocketFactory, TlsChannelCredentials::create);
     String command =
         "pkcs12 -nodes -in %s -passin pass:%s -out keys.pem"
@@ -56,7 +56,7 @@ class UnderscoreHostTest {
   }
 
   private Program openssl(String arguments) {
-    return Program.of(("openssl " + arguments).split(" ")).in(folder);
+    return Program.of(("openssl " + arguments).split(" ")).in(directory);
   }
 
   private static int port(BufferedReader output) {

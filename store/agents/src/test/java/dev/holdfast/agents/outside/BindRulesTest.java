@@ -38,15 +38,15 @@ class BindRulesTest {
 
   private static final TargetChange ADOPTION = Samples.write(Samples.ZONE, 0, 1, RecordSets.NONE);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private NameServer server;
   private DnsUpdateTarget target;
 
   @BeforeEach
   void start() throws IOException, InterruptedException {
-    server = NameServer.start(NameServer.Kind.BIND, folder, List.of("example."), "");
-    TsigKey key = TsigKey.read(Files.writeString(folder.resolve("key"), NameServer.KEY));
+    server = NameServer.start(NameServer.Kind.BIND, directory, List.of("example."), "");
+    TsigKey key = TsigKey.read(Files.writeString(directory.resolve("key"), NameServer.KEY));
     target = new DnsUpdateTarget("edge-1", server.address(), key);
   }
 

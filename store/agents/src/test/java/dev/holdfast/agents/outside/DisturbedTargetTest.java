@@ -30,7 +30,7 @@ import org.xbill.DNS.Update;
 @Tag("long")
 class DisturbedTargetTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   static List<NameServer.Kind> servers() {
     return TestSize.choose(List.of(NameServer.Kind.KNOT), List.of(NameServer.Kind.values()));
@@ -40,7 +40,7 @@ class DisturbedTargetTest {
   @ParameterizedTest
   @MethodSource("servers")
   void editedMarkersAreRepaired(NameServer.Kind kind) throws Exception {
-    try (ThreeEnactors all = new ThreeEnactors(kind, folder, 2)) {
+    try (ThreeEnactors all = new ThreeEnactors(kind, directory, 2)) {
       for (int i = 0; i < 3; i++) {
         all.enactor(i).start();
       }
@@ -81,14 +81,14 @@ class DisturbedTargetTest {
     SimpleResolver resolver = new SimpleResolver(all.server().address());
     resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
-    resolver.setTSIGKey(TsigKey.read(folder.resolve("key")).tsig());
+    resolver.setTSIGKey(TsigKey.read(directory.resolve("key")).tsig());
     assertThat(resolver.send(update).getRcode()).isEqualTo(Rcode.NOERROR);
   }
 
   @ParameterizedTest
   @MethodSource("servers")
   void theServerCrashesAndStartsAgain(NameServer.Kind kind) throws Exception {
-    try (ThreeEnactors all = new ThreeEnactors(kind, folder, 2)) {
+    try (ThreeEnactors all = new ThreeEnactors(kind, directory, 2)) {
       for (int i = 0; i < 3; i++) {
         all.enactor(i).start();
       }
@@ -107,7 +107,7 @@ class DisturbedTargetTest {
   @MethodSource("servers")
   void clocksDifferByTenMinutes(NameServer.Kind kind) throws Exception {
     try (LogLines log = LogLines.of(TargetEnactor.class);
-        ThreeEnactors all = new ThreeEnactors(kind, folder, 2)) {
+        ThreeEnactors all = new ThreeEnactors(kind, directory, 2)) {
       for (int i = 0; i < 3; i++) {
         all.enactor(i).start();
       }

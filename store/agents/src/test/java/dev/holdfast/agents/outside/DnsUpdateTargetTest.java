@@ -41,7 +41,7 @@ class DnsUpdateTargetTest {
 
   private static final TargetChange ADOPTION = Samples.write(Samples.ZONE, 0, 1, RecordSets.NONE);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private NameServer server;
 
@@ -53,12 +53,12 @@ class DnsUpdateTargetTest {
   }
 
   private DnsUpdateTarget start(NameServer.Kind kind) throws IOException, InterruptedException {
-    server = NameServer.start(kind, folder, List.of("example."), "old A 192.0.2.77");
+    server = NameServer.start(kind, directory, List.of("example."), "old A 192.0.2.77");
     return target(NameServer.KEY);
   }
 
   private DnsUpdateTarget target(String key) throws IOException {
-    Path file = Files.writeString(folder.resolve("key"), key);
+    Path file = Files.writeString(directory.resolve("key"), key);
     return new DnsUpdateTarget("edge-1", server.address(), TsigKey.read(file));
   }
 
@@ -213,7 +213,7 @@ class DnsUpdateTargetTest {
     SimpleResolver resolver = new SimpleResolver(server.address());
     resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
-    resolver.setTSIGKey(TsigKey.read(folder.resolve("key")).tsig());
+    resolver.setTSIGKey(TsigKey.read(directory.resolve("key")).tsig());
     assertThat(resolver.send(update).getRcode()).isEqualTo(Rcode.NOERROR);
   }
 
@@ -278,7 +278,7 @@ class DnsUpdateTargetTest {
           new DnsUpdateTarget(
               "edge-1",
               (InetSocketAddress) bound.getLocalSocketAddress(),
-              TsigKey.read(folder.resolve("key")));
+              TsigKey.read(directory.resolve("key")));
 
       assertThatThrownBy(() -> target.requireFence(Samples.ZONE))
           .hasMessageContaining("no answer")

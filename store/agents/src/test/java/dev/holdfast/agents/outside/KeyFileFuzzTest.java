@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Goal: any octets are a key with a name, or are refused with the file's name.
 class KeyFileFuzzTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   static Stream<byte[]> files() {
     return Stream.of(
@@ -29,7 +29,7 @@ class KeyFileFuzzTest {
   @MethodSource("files")
   @FuzzTest
   void readsKeyOrNamesTheFile(byte[] octets) throws IOException {
-    Path file = Files.write(folder.resolve("edge.key"), octets);
+    Path file = Files.write(directory.resolve("edge.key"), octets);
     try {
       assertThat(TsigKey.read(file).name()).isNotEmpty();
     } catch (IllegalArgumentException | IOException refused) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class LostMessagesTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   static List<NameServer.Kind> servers() {
     return TestSize.choose(List.of(NameServer.Kind.BIND), List.of(NameServer.Kind.values()));
@@ -32,7 +32,7 @@ class LostMessagesTest {
   @ParameterizedTest
   @MethodSource("servers")
   void anEnactorIsKilledBeforeAndAfterEachMessage(NameServer.Kind kind) throws Exception {
-    try (ThreeEnactors all = new ThreeEnactors(kind, folder, 400)) {
+    try (ThreeEnactors all = new ThreeEnactors(kind, directory, 400)) {
       all.enactor(1).start();
       all.enactor(2).start();
       int kills = 0;
@@ -82,7 +82,7 @@ class LostMessagesTest {
   @ParameterizedTest
   @MethodSource("servers")
   void theReplyToEachEnactorsFirstUpdateIsLost(NameServer.Kind kind) throws Exception {
-    try (ThreeEnactors all = new ThreeEnactors(kind, folder, 2)) {
+    try (ThreeEnactors all = new ThreeEnactors(kind, directory, 2)) {
       AtomicInteger lost = new AtomicInteger();
       for (int i = 0; i < 3; i++) {
         AtomicBoolean first = new AtomicBoolean(true);
@@ -111,7 +111,7 @@ class LostMessagesTest {
   @ParameterizedTest
   @MethodSource("servers")
   void twoEnactorsAreStoppedInTurnAndContinueLate(NameServer.Kind kind) throws Exception {
-    try (ThreeEnactors all = new ThreeEnactors(kind, folder, 2)) {
+    try (ThreeEnactors all = new ThreeEnactors(kind, directory, 2)) {
       List<CountDownLatch> stopped = List.of(new CountDownLatch(1), new CountDownLatch(1));
       CountDownLatch resume = new CountDownLatch(1);
       List<CountDownLatch> answered = List.of(new CountDownLatch(1), new CountDownLatch(1));

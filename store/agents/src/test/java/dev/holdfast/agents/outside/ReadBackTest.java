@@ -34,23 +34,23 @@ class ReadBackTest {
   private static final String PLAIN = "dnsupdate=yes";
 
   @Test
-  void aRecordThatTheServerDropsIsReportedAndWrittenAgain(@TempDir Path folder) throws Exception {
+  void aRecordThatTheServerDropsIsReportedAndWrittenAgain(@TempDir Path directory) throws Exception {
     try (HoldfastClient client = TestCluster.shared().client("target")) {
       LiveZone live = LiveZone.create(client);
       DomainName zone = DomainName.of(live.name());
       try (NameServer server =
-          NameServer.start(NameServer.Kind.POWERDNS, folder, List.of(live.name()), "")) {
+          NameServer.start(NameServer.Kind.POWERDNS, directory, List.of(live.name()), "")) {
         Target target =
             new DnsUpdateTarget(
                 "read-back",
                 server.address(),
-                TsigKey.read(Files.writeString(folder.resolve("key"), NameServer.KEY)));
+                TsigKey.read(Files.writeString(directory.resolve("key"), NameServer.KEY)));
         enact(live, "192.0.2.1");
         new Adoption(client, target, zone).adopt();
         String withPolicy =
             PLAIN
                 + "\nlua-dnsupdate-policy-script="
-                + Files.writeString(folder.resolve("policy.lua"), POLICY);
+                + Files.writeString(directory.resolve("policy.lua"), POLICY);
         server.reconfigure(PLAIN, withPolicy);
         long generation = enact(live, "192.0.2.2");
         TargetPass pass = new TargetPass(client, target, zone, false);

@@ -30,7 +30,7 @@ class RoleCredentialsTest {
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Map<String, String> settings;
   private HttpServer server;
@@ -83,7 +83,7 @@ class RoleCredentialsTest {
   void aProfileMayNameARole() throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("config"),
+            directory.resolve("config"),
             """
             [profile base]
             aws_access_key_id = test
@@ -107,7 +107,7 @@ class RoleCredentialsTest {
   /// As in Kubernetes, which puts the token into a file.
   @Test
   void aServiceAccountMayHaveARole() throws IOException {
-    Path token = Files.writeString(folder.resolve("token"), "token");
+    Path token = Files.writeString(directory.resolve("token"), "token");
 
     String key =
         key(

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.agents.legacy.OldMarkerText;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planner.SubmittedFiles;
@@ -65,7 +65,7 @@ class TargetEnactorTest {
   private final LiveZone live = LiveZone.create(client);
   private final DomainName zone = DomainName.of(live.name());
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private NameServer server;
   private Target target;
@@ -75,14 +75,14 @@ class TargetEnactorTest {
     server =
         NameServer.start(
             NameServer.Kind.BIND,
-            folder,
+            directory,
             List.of(live.name()),
             """
             api A 192.0.2.99
             token A 192.0.2.98
             mail A 192.0.2.97
             """);
-    Path key = Files.writeString(folder.resolve("key"), NameServer.KEY);
+    Path key = Files.writeString(directory.resolve("key"), NameServer.KEY);
     target =
         new DnsUpdateTarget(
             live.name().replaceFirst("\\..*", ""), server.address(), TsigKey.read(key));
@@ -162,12 +162,12 @@ class TargetEnactorTest {
     String yaml =
         "api: {type: A, ttl: 60, value: 127.0.0.1, dynamic: {rules: [{pool: a}], pools: {a: {fallback: b, values: [{value: 127.0.0.1}]}, b: {values: [{value: 127.0.0.2}]}}}}";
     SubmittedFiles plans = new SubmittedFiles(client, List.of(), _ -> {});
-    Path file = folder.resolve(live.name() + "yaml");
-    PlannedContents first = PlanFolder.read(Files.writeString(file, yaml));
+    Path file = directory.resolve(live.name() + "yaml");
+    PlannedContents first = PlanDirectory.read(Files.writeString(file, yaml));
     live.enact(plans.submit("a test", () -> first).getGeneration());
     new Adoption(client, target, zone).adopt();
     PlannedContents second =
-        PlanFolder.read(Files.writeString(file, yaml.replace("127.0.0.2", "127.0.0.3")));
+        PlanDirectory.read(Files.writeString(file, yaml.replace("127.0.0.2", "127.0.0.3")));
     long waiting = plans.submit("a test", () -> second).getGeneration();
 
     ReportBackendsRequest.Builder report = ReportBackendsRequest.newBuilder().setPlanner("one");

@@ -47,9 +47,9 @@ class TargetWithoutPlansTest {
   private Target target;
 
   @BeforeEach
-  void adopt(@TempDir Path folder) throws Exception {
-    server = NameServer.start(NameServer.Kind.BIND, folder, List.of(live.name()), "");
-    Path key = Files.writeString(folder.resolve("key"), NameServer.KEY);
+  void adopt(@TempDir Path directory) throws Exception {
+    server = NameServer.start(NameServer.Kind.BIND, directory, List.of(live.name()), "");
+    Path key = Files.writeString(directory.resolve("key"), NameServer.KEY);
     target = new DnsUpdateTarget("edge", server.address(), TsigKey.read(key));
     put("shop");
     new Adoption(client, target, zone).adopt();

@@ -36,10 +36,10 @@ final class ThreeEnactors implements AutoCloseable {
   private final int names;
   private long plan;
 
-  ThreeEnactors(NameServer.Kind kind, Path folder, int names) throws Exception {
+  ThreeEnactors(NameServer.Kind kind, Path directory, int names) throws Exception {
     this.names = names;
-    this.server = NameServer.start(kind, folder, List.of(live.name()), "");
-    Path key = Files.writeString(folder.resolve("key"), NameServer.KEY);
+    this.server = NameServer.start(kind, directory, List.of(live.name()), "");
+    Path key = Files.writeString(directory.resolve("key"), NameServer.KEY);
     this.target = new DnsUpdateTarget("edge", server.address(), TsigKey.read(key));
     publish();
     new Adoption(client, target, zone).adopt();

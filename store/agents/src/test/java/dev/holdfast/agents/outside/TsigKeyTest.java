@@ -13,10 +13,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TsigKeyTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private TsigKey read(String text) throws IOException {
-    return TsigKey.read(Files.writeString(folder.resolve("key"), text));
+    return TsigKey.read(Files.writeString(directory.resolve("key"), text));
   }
 
   @ParameterizedTest

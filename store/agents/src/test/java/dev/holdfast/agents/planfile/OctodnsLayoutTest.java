@@ -33,7 +33,7 @@ class OctodnsLayoutTest {
   private static final DomainName TOP = DomainName.of("eu.example.");
   private static final DomainName WWW = DomainName.of("www.eu.example.");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @CsvSource(
@@ -113,9 +113,9 @@ class OctodnsLayoutTest {
 
   @Test
   void readsNamesInUnicode() throws IOException {
-    Path file = folder.resolve("bücher.example.yaml");
+    Path file = directory.resolve("bücher.example.yaml");
     Files.writeString(file, "straße: {type: CNAME, value: Bücher.example.}");
-    assertThat(PlannedViews.messages(PlanFolder.read(file)))
+    assertThat(PlannedViews.messages(PlanDirectory.read(file)))
         .singleElement()
         .satisfies(endpoint -> {
           assertThat(endpoint.getName()).isEqualTo("xn--strae-oqa.xn--bcher-kva.example.");
@@ -126,27 +126,27 @@ class OctodnsLayoutTest {
 
   @Test
   void readsZoneThatIsSplitOverManyFiles() throws IOException {
-    Path zone = Files.createDirectory(folder.resolve("eu.example."));
+    Path zone = Files.createDirectory(directory.resolve("eu.example."));
     Files.writeString(zone.resolve("$eu.example.yaml"), "'': {type: A, value: 192.0.2.1}");
     Files.writeString(zone.resolve("www.yaml"), "www: {type: A, value: 192.0.2.2}");
     Files.writeString(zone.resolve("more.yaml"), "www: {type: TXT, value: text}");
-    Files.writeString(folder.resolve("eu.example.yaml"), "'': {type: NS, value: ns.example.}");
-    PlannedContents contents = PlanFolder.read(folder);
+    Files.writeString(directory.resolve("eu.example.yaml"), "'': {type: NS, value: ns.example.}");
+    PlannedContents contents = PlanDirectory.read(directory);
     assertThat(contents.endpoints()).containsOnlyKeys(TOP, WWW);
     assertThat(contents.endpoints().get(WWW)).hasSize(2);
     assertThat(contents.endpoints().get(TOP)).hasSize(2);
     assertThat(contents.kept()).isEmpty();
-    assertThat(PlanFolder.read(zone).kept().get(TOP)).containsExactly(RecordType.NS);
+    assertThat(PlanDirectory.read(zone).kept().get(TOP)).containsExactly(RecordType.NS);
   }
 
   @Test
   void leavesOutHiddenAndYmlFilesOfASplitZone() throws IOException {
-    Path zone = Files.createDirectory(folder.resolve("eu.example."));
+    Path zone = Files.createDirectory(directory.resolve("eu.example."));
     Files.writeString(zone.resolve(".yaml"), "'': {type: A, value: 192.0.2.1}");
     Files.writeString(zone.resolve(".draft.yaml"), "draft: {type: A, value: 192.0.2.1}");
     Files.writeString(zone.resolve("old.yml"), "old: {type: A, value: 192.0.2.1}");
 
-    PlannedContents contents = PlanFolder.read(folder);
+    PlannedContents contents = PlanDirectory.read(directory);
 
     assertThat(contents.endpoints()).containsOnlyKeys(TOP);
     assertThat(contents.remarks()).hasSize(2).allMatch(it -> it.reason().contains("is ignored"));
@@ -183,7 +183,7 @@ class OctodnsLayoutTest {
   @Test
   void readsADumpEntryByEntry() throws Exception {
     String dump = "---\n? ''\n: - type: TXT\n    value: x\nwww:\n  type: A\n  value: 192.0.2.1\n";
-    YamlEntryReader reader = new YamlEntryReader("dump", TOP, PlanSource.of(folder).options());
+    YamlEntryReader reader = new YamlEntryReader("dump", TOP, PlanSource.of(directory).options());
 
     assertThat(YamlEntries.read(new StringReader(dump), reader, YamlEntries.NONE).all())
         .extracting(PlannedEntry::owner)
@@ -192,10 +192,10 @@ class OctodnsLayoutTest {
 
   @Test
   void refusesRecordSetThatTwoFilesOfAZoneHave() throws IOException {
-    Path zone = Files.createDirectory(folder.resolve("eu.example."));
+    Path zone = Files.createDirectory(directory.resolve("eu.example."));
     Files.writeString(zone.resolve("a.yaml"), "www: {type: A, value: 192.0.2.1}");
     Files.writeString(zone.resolve("b.yaml"), "www: {type: A, value: 192.0.2.2}");
-    assertThatThrownBy(() -> PlanFolder.read(folder))
+    assertThatThrownBy(() -> PlanDirectory.read(directory))
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContainingAll("b.yaml:1", "www.eu.example. is also in", "a.yaml", "A");
   }
@@ -203,11 +203,11 @@ class OctodnsLayoutTest {
   @Test
   void leavesConfigurationOfOctodnsAlone() throws IOException {
     Files.writeString(
-        folder.resolve("production.yaml"),
+        directory.resolve("production.yaml"),
         "providers: {config: {class: octodns.provider.yaml.YamlProvider, default_ttl: 600}}");
     PlannedContents contents = read("www: {type: A, value: 192.0.2.1}");
     assertThat(contents.remarks()).isEmpty();
-    contents = PlanFolder.read(folder);
+    contents = PlanDirectory.read(directory);
     assertThat(contents.endpoints()).containsOnlyKeys(WWW);
     assertThat(contents.remarks())
         .extracting(PlanProblem::reason)
@@ -217,10 +217,10 @@ class OctodnsLayoutTest {
   }
 
   @Test
-  void reportsFoldersThatItDoesNotRead() throws IOException {
-    Path other = Files.createDirectory(folder.resolve("eu.example"));
+  void reportsDirectoriesThatItDoesNotRead() throws IOException {
+    Path other = Files.createDirectory(directory.resolve("eu.example"));
     Files.writeString(other.resolve("www.yaml"), "www: {type: A, value: 192.0.2.1}");
-    PlannedContents contents = PlanFolder.read(folder);
+    PlannedContents contents = PlanDirectory.read(directory);
     assertThat(contents.ignored()).containsExactly(other.toString());
     assertThat(contents.remarks())
         .singleElement()
@@ -262,6 +262,6 @@ class OctodnsLayoutTest {
   }
 
   private PlannedContents read(String yaml) throws IOException {
-    return PlanFolder.read(Files.writeString(folder.resolve("eu.example.yaml"), yaml));
+    return PlanDirectory.read(Files.writeString(directory.resolve("eu.example.yaml"), yaml));
   }
 }

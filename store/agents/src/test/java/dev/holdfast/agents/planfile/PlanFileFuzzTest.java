@@ -31,7 +31,7 @@ class PlanFileFuzzTest {
 
   private static final DomainName ZONE = DomainName.of("eu.example.");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   static Stream<byte[]> files() {
     return Stream.of(
@@ -101,9 +101,9 @@ class PlanFileFuzzTest {
   }
 
   private PlannedContents read(byte[] octets) throws IOException {
-    Path file = folder.resolve("eu.example.yaml");
+    Path file = directory.resolve("eu.example.yaml");
     Files.write(file, octets);
-    return PlanFolder.read(file);
+    return PlanDirectory.read(file);
   }
 
   /// The message to the store has the same record sets as the file.

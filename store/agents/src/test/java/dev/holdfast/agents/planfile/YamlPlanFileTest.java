@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Reads plan files in octoDNS's layout.
 class YamlPlanFileTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void readsOneRecordSetOrAListForEachName() throws IOException {
@@ -284,9 +284,9 @@ class YamlPlanFileTest {
   }
 
   private PlannedContents read(String yaml) throws IOException {
-    Path file = folder.resolve("eu.example.yaml");
+    Path file = directory.resolve("eu.example.yaml");
     Files.writeString(file, yaml);
-    return PlanFolder.read(file);
+    return PlanDirectory.read(file);
   }
 
   private static List<String> names(PlannedContents contents) {

@@ -7,7 +7,7 @@ import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.health.ReportedHealth;
 import dev.holdfast.agents.health.TestBackend;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.collection.SortedTable;
@@ -34,7 +34,7 @@ class BadBackendsTest {
 
   private static final long GIBIBYTE = 1L << 30;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// Only the silent backend has a short timeout. On a busy machine, it would hide the other
   /// causes.
@@ -58,13 +58,13 @@ class BadBackendsTest {
                 "bad-backends")) {
       redirecting.answerWith(302);
       Thread.ofVirtual().start(() -> answerWithGibibyte(endless));
-      Path file = folder.resolve("eu.example.yaml");
+      Path file = directory.resolve("eu.example.yaml");
       Files.writeString(
           file,
           record("moved", redirecting.port(), "")
               + record("silent", silent.getLocalPort(), "")
               + record("endless", endless.getLocalPort(), "capacity: {pointer: /free}"));
-      PlannedContents contents = PlanFolder.read(file);
+      PlannedContents contents = PlanDirectory.read(file);
       SortedMap<DomainName, List<PoolHealth.Checked>> all = new TreeMap<>();
       contents
           .pooled()

@@ -41,8 +41,8 @@ class EarlierPlannersTest {
   private SteppedPlanner planner;
 
   @BeforeEach
-  void start(@TempDir Path folder) throws IOException {
-    planner = new SteppedPlanner("upgraded", zone, folder);
+  void start(@TempDir Path directory) throws IOException {
+    planner = new SteppedPlanner("upgraded", zone, directory);
     report(List.of(ReportedZone.newBuilder().setName(zone.name()).build()));
   }
 

@@ -83,12 +83,12 @@ class FailOverAtOtherServersTest {
   private final InetSocketAddress node = cluster.leader().config().self().dns().toSocketAddress();
   private final LiveZone zone = LiveZone.create(client);
   private final DomainName apex = DomainName.of(zone.name());
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private SteppedPlanner planner;
 
   @BeforeEach
   void publish() throws Exception {
-    planner = new SteppedPlanner("one", zone, folder, cluster);
+    planner = new SteppedPlanner("one", zone, directory, cluster);
     planner.publish(FILE);
     client
         .overrides()
@@ -123,20 +123,20 @@ class FailOverAtOtherServersTest {
     try (SecondaryServer knot =
         SecondaryServer.start(
             SecondaryServer.Kind.KNOT,
-            folder.resolve("knot"),
+            directory.resolve("knot"),
             SECONDARY,
             zone.name(),
             List.of(node))) {
       awaitAnswer(knot.address(), 4);
       eventually(() -> assertThat(keys(knot.address())).isNotEmpty());
-      Path anchor = Files.write(folder.resolve("anchor"), keys(node));
+      Path anchor = Files.write(directory.resolve("anchor"), keys(node));
 
       leaveHealthy(0);
 
       for (InetSocketAddress server : List.of(node, knot.address())) {
         awaitAnswer(server, 0);
         try (Unbound resolver =
-            Unbound.strict(server, anchor, folder.resolve("u" + server.getPort()))) {
+            Unbound.strict(server, anchor, directory.resolve("u" + server.getPort()))) {
           awaitAnswer(resolver.address(), 0);
           assertThat(
                   ask(resolver.address(), zone.endpoint("www"), Type.A)
@@ -157,7 +157,7 @@ class FailOverAtOtherServersTest {
     planner.publish(
         FILE + "'': {type: ALIAS, ttl: 1, value: %s}\n".formatted(zone.endpoint("www")));
     try (NameServer bind =
-        NameServer.start(NameServer.Kind.BIND, folder, List.of(zone.name()), "")) {
+        NameServer.start(NameServer.Kind.BIND, directory, List.of(zone.name()), "")) {
       Target target = adopt(bind);
       leaveHealthy(3);
       assertThat(pass(target)).isEmpty();
@@ -186,7 +186,7 @@ class FailOverAtOtherServersTest {
   @Test
   void anOutsideTargetKeepsAnAddressThatNoPoolHas() throws Exception {
     try (NameServer bind =
-        NameServer.start(NameServer.Kind.BIND, folder, List.of(zone.name()), "")) {
+        NameServer.start(NameServer.Kind.BIND, directory, List.of(zone.name()), "")) {
       Target target = adopt(bind);
       leaveHealthy(3);
       pass(target);
@@ -205,7 +205,7 @@ class FailOverAtOtherServersTest {
   }
 
   private TsigKey key() throws IOException {
-    return TsigKey.read(Files.writeString(folder.resolve("key"), NameServer.KEY));
+    return TsigKey.read(Files.writeString(directory.resolve("key"), NameServer.KEY));
   }
 
   private Target adopt(NameServer server) throws IOException {

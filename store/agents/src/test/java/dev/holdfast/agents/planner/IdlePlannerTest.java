@@ -31,8 +31,8 @@ class IdlePlannerTest {
   private long plan;
 
   @BeforeEach
-  void letAPlanWait(@TempDir Path folder) throws Exception {
-    planner = new SteppedPlanner("one", zone, folder, cluster);
+  void letAPlanWait(@TempDir Path directory) throws Exception {
+    planner = new SteppedPlanner("one", zone, directory, cluster);
     planner.losesChanges = true;
     planner.write(
         IntStream.range(0, NAMES)

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.TestBackend;
 import dev.holdfast.agents.live.LiveZone;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.client.HoldfastClient;
@@ -53,7 +53,7 @@ class NamesAsTargetsTest {
   /// Reports outlast a test, so each test has its own target.
   private final String target = "lb." + zone.name() + "example.";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   NamesAsTargetsTest() throws IOException {}
 
@@ -206,14 +206,14 @@ class NamesAsTargetsTest {
   }
 
   private void write(String yaml) throws IOException {
-    Path written = Files.writeString(folder.resolve(".new"), yaml);
-    Files.move(written, folder.resolve(zone.name() + "yaml"), StandardCopyOption.ATOMIC_MOVE);
+    Path written = Files.writeString(directory.resolve(".new"), yaml);
+    Files.move(written, directory.resolve(zone.name() + "yaml"), StandardCopyOption.ATOMIC_MOVE);
   }
 
   /// Submits and enacts the files once, and returns the warnings.
   private List<String> submit(List<InetSocketAddress> resolvers) throws IOException {
     List<String> warnings = new ArrayList<>();
-    var files = PlanFolder.read(folder);
+    var files = PlanDirectory.read(directory);
     zone.enact(
         new SubmittedFiles(client, resolvers, warnings::add)
             .submit("a test", () -> files)
@@ -226,7 +226,7 @@ class NamesAsTargetsTest {
         new PlannerLoop(
             client,
             name + "@" + zone.name(),
-            PlanSource.of(folder),
+            PlanSource.of(directory),
             OFTEN,
             Duration.ZERO,
             new HealthChecks(OFTEN, PATIENCE),

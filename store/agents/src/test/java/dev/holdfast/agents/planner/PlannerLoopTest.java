@@ -52,7 +52,7 @@ class PlannerLoopTest {
   private final LiveZone otherZone = LiveZone.create(client);
   private final List<Thread> planners = new ArrayList<>();
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private TestBackend first;
   private TestBackend second;
 
@@ -75,12 +75,12 @@ class PlannerLoopTest {
 
   @Test
   void failsOverAndBackWhileItsOwnFileAndThatOfAnotherZoneHaveErrors() throws IOException {
-    Files.writeString(folder.resolve(otherZone.name() + "yaml"), "www: {type: A, value: nowhere}");
+    Files.writeString(directory.resolve(otherZone.name() + "yaml"), "www: {type: A, value: nowhere}");
     writePool("");
     start("one", PATIENCE);
     awaitAddresses("127.0.0.1", "127.0.0.2");
 
-    Files.writeString(folder.resolve(zone.name() + "yaml"), "www: {type: A, value: nowhere}");
+    Files.writeString(directory.resolve(zone.name() + "yaml"), "www: {type: A, value: nowhere}");
     second.answerWith(503);
     awaitAddresses("127.0.0.1");
 
@@ -163,7 +163,7 @@ class PlannerLoopTest {
 
     try (var loop =
         new PlannerLoop(
-            store, name, "", PlanSource.of(folder), OFTEN, Duration.ZERO, health, now::get)) {
+            store, name, "", PlanSource.of(directory), OFTEN, Duration.ZERO, health, now::get)) {
       loop.takeSteps();
       fails.set(true);
       loop.takeSteps();
@@ -184,7 +184,7 @@ class PlannerLoopTest {
   private void start(String name, Duration checkTimeout) {
     HealthChecks checks = new HealthChecks(OFTEN, checkTimeout);
     PlannerLoop loop =
-        new PlannerLoop(client, name + "@" + zone.name(), folder, OFTEN, Duration.ZERO, checks);
+        new PlannerLoop(client, name + "@" + zone.name(), directory, OFTEN, Duration.ZERO, checks);
     planners.add(
         Thread.ofPlatform()
             .start(() -> {
@@ -198,7 +198,7 @@ class PlannerLoopTest {
 
   private void writePool(String options) throws IOException {
     Files.writeString(
-        folder.resolve(zone.name() + "yaml"),
+        directory.resolve(zone.name() + "yaml"),
         """
         www:
           type: A

@@ -82,7 +82,7 @@ class PlannerTest {
   private final LiveZone zone = LiveZone.create(client);
   private final List<SteppedPlanner> planners = new ArrayList<>();
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private SteppedPlanner planner;
 
   @BeforeEach
@@ -530,7 +530,7 @@ class PlannerTest {
     @Test
     void failsOverAfterRestartsWithoutAnyFiles() throws Exception {
       planner.publish(pool("", ONE, TWO));
-      planner.loseFolder();
+      planner.loseDirectory();
       planner.restart();
       planner.run();
       planner.restart();
@@ -545,7 +545,7 @@ class PlannerTest {
     void checksNoBackendOfAnotherZone() throws Exception {
       LiveZone inner = new LiveZone(client, zone.endpoint("inner"));
       inner.make();
-      try (SteppedPlanner other = new SteppedPlanner("other", inner, folder)) {
+      try (SteppedPlanner other = new SteppedPlanner("other", inner, directory)) {
         other.publish(pool("", THREE));
         planner.publish(pool("", ONE));
 
@@ -558,7 +558,7 @@ class PlannerTest {
     void checksTheBackendsOfAWaitingPlanUntilItIsAbandoned() throws Exception {
       planner.write(pool("", ONE));
       Sealed plan = planner.run().getFirst();
-      planner.loseFolder();
+      planner.loseDirectory();
       planner.restart();
       planner.runHealth();
       assertThat(planner.checked()).containsOnly(ONE);
@@ -661,7 +661,7 @@ class PlannerTest {
       LiveZone inner = new LiveZone(client, zone.endpoint("inner"));
       inner.make();
       Files.writeString(
-          folder.resolve("one").resolve(inner.name() + "yaml"), withSpares("a", THREE));
+          directory.resolve("one").resolve(inner.name() + "yaml"), withSpares("a", THREE));
       planner.write(withSpares("www", THREE) + withSpares("api", THREE));
       drain(zone.name(), ONE);
       drain(AccessScope.newBuilder().setSuffix(zone.endpoint("api")), TWO);
@@ -1143,7 +1143,7 @@ class PlannerTest {
   }
 
   private SteppedPlanner planner(String name) throws IOException {
-    planners.add(new SteppedPlanner(name, zone, folder));
+    planners.add(new SteppedPlanner(name, zone, directory));
     return planners.getLast();
   }
 

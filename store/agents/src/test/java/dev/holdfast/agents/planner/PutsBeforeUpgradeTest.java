@@ -31,7 +31,7 @@ class PutsBeforeUpgradeTest {
       """;
 
   @Test
-  void theLastOfElevenPutsStaysAndShowsAsChangedByHand(@TempDir Path folder) throws Exception {
+  void theLastOfElevenPutsStaysAndShowsAsChangedByHand(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.startInFormat(5);
         HoldfastClient client = cluster.client("operator")) {
       LiveZone zone = LiveZone.create(client);
@@ -63,7 +63,7 @@ class PutsBeforeUpgradeTest {
               client.cluster().status(StatusRequest.getDefaultInstance()).getFormatVersion()
                   == Formats.NEWEST);
 
-      try (SteppedPlanner planner = new SteppedPlanner("upgraded", zone, folder, cluster)) {
+      try (SteppedPlanner planner = new SteppedPlanner("upgraded", zone, directory, cluster)) {
         planner.publish(FILE.formatted(1, 21));
         assertThat(zone.addresses("db")).containsExactly("192.0.2.21");
 

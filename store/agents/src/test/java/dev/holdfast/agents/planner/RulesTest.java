@@ -41,12 +41,12 @@ class RulesTest {
 
   private final HoldfastClient client = TestCluster.shared().client("operator");
   private final LiveZone zone = LiveZone.create(client);
-  @TempDir Path folder;
+  @TempDir Path directory;
   private SteppedPlanner planner;
 
   @BeforeEach
   void start() throws IOException {
-    planner = new SteppedPlanner("one", zone, folder);
+    planner = new SteppedPlanner("one", zone, directory);
   }
 
   @AfterEach

@@ -1,10 +1,10 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.folder.FilesHistory;
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.live.LiveZone;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.collection.SortedTable;
@@ -49,12 +49,12 @@ final class SteppedPlanner implements AutoCloseable {
 
   private final String name;
   private final LiveZone zone;
-  private final Path folder;
+  private final Path directory;
   private final HoldfastClient client;
   private final Results health = new Results();
   private final List<Sealed> sealed = new ArrayList<>();
   private final Map<String, Drift.Cause> drift = new HashMap<>();
-  private FolderContents files = FolderContents.NONE;
+  private DirectoryContents files = DirectoryContents.NONE;
   private Instant now = Instant.EPOCH;
   private Recorded store;
   private Planner planner;
@@ -84,15 +84,15 @@ final class SteppedPlanner implements AutoCloseable {
   int sourceCalls;
   long missed;
 
-  /// @param folder to make the planner's own folder in
-  SteppedPlanner(String name, LiveZone zone, Path folder) throws IOException {
-    this(name, zone, folder, TestCluster.shared());
+  /// @param directory to make the planner's own directory in
+  SteppedPlanner(String name, LiveZone zone, Path directory) throws IOException {
+    this(name, zone, directory, TestCluster.shared());
   }
 
-  SteppedPlanner(String name, LiveZone zone, Path folder, TestCluster cluster) throws IOException {
+  SteppedPlanner(String name, LiveZone zone, Path directory, TestCluster cluster) throws IOException {
     this.name = name + "@" + zone.name();
     this.zone = zone;
-    this.folder = Files.createDirectory(folder.resolve(name));
+    this.directory = Files.createDirectory(directory.resolve(name));
     this.client = cluster.client("stepped-planner");
     restart();
   }
@@ -116,19 +116,19 @@ final class SteppedPlanner implements AutoCloseable {
 
   /// Replaces the zone's file, without a step of the planner.
   void write(String yaml) throws IOException {
-    Files.writeString(folder.resolve(zone.name() + "yaml"), yaml);
-    FolderContents.Zone read =
-        new FolderContents.Zone(true, Optional.empty(), Optional.of(checkout), false);
-    PlannedContents contents = PlanFolder.read(folder);
-    SortedMap<DomainName, FolderContents.Zone> zones =
+    Files.writeString(directory.resolve(zone.name() + "yaml"), yaml);
+    DirectoryContents.Zone read =
+        new DirectoryContents.Zone(true, Optional.empty(), Optional.of(checkout), false);
+    PlannedContents contents = PlanDirectory.read(directory);
+    SortedMap<DomainName, DirectoryContents.Zone> zones =
         new TreeMap<>(Map.of(DomainName.of(zone.name()), read));
     contents.zones().forEach(it -> zones.put(it, read));
-    files = new FolderContents(contents, SortedTable.copyOf(zones), Optional.empty());
+    files = new DirectoryContents(contents, SortedTable.copyOf(zones), Optional.empty());
   }
 
   /// The file for the names below one label of the zone. It is read with the next [#write].
   Path fileOfPart(String label) {
-    return folder.resolve(zone.endpoint(label) + "yaml");
+    return directory.resolve(zone.endpoint(label) + "yaml");
   }
 
   /// Sets which backends are down, and which have no result yet. All others are up.
@@ -149,10 +149,10 @@ final class SteppedPlanner implements AutoCloseable {
     health.exchange();
   }
 
-  /// From here on the folder cannot be read.
-  void loseFolder() {
+  /// From here on the directory cannot be read.
+  void loseDirectory() {
     files =
-        new FolderContents(PlannedContents.NONE, SortedTable.empty(), Optional.of("it is gone"));
+        new DirectoryContents(PlannedContents.NONE, SortedTable.empty(), Optional.of("it is gone"));
   }
 
   void down(String... addresses) {

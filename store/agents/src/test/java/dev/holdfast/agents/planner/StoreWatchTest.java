@@ -63,8 +63,8 @@ class StoreWatchTest {
   }
 
   @Test
-  void leavesOutFailOvers(@TempDir Path folder) throws Exception {
-    try (SteppedPlanner planner = new SteppedPlanner("one", zone, folder)) {
+  void leavesOutFailOvers(@TempDir Path directory) throws Exception {
+    try (SteppedPlanner planner = new SteppedPlanner("one", zone, directory)) {
       planner.publish(
           "www: {type: A, value: 127.0.0.1, dynamic: {rules: [{pool: a}], pools: {a: {values: [{value: 127.0.0.1}, {value: 127.0.0.2}]}}}}");
       changes();

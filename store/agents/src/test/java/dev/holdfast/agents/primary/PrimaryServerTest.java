@@ -35,7 +35,7 @@ class PrimaryServerTest {
 
   private static final DomainName ZONE = DomainName.of("example.");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private NameServer bind;
 
@@ -44,7 +44,7 @@ class PrimaryServerTest {
     bind =
         NameServer.start(
             NameServer.Kind.BIND,
-            folder,
+            directory,
             List.of("example."),
             "api 30 A 192.0.2.1\nodd TYPE65280 \\# 2 abcd\ntext TXT \"a;b\" \"c\\\"d\"");
   }
@@ -55,7 +55,7 @@ class PrimaryServerTest {
   }
 
   private PrimaryServer primary(String key) throws IOException {
-    Path file = Files.writeString(folder.resolve("key"), key);
+    Path file = Files.writeString(directory.resolve("key"), key);
     return new PrimaryServer(bind.address(), Optional.of(TsigKey.read(file)));
   }
 
@@ -65,7 +65,7 @@ class PrimaryServerTest {
     SimpleResolver resolver = new SimpleResolver(bind.address());
     resolver.setTimeout(TestTimeouts.WAIT);
     resolver.setTCP(true);
-    resolver.setTSIGKey(TsigKey.read(folder.resolve("key")).tsig());
+    resolver.setTSIGKey(TsigKey.read(directory.resolve("key")).tsig());
     assertThat(resolver.send(update).getRcode()).isZero();
   }
 

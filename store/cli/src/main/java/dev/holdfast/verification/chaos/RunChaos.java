@@ -76,7 +76,7 @@ public final class RunChaos implements Callable<Integer> {
       description = {
         "The file for the report, which is an HTML page. A JSON file with the same figures"
             + " is written beside it.",
-        "Default: chaos-SEED.html in the current folder."
+        "Default: chaos-SEED.html in the current directory."
       })
   private Optional<Path> report = Optional.empty();
 
@@ -101,10 +101,10 @@ public final class RunChaos implements Callable<Integer> {
 
   @Option(
       names = "--keep",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description =
           "If a check fails, save the logs, the traces and the results of the clients in this"
-              + " folder.")
+              + " directory.")
   private Optional<Path> keep = Optional.empty();
 
   @Option(
@@ -145,12 +145,12 @@ public final class RunChaos implements Callable<Integer> {
     // These files are written at the end, when a failure would lose the results of the whole run.
     if (report.filter(Files::isDirectory).isPresent()) {
       throw CommandException.usage(
-          "--report is %s, which is a folder. Name a file, such as run.html."
+          "--report is %s, which is a directory. Name a file, such as run.html."
               .formatted(report.get()));
     }
     if (keep.filter(path -> Files.exists(path) && !Files.isDirectory(path)).isPresent()) {
       throw CommandException.usage(
-          "--keep is %s, which is not a folder. Name a new or an existing folder."
+          "--keep is %s, which is not a directory. Name a new or an existing directory."
               .formatted(keep.get()));
     }
     long chosen = seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1, SEED_BOUND));

@@ -48,7 +48,7 @@ final class CheckArgument {
   }
 
   /// Whether a path that does not exist means a part of the specification. Most configurations are
-  /// rows of a table, and earlier releases had their files in other folders. A missing file
+  /// rows of a table, and earlier releases had their files in other directories. A missing file
   /// anywhere else is the user's own, and the built-in one must not be checked in its place.
   private static boolean isInSpecification(Path file) {
     return file.getParent() == null

@@ -122,9 +122,9 @@ public final class RunChecks implements Callable<Integer> {
 
   @Option(
       names = "--export",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description =
-          "Write all configurations as .cfg files into this folder, together with their modules. You can change them there, and check them with this command or with TLC itself.")
+          "Write all configurations as .cfg files into this directory, together with their modules. You can change them there, and check them with this command or with TLC itself.")
   private Optional<Path> export = Optional.empty();
 
   @Option(

@@ -31,13 +31,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "planner",
     description = {
-      "Runs a planner, which keeps the store in line with a folder of plan files, until"
+      "Runs a planner, which keeps the store in line with a directory of plan files, until"
           + " it is stopped.",
       "Wherever the store differs from the files, the planner submits a plan. 'holdfast drift' lists the names that stay different, and why.",
       "The planner also checks the backends of its zones. The store selects the answers from its reports.",
-      "An invalid file changes nothing in its zone, and an empty or missing folder"
+      "An invalid file changes nothing in its zone, and an empty or missing directory"
           + " changes nothing at all.",
-      "To replace a plan file safely, write the new one outside the folder, or under a"
+      "To replace a plan file safely, write the new one outside the directory, or under a"
           + " name that starts with a dot, and then rename it."
     },
     footer = {
@@ -48,9 +48,9 @@ import picocli.CommandLine.Parameters;
 public final class RunPlanner extends ClusterCommand {
 
   @Parameters(
-      paramLabel = "FOLDER",
-      description = "The folder of plan files, or a configuration file of octoDNS.")
-  private Path folder;
+      paramLabel = "DIR",
+      description = "The directory of plan files, or a configuration file of octoDNS.")
+  private Path directory;
 
   @Option(
       names = "--every",
@@ -68,7 +68,7 @@ public final class RunPlanner extends ClusterCommand {
       converter = Durations.class,
       description =
           "How long a file that was edited in place must stay unchanged before it is read,"
-              + " because it may be incomplete until then. A file that is renamed into the folder"
+              + " because it may be incomplete until then. A file that is renamed into the directory"
               + " is read at once. Default: ${DEFAULT-VALUE}.")
   private Duration settle;
 
@@ -116,7 +116,7 @@ public final class RunPlanner extends ClusterCommand {
       description =
           "The name of this planner in its plans and reports. Give each planner its own"
               + " name, and keep that name when you restart it. Default: the host name and the"
-              + " folder.")
+              + " directory.")
   private String name;
 
   @Option(
@@ -153,7 +153,7 @@ public final class RunPlanner extends ClusterCommand {
         new PlannerLoop(
             client,
             plannerName(),
-            fileOptions.source(folder),
+            fileOptions.source(directory),
             interval,
             settle,
             checks,
@@ -179,7 +179,7 @@ public final class RunPlanner extends ClusterCommand {
     if (name != null) {
       return name;
     }
-    String whole = "%s:%s".formatted(hostName(), folder.toAbsolutePath().normalize());
+    String whole = "%s:%s".formatted(hostName(), directory.toAbsolutePath().normalize());
     return whole.substring(0, Math.min(whole.length(), Limits.PLANNER_NAME));
   }
 

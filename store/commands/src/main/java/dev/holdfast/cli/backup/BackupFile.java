@@ -24,7 +24,7 @@ final class BackupFile {
 
   static Backup read(Path file) throws IOException {
     if (Files.isDirectory(file)) {
-      throw CommandException.usage("%s is a folder. Name a backup file.".formatted(file));
+      throw CommandException.usage("%s is a directory. Name a backup file.".formatted(file));
     }
     try {
       return isStandardStream(file)

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     description = {
-      "Writes every zone as a zone file into a new folder.",
+      "Writes every zone as a zone file into a new directory.",
       "All files show the same moment. Zone files contain only records, so histories,"
           + " plans and weights are not exported."
     },
@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
     })
 final class ExportZones extends ClusterCommand {
 
-  @Parameters(paramLabel = "FOLDER", description = "The folder to create.")
-  private Path folder;
+  @Parameters(paramLabel = "DIR", description = "The directory to create.")
+  private Path directory;
 
   @Option(
       names = "--from",
@@ -47,16 +47,16 @@ final class ExportZones extends ClusterCommand {
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
-    SavedFile.refuseExisting(folder.toAbsolutePath());
+    SavedFile.refuseExisting(directory.toAbsolutePath());
     Backup backup =
         from.isPresent()
             ? BackupFile.read(from.get())
             : SavedFile.fetch(client, reading.message(), new Progress(console.err()));
     Collection<Zone> zones = backup.state().zones().all();
-    ZoneFolder.write(folder, zones);
+    ZoneDirectory.write(directory, zones);
     console.note(
         "Wrote %s at revision %d to %s."
-            .formatted(Texts.counted(zones.size(), "zone"), backup.manifest().revision(), folder));
+            .formatted(Texts.counted(zones.size(), "zone"), backup.manifest().revision(), directory));
     for (Zone zone : zones) {
       LostWeights.in(ZoneFile.of(zone)).ifPresent(lost -> console.note(zone.name() + ": " + lost));
     }

@@ -19,12 +19,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Puts all zones of a folder in place.
+/// Puts all zones of a directory in place.
 @Command(
     name = "import",
     description = {
-      "Imports every zone file of a folder.",
-      "Unlike 'holdfast zone import FOLDER', this command sends nothing if one of the"
+      "Imports every zone file of a directory.",
+      "Unlike 'holdfast zone import DIR', this command sends nothing if one of the"
           + " files is invalid. Each zone is imported completely or not at all. If the store"
           + " refuses a zone, that zone stays as it was, the others are still imported, and"
           + " the exit code is 1."
@@ -35,8 +35,8 @@ import picocli.CommandLine.Parameters;
     })
 final class ImportZones extends ClusterCommand {
 
-  @Parameters(paramLabel = "FOLDER", description = "The folder with the zone files.")
-  private Path folder;
+  @Parameters(paramLabel = "DIR", description = "The directory with the zone files.")
+  private Path directory;
 
   @Option(
       names = "--reason",
@@ -50,12 +50,12 @@ final class ImportZones extends ClusterCommand {
   @Override
   protected ExitCode run(HoldfastClient client, Console console)
       throws IOException, InterruptedException {
-    if (Files.isRegularFile(folder)) {
-      throw new NotDirectoryException(folder.toString());
+    if (Files.isRegularFile(directory)) {
+      throw new NotDirectoryException(directory.toString());
     }
     // Without a request id: each zone is a request of its own.
     RequestHeader header = RequestHeader.newBuilder().setReason(reason).build();
     return new ZoneImports(client, console, header, overrides.ids(), options)
-        .run(List.of(folder), Optional.empty(), true);
+        .run(List.of(directory), Optional.empty(), true);
   }
 }

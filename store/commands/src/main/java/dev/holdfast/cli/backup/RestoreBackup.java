@@ -28,11 +28,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// Makes the data folders of a new cluster's nodes from a backup.
+/// Makes the data directories of a new cluster's nodes from a backup.
 @Command(
     name = "restore",
     description = {
-      "Creates the data folders of a new cluster from a backup.",
+      "Creates the data directories of a new cluster from a backup.",
       "The new cluster needs a name that differs from the old one. The live records are"
           + " restored under one new generation, and plans and overrides are not restored."
           + " Revisions, generations and serials continue far above the old ones, so that no"
@@ -58,7 +58,7 @@ final class RestoreBackup implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "The configuration file of a new node. Repeat the option for each node whose data"
-              + " folder you want to create.")
+              + " directory you want to create.")
   private List<Path> configs = new ArrayList<>();
 
   @Option(
@@ -92,7 +92,7 @@ final class RestoreBackup implements Callable<Integer> {
     nodes.forEach(node -> checkSecrets(needed, node, console));
     for (NodeConfig node : nodes) {
       plant(seed, node);
-      console.out().println("Created %s for %s.".formatted(node.dataFolder(), node.node()));
+      console.out().println("Created %s for %s.".formatted(node.dataDirectory(), node.node()));
     }
     console.out().println(conclusion(seed, nodes.getFirst()));
     console.out().flush();

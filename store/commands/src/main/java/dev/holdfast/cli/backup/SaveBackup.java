@@ -55,32 +55,32 @@ final class SaveBackup extends ClusterCommand {
 
   @Option(
       names = "--folder",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description =
-          "Instead of FILE, create CLUSTER-TIME.backup in this folder. The time is in UTC.")
-  private Optional<Path> folder = Optional.empty();
+          "Instead of FILE, create CLUSTER-TIME.backup in this directory. The time is in UTC.")
+  private Optional<Path> directory = Optional.empty();
 
   @Option(
       names = "--keep",
       paramLabel = "COUNT",
       description =
           "With --folder: once the new backup is checked and stored, delete this cluster's"
-              + " oldest backups in the folder, so that this many remain. Default: all remain.")
+              + " oldest backups in the directory, so that this many remain. Default: all remain.")
   private Optional<Integer> keep = Optional.empty();
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
-    if (file.isPresent() == folder.isPresent()) {
+    if (file.isPresent() == directory.isPresent()) {
       throw CommandException.usage("Name either a FILE or a --folder for the backup.");
     }
-    if (keep.isPresent() && (folder.isEmpty() || keep.get() < 1)) {
+    if (keep.isPresent() && (directory.isEmpty() || keep.get() < 1)) {
       throw CommandException.usage("--keep needs --folder, and a count of at least 1.");
     }
     Progress progress = new Progress(console.err());
-    if (folder.isPresent()) {
-      BackupFolder dated = new BackupFolder(folder.get());
+    if (directory.isPresent()) {
+      BackupDirectory dated = new BackupDirectory(directory.get());
       var saved =
           SavedFile.save(client, reading.message(), dated.newPart(), dated::fileOf, progress);
       show(saved.backup(), dated.fileOf(saved.backup()), console);

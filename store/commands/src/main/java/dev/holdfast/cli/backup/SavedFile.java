@@ -75,8 +75,8 @@ final class SavedFile {
       Path target = naming.apply(received.backup()).toAbsolutePath();
       refuseExisting(target);
       Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel folder = FileChannel.open(target.getParent(), StandardOpenOption.READ)) {
-        folder.force(true);
+      try (FileChannel directory = FileChannel.open(target.getParent(), StandardOpenOption.READ)) {
+        directory.force(true);
       }
       return received;
     } finally {
@@ -147,11 +147,11 @@ final class SavedFile {
     }
   }
 
-  /// Refuses a target that is there already, or has no folder to be in.
+  /// Refuses a target that is there already, or has no directory to be in.
   static void refuseExisting(Path target) {
     if (!Files.isDirectory(target.getParent())) {
       throw CommandException.usage(
-          "The folder %s for %s does not exist."
+          "The directory %s for %s does not exist."
               .formatted(target.getParent(), target.getFileName()));
     }
     if (Files.exists(target)) {

@@ -1,5 +1,5 @@
 /// Commands that save, check and restore backups, and export and import all zones as zone files.
 ///
-/// Invariant: a file or folder under the name that was asked for is whole, and nothing is ever
+/// Invariant: a file or directory under the name that was asked for is whole, and nothing is ever
 /// written over.
 package dev.holdfast.cli.backup;

@@ -13,70 +13,70 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import picocli.CommandLine.Option;
 
-/// The folder of an authority, and access to its files.
+/// The directory of an authority, and access to its files.
 final class CertOptions {
 
   private static final String FORM = "[A-Za-z0-9][A-Za-z0-9_.@-]{0,62}";
 
   @Option(
       names = "--folder",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       defaultValue = "certs",
       description =
-          "The folder that contains the files of the certificate authority, and receives"
+          "The directory that contains the files of the certificate authority, and receives"
               + " new certificates. Default: ${DEFAULT-VALUE}.")
-  private Path folder;
+  private Path directory;
 
-  Path folder() {
-    return folder;
+  Path directory() {
+    return directory;
   }
 
   private boolean hasAuthority() {
-    return Files.exists(folder.resolve(CertificateAuthority.NAME + IssuedCertificate.KEY));
+    return Files.exists(directory.resolve(CertificateAuthority.NAME + IssuedCertificate.KEY));
   }
 
   void refuseSecondAuthority() {
     if (hasAuthority()) {
       throw CommandException.refused(
           "%s has an authority already. Create certificates with 'holdfast certs node' and 'holdfast certs client': nodes do not trust a new authority before its ca.crt is on each of them."
-              .formatted(folder));
+              .formatted(directory));
     }
   }
 
   CertificateAuthority authority() {
     if (!hasAuthority()) {
       throw CommandException.refused(
-          "There is no authority in %s. Create one with 'holdfast certs init', or name its folder with --folder."
-              .formatted(folder));
+          "There is no authority in %s. Create one with 'holdfast certs init', or name its directory with --folder."
+              .formatted(directory));
     }
-    CertificateAuthority authority = CertificateAuthority.load(folder);
+    CertificateAuthority authority = CertificateAuthority.load(directory);
     if (authority.certificate().getNotAfter().toInstant().isBefore(Instant.now())) {
       throw CommandException.refused(
           "The certificate authority in %s expired on %s, so certificates that it signs are not accepted. Create a new one in another --folder with 'holdfast certs init', and copy its ca.crt to all nodes and clients."
-              .formatted(folder, end(authority.certificate())));
+              .formatted(directory, end(authority.certificate())));
     }
     return authority;
   }
 
   /// The certificate and key of this name, to be renewed.
   IssuedCertificate existing(String name) {
-    if (!Files.exists(folder.resolve(name + IssuedCertificate.CERTIFICATE))) {
+    if (!Files.exists(directory.resolve(name + IssuedCertificate.CERTIFICATE))) {
       throw CommandException.refused(
           "There is no certificate %s.crt in %s to renew. Leave out --renew to create it."
-              .formatted(name, folder));
+              .formatted(name, directory));
     }
-    return IssuedCertificate.read(folder, name);
+    return IssuedCertificate.read(directory, name);
   }
 
   /// How what is made is written: whole, and never over what is there.
   interface Writing {
-    void into(Path folder) throws IOException;
+    void into(Path directory) throws IOException;
   }
 
   void write(Writing writing) throws IOException {
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     try {
-      writing.into(folder);
+      writing.into(directory);
     } catch (FileAlreadyExistsException there) {
       throw CommandException.refused(
           "%s exists already, and keys are not overwritten. Renew a certificate with --renew, or choose another --folder."

@@ -52,7 +52,7 @@ final class InitAuthority implements Callable<Integer> {
         .getOut()
         .println(
             "Created an authority for cluster %s. Copy %s/ca.crt to nodes and clients, and keep %s/ca.key secret."
-                .formatted(cluster, options.folder(), options.folder()));
+                .formatted(cluster, options.directory(), options.directory()));
     return ExitCode.DONE.code();
   }
 }

@@ -59,10 +59,10 @@ final class IssueClient implements Callable<Integer> {
                 .formatted(
                     name,
                     CertOptions.end(issued.certificate()),
-                    options.folder(),
-                    options.folder(),
+                    options.directory(),
+                    options.directory(),
                     name,
-                    options.folder(),
+                    options.directory(),
                     name));
     return ExitCode.DONE.code();
   }

@@ -26,11 +26,11 @@ final class RenewOption {
   }
 
   void write(CertOptions options, IssuedCertificate issued, String name) throws IOException {
-    options.write(folder -> {
+    options.write(directory -> {
       if (renew) {
-        issued.replace(folder, name);
+        issued.replace(directory, name);
       } else {
-        issued.write(folder, name);
+        issued.write(directory, name);
       }
     });
   }

@@ -260,7 +260,7 @@ final class StatusText {
     }
     return answers.stream().map(StatusResponse::getStateHash).distinct().count() == 1
         ? "All states are equal."
-        : "THE STATES DIFFER: stop the cluster and keep its data folders.";
+        : "THE STATES DIFFER: stop the cluster and keep its data directories.";
   }
 
   private static String orDash(String text) {

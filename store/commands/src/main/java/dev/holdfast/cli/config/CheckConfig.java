@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
       "Checks a node's configuration, and lists every error with its place.",
       "The exit code is 2 if there are errors. If there are none, the command also"
           + " checks the certificates and the file of places that the configuration names. It starts no node and"
-          + " changes no folder.",
-      "If you run it as root, it repeats the check as the owner of the data folder,"
+          + " changes no directory.",
+      "If you run it as root, it repeats the check as the owner of the data directory,"
           + " because the node runs as that user."
     },
     footer = {
@@ -52,7 +52,7 @@ final class CheckConfig implements Callable<Integer> {
         .ifPresent(problem -> {
           throw CommandException.usage("dns.places: " + problem);
         });
-    ServiceUser user = ServiceUser.of(config.dataFolder());
+    ServiceUser user = ServiceUser.of(config.dataDirectory());
     if (user.seesLess()) {
       user.run(spec.root().commandLine().getParseResult().originalArgs());
     }

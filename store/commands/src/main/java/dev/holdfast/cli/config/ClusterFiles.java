@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The files of a new cluster, with the ports and folders of the Debian package.
+/// The files of a new cluster, with the ports and directories of the Debian package.
 ///
 /// @param hosts the machine of each node, by its id
 /// @param admin the caller who will set up access
-/// @param folder does not exist yet
+/// @param directory does not exist yet
 /// @param checkNetworks the networks in which the planners check backends
 record ClusterFiles(
     String cluster,
     Map<String, String> hosts,
     String admin,
-    Path folder,
+    Path directory,
     List<String> checkNetworks) {
 
   static final String PROMETHEUS = "prometheus";
@@ -44,22 +44,22 @@ record ClusterFiles(
 
   void write() throws IOException {
     CertificateAuthority authority = CertificateAuthority.create(cluster, AUTHORITY_VALIDITY);
-    authority.write(Files.createDirectories(folder.resolve(CertificateAuthority.NAME)));
+    authority.write(Files.createDirectories(directory.resolve(CertificateAuthority.NAME)));
     AtomicFile.write(secret(), out -> out.write(ClusterSecret.randomLine()));
     for (Map.Entry<String, String> node : hosts.entrySet()) {
       write(authority, node.getKey(), node.getValue());
     }
-    Path own = withAuthority(folder.resolve(admin));
+    Path own = withAuthority(directory.resolve(admin));
     authority.caller(admin, VALIDITY).write(own, admin);
     Files.writeString(
-        folder.resolve(admin + ".env"), environment("export ", own.toAbsolutePath(), admin));
-    Path prometheus = withAuthority(folder.resolve(PROMETHEUS));
+        directory.resolve(admin + ".env"), environment("export ", own.toAbsolutePath(), admin));
+    Path prometheus = withAuthority(directory.resolve(PROMETHEUS));
     authority.caller(PROMETHEUS, VALIDITY).write(prometheus, PROMETHEUS);
     Files.writeString(prometheus.resolve("prometheus.yml"), prometheus());
   }
 
   private void write(CertificateAuthority authority, String id, String host) throws IOException {
-    Path certificates = withAuthority(folder.resolve(id).resolve("certs"));
+    Path certificates = withAuthority(directory.resolve(id).resolve("certs"));
     authority.node(cluster, id, List.of(host), VALIDITY).write(certificates, id);
     Map<String, String> options =
         Map.of(
@@ -73,23 +73,23 @@ record ClusterFiles(
       String caller = agent + "-" + id;
       authority.caller(caller, VALIDITY).write(certificates, caller);
       Files.writeString(
-          folder.resolve(id).resolve(agent + ".env"),
+          directory.resolve(id).resolve(agent + ".env"),
           environment("", INSTALLED, caller) + "OPTIONS='%s'\n".formatted(options.get(agent)));
     }
-    Files.writeString(folder.resolve(id).resolve("node.yaml"), configuration(id));
+    Files.writeString(directory.resolve(id).resolve("node.yaml"), configuration(id));
     Files.copy(secret(), certificates.resolve(SECRET_FILE));
     letGroupRead(certificates);
   }
 
   /// Beside the authority's key: new nodes and restored backups need both.
   private Path secret() {
-    return folder.resolve(CertificateAuthority.NAME).resolve(SECRET_FILE);
+    return directory.resolve(CertificateAuthority.NAME).resolve(SECRET_FILE);
   }
 
   private Path withAuthority(Path certificates) throws IOException {
     Files.createDirectories(certificates);
     Files.copy(
-        folder.resolve(CertificateAuthority.NAME).resolve(AUTHORITY_FILE),
+        directory.resolve(CertificateAuthority.NAME).resolve(AUTHORITY_FILE),
         certificates.resolve(AUTHORITY_FILE));
     return certificates;
   }

@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
     name = "create",
     description = {
       "Creates the configuration files and certificates of a new cluster.",
-      "The command writes one folder for each node, which you copy to /etc/holdfast on"
-          + " that node's machine, and one folder with your own certificate. 'A cluster on"
+      "The command writes one directory for each node, which you copy to /etc/holdfast on"
+          + " that node's machine, and one directory with your own certificate. 'A cluster on"
           + " three machines' in docs/tasks/operating.md shows the next steps."
     },
     footer = {
@@ -59,9 +59,9 @@ final class CreateConfig implements Callable<Integer> {
 
   @Option(
       names = "--folder",
-      paramLabel = "FOLDER",
-      description = "A new folder for the files. Default: the cluster's name.")
-  private Optional<Path> folder = Optional.empty();
+      paramLabel = "DIR",
+      description = "A new directory for the files. Default: the cluster's name.")
+  private Optional<Path> directory = Optional.empty();
 
   @Option(
       names = "--check-networks",
@@ -93,7 +93,7 @@ final class CreateConfig implements Callable<Integer> {
         throw CommandException.usage("Node %s is listed twice.".formatted(parts[0]));
       }
     }
-    Path target = folder.orElse(Path.of(cluster));
+    Path target = directory.orElse(Path.of(cluster));
     if (Files.exists(target)) {
       throw CommandException.refused(
           "%s exists already, and keys are not overwritten. Choose another --folder."

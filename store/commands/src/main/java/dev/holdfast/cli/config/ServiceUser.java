@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The user that a node runs as: the owner of its data folder.
+/// The user that a node runs as: the owner of its data directory.
 ///
 /// Root can read every file, so a check by root misses keys that the node cannot read. Root has
 /// this user repeat the check.
@@ -17,8 +17,8 @@ record ServiceUser(String name, Path owned) {
 
   private static final String ROOT = "root";
 
-  static ServiceUser of(Path dataFolder) {
-    Path owned = dataFolder.toAbsolutePath();
+  static ServiceUser of(Path dataDirectory) {
+    Path owned = dataDirectory.toAbsolutePath();
     while (!Files.exists(owned)) {
       owned = owned.getParent();
     }

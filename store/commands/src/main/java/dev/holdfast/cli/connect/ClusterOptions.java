@@ -3,7 +3,7 @@ package dev.holdfast.cli.connect;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.UserName;
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.config.HostPort;
@@ -30,7 +30,7 @@ public final class ClusterOptions {
         "The gRPC addresses of nodes, separated by commas. One node that answers is"
             + " enough, because it reports the addresses of the others.",
         "Default: $HOLDFAST_SERVERS; if that is not set, the cluster that 'holdfast up'"
-            + " runs in the data folder; otherwise "
+            + " runs in the data directory; otherwise "
             + Servers.USUAL
             + "."
       })
@@ -38,13 +38,13 @@ public final class ClusterOptions {
 
   @Option(
       names = "--data",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description = {
-        "The data folder of a cluster that 'holdfast up' has started. The command reads"
+        "The data directory of a cluster that 'holdfast up' has started. The command reads"
             + " that cluster's addresses and certificates from it.",
-        DataFolder.DEFAULT_HELP
+        DataDirectory.DEFAULT_HELP
       })
-  private Path data = DataFolder.standard().path();
+  private Path data = DataDirectory.standard().path();
 
   @Mixin private CredentialOptions credentials = new CredentialOptions();
 
@@ -106,6 +106,6 @@ public final class ClusterOptions {
   }
 
   Servers servers() throws IOException {
-    return Servers.find(servers, System.getenv(), DataFolder.of(data));
+    return Servers.find(servers, System.getenv(), DataDirectory.of(data));
   }
 }

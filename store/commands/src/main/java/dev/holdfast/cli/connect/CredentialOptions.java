@@ -21,7 +21,7 @@ public final class CredentialOptions {
         "The certificate of the cluster's certificate authority (CA). Without a CA, the"
             + " connection is not encrypted.",
         "Default: $HOLDFAST_CA_FILE, or the CA of the cluster that 'holdfast up' runs in"
-            + " the data folder."
+            + " the data directory."
       })
   private Optional<Path> ca = Optional.empty();
 

@@ -141,10 +141,10 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
   private static String of(IOException unusable) {
     return switch (unusable) {
       case NoSuchFileException missing ->
-          "There is no file or folder " + missing.getMessage() + ".";
+          "There is no file or directory " + missing.getMessage() + ".";
       case AccessDeniedException denied ->
           denied.getMessage() + " cannot be used: permission denied.";
-      case NotDirectoryException file -> file.getMessage() + " is not a folder.";
+      case NotDirectoryException file -> file.getMessage() + " is not a directory.";
       default -> "A file could not be used: " + unusable.getMessage();
     };
   }

@@ -21,13 +21,13 @@ import java.util.function.Function;
 /// `HEAD`, and knows the commits that the store does not: old ones, and those that the shallow
 /// clone of a planner has skipped.
 final class LocalClone {
-  private final Path folder;
+  private final Path directory;
   private final Console console;
   private final Set<String> asked = new HashSet<>();
   private boolean isUnreadable;
 
-  LocalClone(Path folder, Console console) {
-    this.folder = folder;
+  LocalClone(Path directory, Console console) {
+    this.directory = directory;
     this.console = console;
   }
 
@@ -69,7 +69,7 @@ final class LocalClone {
   private <T> Optional<T> read(Function<GitRepository, Optional<T>> question) throws IOException {
     try {
       Optional<GitRepository> found =
-          isUnreadable ? Optional.empty() : GitRepository.around(folder);
+          isUnreadable ? Optional.empty() : GitRepository.around(directory);
       if (found.isEmpty()) {
         return Optional.empty();
       }

@@ -109,9 +109,9 @@ public final class ShowDrift extends ClusterCommand {
 
   @Option(
       names = "--clone",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description =
-          "With --wait: the git clone in which to look up revisions, and commits that the store does not remember. Default: the one around the current folder, if there is one.")
+          "With --wait: the git clone in which to look up revisions, and commits that the store does not remember. Default: the one around the current directory, if there is one.")
   private Optional<Path> clone = Optional.empty();
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();

@@ -4,7 +4,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.MessageOrBuilder;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planner.HealthPreview;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ConsistencyOptions;
@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
       "Shows whether the backends of each pool are up or down, and how each planner votes.",
       "A backend is down while more than half of the votes are down. The store keeps this verdict when"
           + " planners stop, and shows it as old. The planners check the backends of the zones in their"
-          + " folders; see 'holdfast planner --help'. The drains that are in force are listed too."
+          + " directories; see 'holdfast planner --help'. The drains that are in force are listed too."
     },
     footer = {
       "  holdfast health",
@@ -77,7 +77,7 @@ public final class ShowHealth extends ClusterCommand {
 
   @Option(
       names = "--plans",
-      paramLabel = "FILE|FOLDER",
+      paramLabel = "FILE|DIR",
       description =
           "The plan files that the planners use. With them, the command also shows what"
               + " each record set would become if a backend went up or down.")
@@ -122,7 +122,7 @@ public final class ShowHealth extends ClusterCommand {
     if (plans.isEmpty()) {
       return _ -> List.of();
     }
-    HealthPreview preview = new HealthPreview(PlanFolder.read(plans.get()), backends);
+    HealthPreview preview = new HealthPreview(PlanDirectory.read(plans.get()), backends);
     Set<DomainName> listed =
         backends.stream()
             .flatMap(it -> it.getPoolsList().stream())

@@ -40,9 +40,9 @@ public final class ImportZone extends ClusterCommand {
 
   @Parameters(
       arity = "1..*",
-      paramLabel = "FILE|FOLDER|ZONE",
+      paramLabel = "FILE|DIR|ZONE",
       description =
-          "Zone files, or folders of zone files. With --from, the names of zones instead.")
+          "Zone files, or directories of zone files. With --from, the names of zones instead.")
   private List<Path> places;
 
   @Option(

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The files that an import is to read: each one named, and of each folder named those that hold
+/// The files that an import is to read: each one named, and of each directory named those that hold
 /// zones.
 ///
-/// @param leftOut what else lies in the folders, each with the reason
+/// @param leftOut what else lies in the directories, each with the reason
 record ZoneFiles(List<Path> files, List<String> leftOut) {
 
   private static final Pattern COPY =
@@ -40,14 +40,14 @@ record ZoneFiles(List<Path> files, List<String> leftOut) {
     return found;
   }
 
-  private void addAllOf(Path folder) throws IOException {
+  private void addAllOf(Path directory) throws IOException {
     List<Path> entries;
-    try (Stream<Path> listed = Files.list(folder)) {
+    try (Stream<Path> listed = Files.list(directory)) {
       entries = listed.sorted().toList();
     }
     for (Path entry : entries) {
       if (Files.isDirectory(entry)) {
-        leftOut.add(entry + " (a folder)");
+        leftOut.add(entry + " (a directory)");
       } else if (COPY.matcher(entry.getFileName().toString()).matches()) {
         leftOut.add(entry + " (named as a copy, not as a zone file)");
       } else if (ZoneFileName.isUsual(entry) || hasSoa(entry)) {

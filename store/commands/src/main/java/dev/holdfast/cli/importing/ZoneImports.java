@@ -18,7 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Imports all zones of files and folders.
+/// Imports all zones of files and directories.
 ///
 /// @param header of each change
 public record ZoneImports(

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.console.AtomicFile;
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -10,7 +10,7 @@ import java.util.List;
 
 /// The files from which `up` reads how far the process of the agents has got, and which agents have
 /// failed.
-record AgentStatus(DataFolder folder) {
+record AgentStatus(DataDirectory directory) {
 
   private static final String NODES_READY = "nodes-ready";
 
@@ -69,7 +69,7 @@ record AgentStatus(DataFolder folder) {
         .filter(agent -> Files.exists(file(agent + ".failed")))
         .map(agent ->
             "%s has failed, and is started again every %d s; its log is %s."
-                .formatted(agent, AgentThreads.RESTART_DELAY.toSeconds(), folder.log(agent)))
+                .formatted(agent, AgentThreads.RESTART_DELAY.toSeconds(), directory.log(agent)))
         .toList();
   }
 
@@ -79,6 +79,6 @@ record AgentStatus(DataFolder folder) {
   }
 
   private Path file(String name) {
-    return folder.path().resolve(LocalCluster.AGENTS).resolve(name);
+    return directory.path().resolve(LocalCluster.AGENTS).resolve(name);
   }
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,13 +23,13 @@ final class AgentThreads {
   private static final InheritableThreadLocal<OutputStream> LOG_FILE =
       new InheritableThreadLocal<>();
 
-  private final DataFolder folder;
+  private final DataDirectory directory;
   private final AgentStatus status;
   private final Duration restartDelay;
 
-  AgentThreads(DataFolder folder, Duration restartDelay) {
-    this.folder = folder;
-    this.status = new AgentStatus(folder);
+  AgentThreads(DataDirectory directory, Duration restartDelay) {
+    this.directory = directory;
+    this.status = new AgentStatus(directory);
     this.restartDelay = restartDelay;
   }
 
@@ -56,7 +56,7 @@ final class AgentThreads {
   /// @param agent returns an exit code, and is run until that is 0
   Thread start(String name, IntSupplier agent) throws IOException {
     // Unlike a channel, this stream is not closed when the thread is interrupted.
-    OutputStream file = new FileOutputStream(folder.log(name).toFile(), true);
+    OutputStream file = new FileOutputStream(directory.log(name).toFile(), true);
     status.markRunning(name);
     return Thread.ofPlatform()
         .name(name)

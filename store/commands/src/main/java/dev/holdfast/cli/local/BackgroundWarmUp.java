@@ -1,6 +1,6 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.ProcessIdentity;
 import dev.holdfast.cli.running.RunningCluster;
 import dev.holdfast.cli.running.RunningProcess;
@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 ///
 /// The launcher asks each `up` for this until the cache exists, so a warm-up that was stopped or
 /// has failed is repeated.
-record BackgroundWarmUp(DataFolder folder) {
+record BackgroundWarmUp(DataDirectory directory) {
 
   private static final String NAME = "warm-up";
   private static final Duration GLANCE = Duration.ofMillis(50);
@@ -39,15 +39,15 @@ record BackgroundWarmUp(DataFolder folder) {
   }
 
   private void start() throws IOException {
-    Files.createDirectories(folder.warmUpFile().file().getParent());
+    Files.createDirectories(directory.warmUpFile().file().getParent());
     Path launcher = Path.of(System.getProperty("holdfast.home"), "bin", "holdfast");
     ChildProcess process =
-        Jvm.startInBackground(List.of("nice", launcher.toString(), NAME), folder.log(NAME));
+        Jvm.startInBackground(List.of("nice", launcher.toString(), NAME), directory.log(NAME));
     List<RunningProcess> started =
         ProcessIdentity.of(process.handle()).stream()
             .map(identity -> new RunningProcess(NAME, identity))
             .toList();
-    folder.warmUpFile().write(new RunningCluster(started, List.of(), false));
+    directory.warmUpFile().write(new RunningCluster(started, List.of(), false));
   }
 
   /// Returns when the warm-up has ended and has deleted its unfinished files.
@@ -65,7 +65,7 @@ record BackgroundWarmUp(DataFolder folder) {
       LockSupport.parkNanos(GLANCE.toNanos());
     }
     running().ifPresent(BackgroundWarmUp::killWithDescendants);
-    folder.warmUpFile().delete();
+    directory.warmUpFile().delete();
   }
 
   private static void killWithDescendants(ProcessHandle process) {
@@ -74,7 +74,7 @@ record BackgroundWarmUp(DataFolder folder) {
   }
 
   private Optional<ProcessHandle> running() throws IOException {
-    return folder.warmUpFile().read().stream()
+    return directory.warmUpFile().read().stream()
         .flatMap(listed -> listed.processes().stream())
         .flatMap(process -> process.identity().process().stream())
         .findFirst();

@@ -51,14 +51,14 @@ final class CertificateSetup {
 
   /// Makes what is missing, and anew what ends soon.
   void prepare() throws IOException {
-    Files.createDirectories(certificates.folder());
-    Path key = certificates.folder().resolve(CertificateAuthority.NAME + IssuedCertificate.KEY);
+    Files.createDirectories(certificates.directory());
+    Path key = certificates.directory().resolve(CertificateAuthority.NAME + IssuedCertificate.KEY);
     if (!certificates.exist() || !Files.exists(key)) {
       Files.deleteIfExists(certificates.ca());
       Files.deleteIfExists(key);
-      CertificateAuthority.create(CLUSTER, AUTHORITY_VALIDITY).write(certificates.folder());
+      CertificateAuthority.create(CLUSTER, AUTHORITY_VALIDITY).write(certificates.directory());
     }
-    CertificateAuthority authority = CertificateAuthority.load(certificates.folder());
+    CertificateAuthority authority = CertificateAuthority.load(certificates.directory());
     for (int node = 1; node <= Ports.NODES; node++) {
       String id = "node-" + node;
       keep(authority, id, () -> authority.node(CLUSTER, id, HOSTS, VALIDITY));
@@ -72,14 +72,14 @@ final class CertificateSetup {
 
   private void keep(CertificateAuthority authority, String name, Supplier<IssuedCertificate> made)
       throws IOException {
-    Path certificate = certificates.folder().resolve(name + IssuedCertificate.CERTIFICATE);
-    Path key = certificates.folder().resolve(name + IssuedCertificate.KEY);
+    Path certificate = certificates.directory().resolve(name + IssuedCertificate.CERTIFICATE);
+    Path key = certificates.directory().resolve(name + IssuedCertificate.KEY);
     if (Files.exists(certificate) && Files.exists(key) && lasts(certificate, authority)) {
       return;
     }
     Files.deleteIfExists(certificate);
     Files.deleteIfExists(key);
-    made.get().write(certificates.folder(), name);
+    made.get().write(certificates.directory(), name);
   }
 
   /// A new authority, made because the old one's files were missing, did not sign old certificates.

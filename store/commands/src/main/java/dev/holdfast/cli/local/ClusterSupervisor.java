@@ -1,7 +1,7 @@
 package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.RunningProcess;
 import dev.holdfast.cli.running.StateFile;
 import java.io.IOException;
@@ -18,7 +18,7 @@ final class ClusterSupervisor {
 
   private static final Duration GLANCE = Duration.ofMillis(300);
 
-  private final DataFolder folder;
+  private final DataDirectory directory;
   private final LocalCluster cluster;
   private final StateFile stateFile;
   private final Duration grace;
@@ -26,10 +26,10 @@ final class ClusterSupervisor {
   private final Thread hook = new Thread(this::endQuietly, "end");
   private boolean ended;
 
-  ClusterSupervisor(DataFolder folder, LocalCluster cluster, Duration grace, PrintWriter out) {
-    this.folder = folder;
+  ClusterSupervisor(DataDirectory directory, LocalCluster cluster, Duration grace, PrintWriter out) {
+    this.directory = directory;
     this.cluster = cluster;
-    this.stateFile = folder.stateFile();
+    this.stateFile = directory.stateFile();
     this.grace = grace;
     this.out = out;
   }
@@ -42,7 +42,7 @@ final class ClusterSupervisor {
   /// Starts the warm-up, unless the cluster is being stopped.
   synchronized void warmUp(PrintWriter err) {
     if (!stateFile.isEnding()) {
-      new BackgroundWarmUp(folder).startIfWanted(err);
+      new BackgroundWarmUp(directory).startIfWanted(err);
     }
   }
 
@@ -54,7 +54,7 @@ final class ClusterSupervisor {
   /// Returns when all processes have ended.
   ExitCode keep() throws InterruptedException {
     Set<RunningProcess> reported = new HashSet<>();
-    AgentStatus agents = new AgentStatus(folder);
+    AgentStatus agents = new AgentStatus(directory);
     Set<String> failures = new HashSet<>();
     while (reported.size() < cluster.running().processes().size()) {
       Thread.sleep(GLANCE);
@@ -87,7 +87,7 @@ final class ClusterSupervisor {
             .formatted(
                 dead.name(),
                 dead.identity().pid(),
-                folder.log(dead.name()),
+                directory.log(dead.name()),
                 alive,
                 nodes.size(),
                 2 * alive > nodes.size()
@@ -105,10 +105,10 @@ final class ClusterSupervisor {
     ended = true;
     stateFile.markEnding();
     print("Stopping the enactors and the planner, then the nodes.");
-    new BackgroundWarmUp(folder).stop();
+    new BackgroundWarmUp(directory).stop();
     new ProcessStopper(grace, this::print).end(cluster.running().processes());
     stateFile.delete();
-    print("The cluster has stopped. The data is kept in %s.".formatted(folder));
+    print("The cluster has stopped. The data is kept in %s.".formatted(directory));
     return true;
   }
 

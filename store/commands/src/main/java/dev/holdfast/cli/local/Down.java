@@ -3,7 +3,7 @@ package dev.holdfast.cli.local;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.RunningCluster;
 import dev.holdfast.cli.running.StateFile;
 import java.io.IOException;
@@ -36,9 +36,9 @@ public final class Down implements Callable<Integer> {
 
   @Option(
       names = "--data",
-      paramLabel = "FOLDER",
-      description = "The data folder of the cluster. " + DataFolder.DEFAULT_HELP)
-  private Path data = DataFolder.standard().path();
+      paramLabel = "DIR",
+      description = "The data directory of the cluster. " + DataDirectory.DEFAULT_HELP)
+  private Path data = DataDirectory.standard().path();
 
   @Option(
       names = "--grace",
@@ -52,18 +52,18 @@ public final class Down implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    DataFolder folder = DataFolder.of(data);
+    DataDirectory directory = DataDirectory.of(data);
     PrintWriter out = spec.commandLine().getOut();
-    if (!Files.isDirectory(folder.path())) {
+    if (!Files.isDirectory(directory.path())) {
       throw CommandException.refused(
-          "There is no data folder %s. Give the one that 'holdfast up' was started with: --data FOLDER."
-              .formatted(folder));
+          "There is no data directory %s. Give the one that 'holdfast up' was started with: --data DIR."
+              .formatted(directory));
     }
-    new BackgroundWarmUp(folder).stop();
-    StateFile stateFile = folder.stateFile();
+    new BackgroundWarmUp(directory).stop();
+    StateFile stateFile = directory.stateFile();
     Optional<RunningCluster> running = stateFile.read();
     if (running.isEmpty()) {
-      out.println("No cluster started by 'holdfast up' is running on %s.".formatted(folder));
+      out.println("No cluster started by 'holdfast up' is running on %s.".formatted(directory));
       return ExitCode.DONE.code();
     }
     int alive = running.get().alive().size();
@@ -78,7 +78,7 @@ public final class Down implements Callable<Integer> {
     stateFile.delete();
     out.println(
         "Stopped %s. The data is kept in %s."
-            .formatted(alive == 1 ? "1 process" : alive + " processes", folder));
+            .formatted(alive == 1 ? "1 process" : alive + " processes", directory));
     return ExitCode.DONE.code();
   }
 }

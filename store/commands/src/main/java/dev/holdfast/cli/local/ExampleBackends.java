@@ -1,6 +1,6 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The folder of the web servers behind the example pool. It has a file for each address that a web
+/// The directory of the web servers behind the example pool. It has a file for each address that a web
 /// server listens on.
 final class ExampleBackends {
 
@@ -20,24 +20,24 @@ final class ExampleBackends {
 
   private ExampleBackends() {}
 
-  static Path folder(DataFolder folder) {
-    return folder.path().resolve("backends");
+  static Path directory(DataDirectory directory) {
+    return directory.path().resolve("backends");
   }
 
-  static boolean exist(DataFolder folder) {
-    return Files.isDirectory(folder(folder));
+  static boolean exist(DataDirectory directory) {
+    return Files.isDirectory(directory(directory));
   }
 
-  /// Creates the folder, and writes the port of the web servers into the example plan. An address
+  /// Creates the directory, and writes the port of the web servers into the example plan. An address
   /// that the machine lacks gets no server, and counts as healthy without a check.
-  static void create(DataFolder folder, Ports ports, Path plan) throws IOException {
-    Files.createDirectories(folder(folder));
-    Files.createFile(folder(folder).resolve(FIRST));
+  static void create(DataDirectory directory, Ports ports, Path plan) throws IOException {
+    Files.createDirectories(directory(directory));
+    Files.createFile(directory(directory).resolve(FIRST));
     String standard = PORT.formatted(new Ports(Ports.STANDARD_BASE).backends());
     String text = Files.readString(plan).replace(standard, PORT.formatted(ports.backends()));
     for (String address : OTHERS) {
       if (isLocal(address)) {
-        Files.createFile(folder(folder).resolve(address));
+        Files.createFile(directory(directory).resolve(address));
       } else {
         text = text.replace(address, "{value: " + address + ", status: up}");
       }

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.ProcessIdentity;
 import dev.holdfast.cli.running.RunningCluster;
 import dev.holdfast.cli.running.RunningProcess;
@@ -29,15 +29,15 @@ final class LocalCluster {
 
   private static final String BACKENDS = "backends";
 
-  private final DataFolder folder;
+  private final DataDirectory directory;
   private final Ports ports;
   private final List<String> servers;
   private final boolean isProtected;
   private final List<RunningProcess> processes = new ArrayList<>();
 
-  /// @param isProtected whether callers authenticate with the certificates in the folder
-  LocalCluster(DataFolder folder, Ports ports, boolean isProtected) {
-    this.folder = folder;
+  /// @param isProtected whether callers authenticate with the certificates in the directory
+  LocalCluster(DataDirectory directory, Ports ports, boolean isProtected) {
+    this.directory = directory;
     this.ports = ports;
     this.isProtected = isProtected;
     this.servers = IntStream.rangeClosed(1, Ports.NODES).mapToObj(ports::grpc).toList();
@@ -69,7 +69,7 @@ final class LocalCluster {
 
   private List<String> agents() {
     return allAgents().stream()
-        .filter(name -> !name.equals(BACKENDS) || ExampleBackends.exist(folder))
+        .filter(name -> !name.equals(BACKENDS) || ExampleBackends.exist(directory))
         .toList();
   }
 
@@ -89,16 +89,16 @@ final class LocalCluster {
   }
 
   private void startNode(String name) throws IOException {
-    start(name, NODE_HEAP, List.of("node", "--config", folder.config(name).toString()));
+    start(name, NODE_HEAP, List.of("node", "--config", directory.config(name).toString()));
   }
 
   private void startAgentProcess(String name, List<String> arguments) throws IOException {
-    List<String> all = new ArrayList<>(List.of("local-agents", "--data", folder.toString()));
+    List<String> all = new ArrayList<>(List.of("local-agents", "--data", directory.toString()));
     all.addAll(arguments);
     if (!isProtected) {
       all.add("--insecure");
     }
-    new AgentStatus(folder).begin();
+    new AgentStatus(directory).begin();
     start(name, AGENTS_HEAP, all);
   }
 
@@ -107,13 +107,13 @@ final class LocalCluster {
     if (name.equals(BACKENDS)) {
       return List.of(
           "example-backends",
-          ExampleBackends.folder(folder).toString(),
+          ExampleBackends.directory(directory).toString(),
           "--port",
           Integer.toString(ports.backends()));
     }
     List<String> all = new ArrayList<>(List.of(name.replaceAll("-.*", "")));
     if (name.equals(CertificateSetup.PLANNER)) {
-      all.add(folder.plans().toString());
+      all.add(directory.plans().toString());
     }
     all.addAll(List.of("--caller", name, "--server", String.join(",", servers)));
     credentials(name)
@@ -123,7 +123,7 @@ final class LocalCluster {
             all.addAll(
                 List.of(
                     "--ca",
-                    folder.certificates().ca().toString(),
+                    directory.certificates().ca().toString(),
                     "--cert",
                     own.certificate().toString(),
                     "--key",
@@ -133,18 +133,18 @@ final class LocalCluster {
 
   private synchronized void start(String name, String heap, List<String> arguments)
       throws IOException {
-    ChildProcess process = new Jvm().start(heap, folder.log(name), arguments);
+    ChildProcess process = new Jvm().start(heap, directory.log(name), arguments);
     ProcessIdentity identity =
         ProcessIdentity.of(process.handle())
             .orElseThrow(() -> new IOException(name + " ended as soon as it was started"));
     processes.removeIf(ended -> ended.name().equals(name));
     processes.add(new RunningProcess(name, identity));
-    folder.stateFile().write(running());
+    directory.stateFile().write(running());
   }
 
   /// The credentials of this program or user.
   Credentials credentials(String name) {
-    return isProtected ? Credentials.of(folder.certificates().of(name)) : Credentials.NONE;
+    return isProtected ? Credentials.of(directory.certificates().of(name)) : Credentials.NONE;
   }
 
   List<String> servers() {

@@ -1,14 +1,14 @@
 package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.console.CommandException;
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 
-/// The file with which `up` marks a data folder as its own. It has the base port and whether the
+/// The file with which `up` marks a data directory as its own. It has the base port and whether the
 /// first start is complete.
 ///
 /// @param furnished whether the nodes have been initialised and the example brought in
@@ -17,12 +17,12 @@ record Marker(int basePort, boolean furnished) {
   private static final String BASE_PORT = "base-port";
   private static final String FURNISHED = "furnished";
 
-  static Optional<Marker> read(DataFolder folder) throws IOException {
-    if (!Files.exists(folder.marker())) {
+  static Optional<Marker> read(DataDirectory directory) throws IOException {
+    if (!Files.exists(directory.marker())) {
       return Optional.empty();
     }
     Properties lines = new Properties();
-    try (var in = Files.newBufferedReader(folder.marker())) {
+    try (var in = Files.newBufferedReader(directory.marker())) {
       lines.load(in);
       return Optional.of(
           new Marker(
@@ -30,17 +30,17 @@ record Marker(int basePort, boolean furnished) {
               Boolean.parseBoolean(lines.getProperty(FURNISHED))));
     } catch (IllegalArgumentException spoilt) {
       throw CommandException.refused(
-          "%s was not written by 'holdfast up', or is damaged. Choose another folder with --data."
-              .formatted(folder.marker()));
+          "%s was not written by 'holdfast up', or is damaged. Choose another directory with --data."
+              .formatted(directory.marker()));
     }
   }
 
-  void write(DataFolder folder) throws IOException {
-    Path marker = folder.marker();
+  void write(DataDirectory directory) throws IOException {
+    Path marker = directory.marker();
     Files.writeString(
         marker,
         """
-        # 'holdfast up' has made this folder, and 'holdfast up --fresh' may delete it.
+        # 'holdfast up' has made this directory, and 'holdfast up --fresh' may delete it.
         %s=%d
         %s=%s
         """

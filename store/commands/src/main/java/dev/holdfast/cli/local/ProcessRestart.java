@@ -1,18 +1,18 @@
 package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.RunningCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 
 /// Starts the ended processes of a running cluster again. The others are not touched, even if this
 /// fails.
-record ProcessRestart(DataFolder folder, Ports ports, RunningCluster running) {
+record ProcessRestart(DataDirectory directory, Ports ports, RunningCluster running) {
 
   /// Whether anything has ended, and not because `down` is at work.
   boolean isWanted() {
-    return !running.dead().isEmpty() && !folder.stateFile().isEnding();
+    return !running.dead().isEmpty() && !directory.stateFile().isEnding();
   }
 
   /// Returns when all is ready.
@@ -22,15 +22,15 @@ record ProcessRestart(DataFolder folder, Ports ports, RunningCluster running) {
       throws IOException, InterruptedException {
     out.println(
         "The cluster is already running on %s: %s. Starting the ended processes again; the logs are in %s."
-            .formatted(folder, running.standing(), folder.logs()));
+            .formatted(directory, running.standing(), directory.logs()));
     out.flush();
-    LocalCluster cluster = new LocalCluster(folder, ports, running.isProtected());
+    LocalCluster cluster = new LocalCluster(directory, ports, running.isProtected());
     cluster.startAgain(running);
-    Readiness readiness = new Readiness(folder, ports, cluster, 0, err);
+    Readiness readiness = new Readiness(directory, ports, cluster, 0, err);
     readiness.awaitNodes();
     readiness.awaitAgents();
     readiness.refuseDead();
-    new BackgroundWarmUp(folder).startIfWanted(err);
+    new BackgroundWarmUp(directory).startIfWanted(err);
     out.println(summary.addresses());
     out.println("All processes are running. To stop them: holdfast down");
     return ExitCode.DONE;

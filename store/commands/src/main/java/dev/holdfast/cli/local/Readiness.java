@@ -3,7 +3,7 @@ package dev.holdfast.cli.local;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.cli.local.AgentStatus.Step;
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.LocalCertificates;
 import dev.holdfast.cli.running.RunningProcess;
 import dev.holdfast.tls.ReloadingTls;
@@ -41,7 +41,7 @@ final class Readiness {
   private static final int ANSWER_TIMEOUT_MILLIS = 20_000;
   private static final int LOG_LINES = 5;
 
-  private final DataFolder folder;
+  private final DataDirectory directory;
   private final Ports ports;
   private final LocalCluster cluster;
   private final Optional<SSLSocketFactory> tls;
@@ -65,10 +65,10 @@ final class Readiness {
 
   /// @param dispensable how many nodes may end while they start, and the others go on
   Readiness(
-      DataFolder folder, Ports ports, LocalCluster cluster, int dispensable, PrintWriter err) {
+      DataDirectory directory, Ports ports, LocalCluster cluster, int dispensable, PrintWriter err) {
     this.progress = new Progress(err);
-    this.folder = folder;
-    this.agents = new AgentStatus(folder);
+    this.directory = directory;
+    this.agents = new AgentStatus(directory);
     this.ports = ports;
     this.cluster = cluster;
     this.dispensable = dispensable;
@@ -118,7 +118,7 @@ final class Readiness {
       throw CommandException.unreachable(
           "The start has made no progress for %d s while it waited for %s: %s. The log is %s."
               .formatted(
-                  StallDetector.WINDOW.toSeconds(), name, left.get().text(), folder.log(name)));
+                  StallDetector.WINDOW.toSeconds(), name, left.get().text(), directory.log(name)));
     }
   }
 
@@ -227,7 +227,7 @@ final class Readiness {
 
   /// The last lines of a log, without where in the code they come from.
   private String lastWords(String process) throws IOException {
-    Path log = folder.log(process);
+    Path log = directory.log(process);
     List<String> lines =
         Files.readAllLines(log).stream().filter(line -> !line.startsWith("\t")).toList();
     return lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()).stream()

@@ -35,7 +35,7 @@ final class RecordedNodes implements AutoCloseable {
     List<String> files = configs.stream().map(Path::toString).toList();
     process =
         Program.of(JavaCommand.of(options, RecordedNodes.class, files))
-            // These variables would override the configuration, even the data folder.
+            // These variables would override the configuration, even the data directory.
             .withoutVariables(name -> name.startsWith("HOLDFAST_"))
             .logTo(log)
             .start();

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     name = "example-backends",
     hidden = true,
     description = {
-      "Runs a small web server at each loopback address that a folder has a file for.",
+      "Runs a small web server at each loopback address that a directory has a file for.",
       "Delete the file to stop the server, and create it to start the server again."
     },
     footer = "  holdfast example-backends holdfast-data/backends --port 7241")
@@ -38,8 +38,8 @@ public final class RunExampleBackends implements Callable<Integer> {
 
   private static final Logger log = LoggerFactory.getLogger(RunExampleBackends.class);
 
-  @Parameters(paramLabel = "FOLDER", description = "The folder with a file such as 127.0.0.2.")
-  private Path folder;
+  @Parameters(paramLabel = "DIR", description = "The directory with a file such as 127.0.0.2.")
+  private Path directory;
 
   @Option(names = "--port", required = true, description = "The port of all web servers.")
   private int port;
@@ -48,9 +48,9 @@ public final class RunExampleBackends implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    try (WatchService changes = folder.getFileSystem().newWatchService()) {
+    try (WatchService changes = directory.getFileSystem().newWatchService()) {
       WatchKey key =
-          folder.register(
+          directory.register(
               changes, StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_DELETE);
       do {
         followFiles();
@@ -71,7 +71,7 @@ public final class RunExampleBackends implements Callable<Integer> {
   }
 
   private Set<String> wanted() throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> name.matches("127(\\.[0-9]{1,3}){3}"))

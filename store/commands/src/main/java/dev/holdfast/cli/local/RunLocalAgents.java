@@ -4,7 +4,7 @@ import dev.holdfast.cli.Main;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.local.AgentStatus.Step;
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.LocalCertificates;
 import dev.holdfast.client.OutcomeUnknownException;
 import dev.holdfast.client.UnreachableException;
@@ -33,7 +33,7 @@ public final class RunLocalAgents implements Callable<Integer> {
   @Parameters(paramLabel = "AGENT", arity = "1..*", description = "The names of the agents.")
   private List<String> names;
 
-  @Option(names = "--data", required = true, description = "The data folder of the cluster.")
+  @Option(names = "--data", required = true, description = "The data directory of the cluster.")
   private Path data;
 
   @Option(names = "--insecure", description = "Call the nodes without certificates.")
@@ -51,31 +51,31 @@ public final class RunLocalAgents implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    DataFolder folder = DataFolder.of(data);
-    LocalCluster cluster = new LocalCluster(folder, ports(folder), !insecure);
+    DataDirectory directory = DataDirectory.of(data);
+    LocalCluster cluster = new LocalCluster(directory, ports(directory), !insecure);
     if (!LocalCluster.allAgents().containsAll(names)) {
       throw CommandException.usage(
           "The agents %s must be among %s.".formatted(names, LocalCluster.allAgents()));
     }
     System.setErr(AgentThreads.logsByThread(System.err));
-    for (Thread agent : start(folder, cluster)) {
+    for (Thread agent : start(directory, cluster)) {
       agent.join();
     }
     return ExitCode.DONE.code();
   }
 
-  private static Ports ports(DataFolder folder) throws IOException {
-    return Marker.read(folder)
+  private static Ports ports(DataDirectory directory) throws IOException {
+    return Marker.read(directory)
         .map(marker -> new Ports(marker.basePort()))
         .orElseThrow(() ->
-            CommandException.usage("%s is no data folder of 'holdfast up'.".formatted(folder)));
+            CommandException.usage("%s is no data directory of 'holdfast up'.".formatted(directory)));
   }
 
   /// The planner starts after the import, because its plan needs the zone.
-  private List<Thread> start(DataFolder folder, LocalCluster cluster)
+  private List<Thread> start(DataDirectory directory, LocalCluster cluster)
       throws IOException, InterruptedException {
-    AgentStatus status = new AgentStatus(folder);
-    AgentThreads threads = new AgentThreads(folder, AgentThreads.RESTART_DELAY);
+    AgentStatus status = new AgentStatus(directory);
+    AgentThreads threads = new AgentThreads(directory, AgentThreads.RESTART_DELAY);
     List<Thread> started = new ArrayList<>();
     try (FirstStart store =
         new FirstStart(cluster.servers(), cluster.credentials(LocalCertificates.OPERATOR))) {
@@ -85,7 +85,7 @@ public final class RunLocalAgents implements Callable<Integer> {
       }
       if (importsExample) {
         status.reach(Step.ZONE);
-        untilAnswered(() -> store.importExample(new DataFolderSetup(folder).exampleZone()));
+        untilAnswered(() -> store.importExample(new DataDirectorySetup(directory).exampleZone()));
       }
       for (String name : names) {
         String[] command = cluster.commandOf(name).toArray(String[]::new);
@@ -125,7 +125,7 @@ public final class RunLocalAgents implements Callable<Integer> {
             .info("Waiting for the nodes. {}", silent.getMessage());
         do {
           Thread.sleep(Duration.ofSeconds(1));
-        } while (!new AgentStatus(DataFolder.of(data)).areNodesReady());
+        } while (!new AgentStatus(DataDirectory.of(data)).areNodesReady());
       }
     }
   }

@@ -1,14 +1,14 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
 
-/// Starts the processes on a prepared data folder and waits until the cluster answers.
+/// Starts the processes on a prepared data directory and waits until the cluster answers.
 record Start(
-    DataFolder folder,
-    DataFolderSetup furnishing,
+    DataDirectory directory,
+    DataDirectorySetup furnishing,
     Ports ports,
     LocalCluster cluster,
     PrintWriter err) {
@@ -23,14 +23,14 @@ record Start(
   /// @throws dev.holdfast.cli.console.CommandException if something ended or took too long
   Optional<String> run(Marker marker) throws IOException, InterruptedException {
     Readiness readiness =
-        new Readiness(folder, ports, cluster, marker.furnished() ? DISPENSABLE : 0, err);
+        new Readiness(directory, ports, cluster, marker.furnished() ? DISPENSABLE : 0, err);
     cluster.startNodes();
     cluster.startAgents(!marker.furnished());
     readiness.awaitNodes();
     readiness.awaitAgents();
     if (!marker.furnished()) {
       Marker furnished = new Marker(marker.basePort(), true);
-      furnished.write(folder);
+      furnished.write(directory);
       furnishing.writeConfigs(furnished);
       if (!readiness.awaitFirstPlan()) {
         err.println("The plan files are not live yet. 'holdfast drift' shows why.");

@@ -1,17 +1,17 @@
 package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.console.Table;
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// The summary that `up` prints when all processes are ready: addresses, folders and commands to
+/// The summary that `up` prints when all processes are ready: addresses, directories and commands to
 /// try.
 ///
 /// @param invoked how the command was called, for the commands to try
 /// @param isProtected whether nodes are called by certificates
-record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean isProtected) {
+record StartupSummary(DataDirectory directory, Ports ports, String invoked, boolean isProtected) {
 
   String text(Duration taken, boolean detached) {
     return """
@@ -35,7 +35,7 @@ record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean is
             invoked,
             servers(),
             invoked,
-            shown(folder.plans().resolve(DataFolderSetup.PLAN_FILE)),
+            shown(directory.plans().resolve(DataDirectorySetup.PLAN_FILE)),
             backends() + path(),
             detached
                 ? "The cluster runs in the background. To stop it: %s down%s"
@@ -43,7 +43,7 @@ record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean is
                 : "Press Ctrl-C to stop the cluster. The data is kept.");
   }
 
-  /// The addresses and folders of the cluster, and its agents that have failed.
+  /// The addresses and directories of the cluster, and its agents that have failed.
   String addresses() {
     return """
 
@@ -51,25 +51,25 @@ record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean is
 
     data   %s
     logs   %s
-    plans  %s (the planner watches this folder)
+    plans  %s (the planner watches this directory)
     web    %s
     %s
     %s\
     """
         .formatted(
             table().toString().indent(2).stripTrailing(),
-            folder,
-            folder.logs().resolve("*.log"),
-            folder.plans(),
+            directory,
+            directory.logs().resolve("*.log"),
+            directory.plans(),
             console(),
             certificates(),
-            String.join("\n", new AgentStatus(folder).failures()).indent(0));
+            String.join("\n", new AgentStatus(directory).failures()).indent(0));
   }
 
-  /// How to see a health check at work, if the folder has the example.
+  /// How to see a health check at work, if the directory has the example.
   private String backends() {
-    String file = shown(ExampleBackends.folder(folder).resolve(ExampleBackends.FIRST));
-    return ExampleBackends.exist(folder)
+    String file = shown(ExampleBackends.directory(directory).resolve(ExampleBackends.FIRST));
+    return ExampleBackends.exist(directory)
         ? """
 
         %s, and its address leaves the answer within 7 s:
@@ -87,7 +87,7 @@ record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean is
         : "";
   }
 
-  /// The manual writes `holdfast` without a folder.
+  /// The manual writes `holdfast` without a directory.
   private String path() {
     Path home = Path.of(invoked).toAbsolutePath().normalize().getParent();
     boolean isOnPath =
@@ -119,17 +119,17 @@ record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean is
     return isProtected
         ? "certs  %s: commands started here use operator.crt; '%s certs client NAME --folder %s' creates others, 'holdfast access grant' gives them roles"
             .formatted(
-                folder.certificates().folder(), invoked, shown(folder.certificates().folder()))
+                directory.certificates().directory(), invoked, shown(directory.certificates().directory()))
         : "INSECURE: nothing is encrypted, and anyone who can reach these ports may do anything";
   }
 
-  /// Commands find the cluster in the usual folder by themselves.
+  /// Commands find the cluster in the usual directory by themselves.
   private String servers() {
     return data();
   }
 
   private String data() {
-    return folder.equals(DataFolder.standard()) ? "" : " --data " + shown(folder.path());
+    return directory.equals(DataDirectory.standard()) ? "" : " --data " + shown(directory.path());
   }
 
   private static String shown(Path path) {

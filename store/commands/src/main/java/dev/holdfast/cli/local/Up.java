@@ -2,7 +2,7 @@ package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.RunningCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -45,10 +45,10 @@ public final class Up implements Callable<Integer> {
 
   @Option(
       names = "--data",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description =
-          "The folder for the cluster's data, logs and certificates. " + DataFolder.DEFAULT_HELP)
-  private Path data = DataFolder.standard().path();
+          "The directory for the cluster's data, logs and certificates. " + DataDirectory.DEFAULT_HELP)
+  private Path data = DataDirectory.standard().path();
 
   @Option(
       names = "--base-port",
@@ -57,7 +57,7 @@ public final class Up implements Callable<Integer> {
         "The number from which all ports are counted. gRPC uses the ports +1 to +3, DNS"
             + " +11 to +13, HTTP +21 to +23, replication +31 to +33, and the example web servers"
             + " +41.",
-        "Default: the base port of the previous run in this data folder, or 7200."
+        "Default: the base port of the previous run in this data directory, or 7200."
       })
   private Optional<Integer> basePort = Optional.empty();
 
@@ -69,7 +69,7 @@ public final class Up implements Callable<Integer> {
 
   @Option(
       names = "--fresh",
-      description = "First delete the data that earlier runs have left in the data folder.")
+      description = "First delete the data that earlier runs have left in the data directory.")
   private boolean fresh;
 
   @Option(
@@ -89,42 +89,42 @@ public final class Up implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    DataFolder folder = DataFolder.of(data);
-    DataFolderSetup furnishing = new DataFolderSetup(folder, traced, !insecure);
+    DataDirectory directory = DataDirectory.of(data);
+    DataDirectorySetup furnishing = new DataDirectorySetup(directory, traced, !insecure);
     furnishing.refuseForeign();
     if (fresh && !spec.commandLine().getParseResult().hasMatchedOption("--data")) {
       furnishing.refuseDeleting(Path.of("").toAbsolutePath());
     }
-    if (detach && !fresh && showIfRunning(folder, furnishing)) {
+    if (detach && !fresh && showIfRunning(directory, furnishing)) {
       return ExitCode.DONE.code();
     }
-    Files.createDirectories(folder.path());
+    Files.createDirectories(directory.path());
     try (FileChannel lock =
-        FileChannel.open(folder.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        FileChannel.open(directory.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       if (lock.tryLock() == null) {
         throw runsAlready(
-            folder,
-            "another 'holdfast up' is using this folder"
-                + folder.stateFile().read().map(cluster -> "; " + cluster.standing()).orElse(""));
+            directory,
+            "another 'holdfast up' is using this directory"
+                + directory.stateFile().read().map(cluster -> "; " + cluster.standing()).orElse(""));
       }
       Ports ports = new Ports(furnishing.basePort(basePort, fresh));
       Optional<RunningCluster> running =
-          folder.stateFile().read().filter(cluster -> !cluster.alive().isEmpty());
+          directory.stateFile().read().filter(cluster -> !cluster.alive().isEmpty());
       if (running.isPresent()) {
-        return mend(new ProcessRestart(folder, ports, running.get())).code();
+        return mend(new ProcessRestart(directory, ports, running.get())).code();
       }
       ports.refuseUsed();
       if (fresh) {
-        new BackgroundWarmUp(folder).stop();
+        new BackgroundWarmUp(directory).stop();
         furnishing.deleteAll();
       }
       Marker marker = furnishing.prepare(ports);
       return run(
           new Start(
-              folder,
+              directory,
               furnishing,
               ports,
-              new LocalCluster(folder, ports, !insecure),
+              new LocalCluster(directory, ports, !insecure),
               spec.commandLine().getErr()),
           marker);
     }
@@ -133,10 +133,10 @@ public final class Up implements Callable<Integer> {
   private int run(Start start, Marker marker) throws Exception {
     PrintWriter out = spec.commandLine().getOut();
     long began = System.nanoTime();
-    ClusterSupervisor duty = new ClusterSupervisor(start.folder(), start.cluster(), GRACE, out);
+    ClusterSupervisor duty = new ClusterSupervisor(start.directory(), start.cluster(), GRACE, out);
     duty.begin();
     try {
-      out.println("Starting three nodes; their logs are in %s.".formatted(start.folder().logs()));
+      out.println("Starting three nodes; their logs are in %s.".formatted(start.directory().logs()));
       out.flush();
       start.run(marker).ifPresent(out::print);
     } catch (Exception failed) {
@@ -147,7 +147,7 @@ public final class Up implements Callable<Integer> {
       return ExitCode.UNREACHABLE.code();
     }
     duty.warmUp(spec.commandLine().getErr());
-    StartupSummary banner = summary(start.folder(), start.ports(), !insecure);
+    StartupSummary banner = summary(start.directory(), start.ports(), !insecure);
     out.print(banner.text(Duration.ofNanos(System.nanoTime() - began), detach));
     out.flush();
     if (detach) {
@@ -159,49 +159,49 @@ public final class Up implements Callable<Integer> {
 
   /// Prints the addresses of a cluster that has finished its start, has all its processes, and has
   /// the requested options. Returns whether there is such a cluster.
-  private boolean showIfRunning(DataFolder folder, DataFolderSetup furnishing) throws IOException {
+  private boolean showIfRunning(DataDirectory directory, DataDirectorySetup furnishing) throws IOException {
     Optional<RunningCluster> running =
-        folder.stateFile().read().filter(cluster -> cluster.dead().isEmpty());
+        directory.stateFile().read().filter(cluster -> cluster.dead().isEmpty());
     if (running.isEmpty()
-        || folder.stateFile().isEnding()
-        || new AgentStatus(folder).step() != AgentStatus.Step.DONE) {
+        || directory.stateFile().isEnding()
+        || new AgentStatus(directory).step() != AgentStatus.Step.DONE) {
       return false;
     }
     boolean isProtected = running.get().isProtected();
     if (insecure && isProtected) {
-      throw runsAlready(folder, "it was started without --insecure");
+      throw runsAlready(directory, "it was started without --insecure");
     }
     if (traced && !furnishing.wasTraced()) {
-      throw runsAlready(folder, "it was started without --trace");
+      throw runsAlready(directory, "it was started without --trace");
     }
     Ports ports = new Ports(furnishing.basePort(basePort, false));
-    new BackgroundWarmUp(folder).startIfWanted(spec.commandLine().getErr());
+    new BackgroundWarmUp(directory).startIfWanted(spec.commandLine().getErr());
     PrintWriter out = spec.commandLine().getOut();
-    out.printf("The cluster is already running on %s: %s.%n", folder, running.get().standing());
-    out.print(summary(folder, ports, isProtected).addresses());
+    out.printf("The cluster is already running on %s: %s.%n", directory, running.get().standing());
+    out.print(summary(directory, ports, isProtected).addresses());
     out.flush();
     return true;
   }
 
-  private static StartupSummary summary(DataFolder folder, Ports ports, boolean isProtected) {
+  private static StartupSummary summary(DataDirectory directory, Ports ports, boolean isProtected) {
     return new StartupSummary(
-        folder, ports, System.getProperty("holdfast.invoked", "holdfast"), isProtected);
+        directory, ports, System.getProperty("holdfast.invoked", "holdfast"), isProtected);
   }
 
   /// Starts the processes again that have ended, and leaves the others alone.
   private ExitCode mend(ProcessRestart mending) throws IOException, InterruptedException {
     if (fresh || !mending.isWanted()) {
-      throw runsAlready(mending.folder(), mending.running().standing());
+      throw runsAlready(mending.directory(), mending.running().standing());
     }
     return mending.run(
-        summary(mending.folder(), mending.ports(), mending.running().isProtected()),
+        summary(mending.directory(), mending.ports(), mending.running().isProtected()),
         spec.commandLine().getOut(),
         spec.commandLine().getErr());
   }
 
-  private static CommandException runsAlready(DataFolder folder, String detail) {
+  private static CommandException runsAlready(DataDirectory directory, String detail) {
     return CommandException.refused(
         "The cluster is already running on %s: %s. To see its state: holdfast status. To stop it: holdfast down"
-            .formatted(folder, detail));
+            .formatted(directory, detail));
   }
 }

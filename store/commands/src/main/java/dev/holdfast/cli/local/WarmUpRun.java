@@ -37,7 +37,7 @@ import java.util.Optional;
 
 /// Starts and stops nodes once, as `up` and its processes do, so that a JVM that records this run
 /// sees the classes they load. Two further JVMs record only the classes of commands, and only those
-/// of nodes. All nodes have their data in a temporary folder.
+/// of nodes. All nodes have their data in a temporary directory.
 public final class WarmUpRun {
 
   private static final String CALLER = "planner";
@@ -48,66 +48,66 @@ public final class WarmUpRun {
   private static final Mix MIX = Mix.parse("write=6,read=2,local-read=2");
   private static final int PLANS = 20;
 
-  /// The launcher expects the records of the other JVMs in this folder.
+  /// The launcher expects the records of the other JVMs in this directory.
   private static final Path RECORDS = Path.of(System.getProperty("java.io.tmpdir"));
 
   private WarmUpRun() {}
 
   /// @param load how long three nodes are put under load as well; without one, one node starts
   public static void run(Optional<Duration> load) throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("holdfast-rehearsal-");
+    Path directory = Files.createTempDirectory("holdfast-rehearsal-");
     try {
-      runNodeHere(folder.resolve("here"));
-      recordNodes(folder.resolve("apart"), load);
+      runNodeHere(directory.resolve("here"));
+      recordNodes(directory.resolve("apart"), load);
     } finally {
-      FileTrees.delete(folder);
+      FileTrees.delete(directory);
     }
   }
 
-  private static void runNodeHere(Path folder) throws IOException, InterruptedException {
+  private static void runNodeHere(Path directory) throws IOException, InterruptedException {
     List<Integer> ports = freePorts(PORTS);
-    try (Node _ = Node.start(NodeConfig.load(writeConfigs(folder, ports).getFirst()))) {
+    try (Node _ = Node.start(NodeConfig.load(writeConfigs(directory, ports).getFirst()))) {
       String server = "127.0.0.1:" + ports.getFirst();
-      play(folder, server);
-      recordCommands(folder, server);
+      play(directory, server);
+      recordCommands(directory, server);
     }
   }
 
-  private static void recordNodes(Path folder, Optional<Duration> load)
+  private static void recordNodes(Path directory, Optional<Duration> load)
       throws IOException, InterruptedException {
     List<Integer> ports = freePorts(PORTS * (load.isPresent() ? Ports.NODES : 1));
     try (RecordedNodes nodes =
         new RecordedNodes(
-            writeConfigs(folder, ports), RECORDS.resolve("node.aot.seen"), folder.resolve("log"))) {
+            writeConfigs(directory, ports), RECORDS.resolve("node.aot.seen"), directory.resolve("log"))) {
       nodes.awaitStart(ports.getFirst());
       String server = "127.0.0.1:" + ports.getFirst();
-      play(folder, server);
+      play(directory, server);
       if (load.isPresent()) {
-        putUnderLoad(List.of(server), credentials(folder, LocalCertificates.OPERATOR), load.get());
+        putUnderLoad(List.of(server), credentials(directory, LocalCertificates.OPERATOR), load.get());
       }
       nodes.finish();
     }
   }
 
-  /// Creates `folder` with the certificates, and with the configuration file of each node.
-  private static List<Path> writeConfigs(Path folder, List<Integer> ports) throws IOException {
-    Files.createDirectory(folder);
-    new CertificateSetup(new LocalCertificates(folder.resolve("certs"))).prepare();
+  /// Creates `directory` with the certificates, and with the configuration file of each node.
+  private static List<Path> writeConfigs(Path directory, List<Integer> ports) throws IOException {
+    Files.createDirectory(directory);
+    new CertificateSetup(new LocalCertificates(directory.resolve("certs"))).prepare();
     List<Path> files = new ArrayList<>();
     for (int node = 1; node <= ports.size() / PORTS; node++) {
-      Path file = folder.resolve("node-%d.yaml".formatted(node));
+      Path file = directory.resolve("node-%d.yaml".formatted(node));
       files.add(Files.writeString(file, config(node, ports)));
     }
     return files;
   }
 
-  private static void play(Path folder, String server) throws IOException, InterruptedException {
-    Path plans = Files.createDirectory(folder.resolve("plans"));
-    DataFolderSetup.copyExample(
-        DataFolderSetup.PLAN_FILE, plans.resolve(DataFolderSetup.PLAN_FILE));
-    Path zone = folder.resolve(DataFolderSetup.ZONE_FILE);
-    DataFolderSetup.copyExample(DataFolderSetup.ZONE_FILE, zone);
-    Credentials operator = credentials(folder, LocalCertificates.OPERATOR);
+  private static void play(Path directory, String server) throws IOException, InterruptedException {
+    Path plans = Files.createDirectory(directory.resolve("plans"));
+    DataDirectorySetup.copyExample(
+        DataDirectorySetup.PLAN_FILE, plans.resolve(DataDirectorySetup.PLAN_FILE));
+    Path zone = directory.resolve(DataDirectorySetup.ZONE_FILE);
+    DataDirectorySetup.copyExample(DataDirectorySetup.ZONE_FILE, zone);
+    Credentials operator = credentials(directory, LocalCertificates.OPERATOR);
     try (FirstStart first = new FirstStart(List.of(server), operator)) {
       first.establishRoles();
       first.importExample(zone);
@@ -117,7 +117,7 @@ public final class WarmUpRun {
             List.of(server),
             ClientOptions.DEFAULT
                 .withCaller(CALLER)
-                .withCredentials(credentials(folder, LocalCertificates.OPERATOR)))) {
+                .withCredentials(credentials(directory, LocalCertificates.OPERATOR)))) {
       client.cluster().reports(StatusRequest.getDefaultInstance());
       client.plans().watch(WatchPlansRequest.newBuilder().setCurrentFirst(true).build()).close();
       HealthChecks checks = new HealthChecks(HealthChecks.INTERVAL, HealthChecks.TIMEOUT);
@@ -132,10 +132,10 @@ public final class WarmUpRun {
 
   /// Runs typical commands in another JVM, which records the classes that they load. The launcher
   /// builds a class cache from that record.
-  private static void recordCommands(Path folder, String server)
+  private static void recordCommands(Path directory, String server)
       throws IOException, InterruptedException {
     Path home = Path.of(System.getProperty("holdfast.home"));
-    LocalCertificates certificates = new LocalCertificates(folder.resolve("certs"));
+    LocalCertificates certificates = new LocalCertificates(directory.resolve("certs"));
     TlsFiles.Own own = certificates.of(LocalCertificates.OPERATOR).own().orElseThrow();
     Map<String, String> variables =
         Map.of(
@@ -156,8 +156,8 @@ public final class WarmUpRun {
         .run();
   }
 
-  private static Credentials credentials(Path folder, String name) {
-    return Credentials.of(new LocalCertificates(folder.resolve("certs")).of(name));
+  private static Credentials credentials(Path directory, String name) {
+    return Credentials.of(new LocalCertificates(directory.resolve("certs")).of(name));
   }
 
   private static List<Integer> freePorts(int count) throws IOException {

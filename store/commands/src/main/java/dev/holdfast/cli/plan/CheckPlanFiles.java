@@ -43,10 +43,10 @@ final class CheckPlanFiles implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Parameters(
-      paramLabel = "FILE|FOLDER",
+      paramLabel = "FILE|DIR",
       arity = "1..*",
       description =
-          "Plan files, folders of plan files, or configuration files of octoDNS. Each is checked by itself.")
+          "Plan files, directories of plan files, or configuration files of octoDNS. Each is checked by itself.")
   private List<Path> places = new ArrayList<>();
 
   @Option(names = "--strict", description = "Also exit with 1 if there is a warning.")

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.DynamicRecord;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
@@ -60,8 +60,8 @@ final class ComparePlanAnswers implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Parameters(
-      paramLabel = "FILE|FOLDER",
-      description = "A plan file, a folder of plan files, or a configuration file of octoDNS.")
+      paramLabel = "FILE|DIR",
+      description = "A plan file, a directory of plan files, or a configuration file of octoDNS.")
   private Path place;
 
   @Option(
@@ -124,7 +124,7 @@ final class ComparePlanAnswers implements Callable<Integer> {
       throw CommandException.usage("--present-port must be in 1..65535.");
     }
     Console console = Console.of(spec, OutputFormat.table);
-    PlannedContents files = PlanFolder.read(fileOptions.source(place));
+    PlannedContents files = PlanDirectory.read(fileOptions.source(place));
     files.remarks().forEach(remark -> console.note(remark.toString()));
     SortedMap<DomainName, List<Question>> zones = questions(files);
     if (zones.isEmpty()) {

@@ -62,7 +62,7 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
       index = "0",
       paramLabel = "GEN|FILES",
       description =
-          "The generation (number) of the plan. Or a plan file, a folder of plan files, or a configuration file of octoDNS.")
+          "The generation (number) of the plan. Or a plan file, a directory of plan files, or a configuration file of octoDNS.")
   private String plan;
 
   @Parameters(
@@ -113,7 +113,7 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
       throws IOException {
     if (!Files.exists(place)) {
       throw CommandException.usage(
-          "'%s' is neither the number of a plan nor a file or folder.".formatted(plan));
+          "'%s' is neither the number of a plan nor a file or directory.".formatted(plan));
     }
     if (atomic || !overrides.ids().isEmpty()) {
       throw CommandException.usage("--atomic and --override need the number of a plan.");

@@ -37,10 +37,10 @@ public final class PlanFileOptions {
 
   @Option(
       names = "--octodns-root",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description =
-          "The folder in which you run octoDNS. Relative paths in its configuration start"
-              + " there. Default: the current folder.")
+          "The directory in which you run octoDNS. Relative paths in its configuration start"
+              + " there. Default: the current directory.")
   private Path octodnsRoot = Path.of("");
 
   @Option(

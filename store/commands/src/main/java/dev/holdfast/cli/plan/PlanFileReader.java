@@ -1,10 +1,10 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.folder.FilesCheckout;
-import dev.holdfast.agents.folder.FilesHistory;
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.FilesCheckout;
+import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.git.UnreadableRepositoryException;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.layout.PlanSource;
@@ -33,7 +33,7 @@ final class PlanFileReader implements Supplier<PlannedContents> {
 
   private Optional<Set<DomainName>> zones = Optional.empty();
 
-  private Optional<PlanFolder> folder = Optional.empty();
+  private Optional<PlanDirectory> directory = Optional.empty();
   private PlannedContents contents = PlannedContents.NONE;
 
   PlanFileReader(HoldfastClient client, PlanSource source) {
@@ -51,22 +51,22 @@ final class PlanFileReader implements Supplier<PlannedContents> {
   }
 
   PlannedContents read() throws IOException {
-    if (folder.isEmpty() || !folder.get().isUnchanged()) {
-      PlanFolder next = PlanFolder.of(source);
+    if (directory.isEmpty() || !directory.get().isUnchanged()) {
+      PlanDirectory next = PlanDirectory.of(source);
       contents = besideZones(next.read());
-      folder = Optional.of(next);
+      directory = Optional.of(next);
     }
     return contents;
   }
 
   /// The commit or number of the files that were read last. The caller closes it.
   FilesCheckout checkout() throws IOException {
-    return FilesCheckout.of(folder.orElseThrow());
+    return FilesCheckout.of(directory.orElseThrow());
   }
 
   /// Whether the user has named all files, and not those of one zone.
   boolean isWhole() {
-    var layout = folder.orElseThrow().layout();
+    var layout = directory.orElseThrow().layout();
     return layout.isConfigured()
         || (Files.isDirectory(source.path()) && !layout.isNamedAsSplitZone(source.path()));
   }
@@ -81,7 +81,7 @@ final class PlanFileReader implements Supplier<PlannedContents> {
           FoundSource.of(
               client,
               named,
-              new FolderContents(contents, checkout.zones(), Optional.empty()),
+              new DirectoryContents(contents, checkout.zones(), Optional.empty()),
               checkout,
               read);
       problem(checkout)
@@ -93,7 +93,7 @@ final class PlanFileReader implements Supplier<PlannedContents> {
       return FoundSource.of(
           client,
           named,
-          new FolderContents(contents, SortedTable.empty(), Optional.empty()),
+          new DirectoryContents(contents, SortedTable.empty(), Optional.empty()),
           FilesHistory.NONE,
           read);
     }

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.folder.FilesCheckout;
-import dev.holdfast.agents.folder.FilesHistory;
-import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.directory.FilesCheckout;
+import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.git.UnreadableRepositoryException;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.ClusterStore;
@@ -40,14 +40,14 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
         throw CommandException.refused(problem.get() + "\nNo plan was submitted.");
       }
       return submit(
-          new FolderContents(contents, checkout.zones(), Optional.empty()), checkout, goesBack);
+          new DirectoryContents(contents, checkout.zones(), Optional.empty()), checkout, goesBack);
     } catch (UnreadableRepositoryException unreadable) {
       throw new CommandException(ExitCode.REFUSED, unreadable.getMessage(), unreadable);
     }
   }
 
   private SourceSubmission.Result submit(
-      FolderContents files, FilesHistory history, boolean goesBack) {
+      DirectoryContents files, FilesHistory history, boolean goesBack) {
     SourceSubmission.Result result = attempt(files, history);
     if (goesBack && !result.hasChanged() && canGoBack(result.refused())) {
       accept(result.refused());
@@ -62,7 +62,7 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
     return result;
   }
 
-  private SourceSubmission.Result attempt(FolderContents files, FilesHistory history) {
+  private SourceSubmission.Result attempt(DirectoryContents files, FilesHistory history) {
     try (ClusterStore store = new ClusterStore(client)) {
       return SourceSubmission.submit(request, files, history, store, InstantSource.system());
     } catch (PlannerStore.NotAcceptedException | PlannerStore.OvertakenException refusal) {

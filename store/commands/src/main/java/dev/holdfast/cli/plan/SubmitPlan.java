@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "submit",
     description = {
-      "Submits a plan file, or all plan files of a folder, as one sealed plan.",
+      "Submits a plan file, or all plan files of a directory, as one sealed plan.",
       "Each file is named after its zone: eu.example.yaml is in the format of octoDNS,"
           + " and eu.example.zone is a zone file. If any file is invalid, no plan is"
           + " submitted.",
@@ -65,8 +65,8 @@ import picocli.CommandLine.Parameters;
 final class SubmitPlan extends ClusterCommand {
 
   @Parameters(
-      paramLabel = "FILE|FOLDER",
-      description = "A plan file, a folder of plan files, or a configuration file of octoDNS.")
+      paramLabel = "FILE|DIR",
+      description = "A plan file, a directory of plan files, or a configuration file of octoDNS.")
   private Path place;
 
   @Option(
@@ -86,7 +86,7 @@ final class SubmitPlan extends ClusterCommand {
       paramLabel = "TEXT",
       description =
           "Why you submit the plan. The store keeps this text with the plan. Default: a"
-              + " text with the name of the file or folder or, with --source, their commit.")
+              + " text with the name of the file or directory or, with --source, their commit.")
   private Optional<String> reason = Optional.empty();
 
   @Option(
@@ -103,7 +103,7 @@ final class SubmitPlan extends ClusterCommand {
       paramLabel = "NAME",
       converter = SourceName.class,
       description =
-          "Submit the files as the next version of this source, which is one team's plan files. A folder must have all files of the source. Default: submit the files whatever their age, and retire no name.")
+          "Submit the files as the next version of this source, which is one team's plan files. A directory must have all files of the source. Default: submit the files whatever their age, and retire no name.")
   private Optional<String> sourceName = Optional.empty();
 
   @Option(

@@ -6,9 +6,9 @@ import dev.holdfast.tls.TlsFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The certificates in the data folder of `up`: those of its nodes and programs, and one for the
+/// The certificates in the data directory of `up`: those of its nodes and programs, and one for the
 /// user.
-public record LocalCertificates(Path folder) {
+public record LocalCertificates(Path directory) {
 
   /// Name of the user's certificate files.
   public static final String OPERATOR = "operator";
@@ -18,7 +18,7 @@ public record LocalCertificates(Path folder) {
   }
 
   public Path ca() {
-    return folder.resolve(CertificateAuthority.NAME + IssuedCertificate.CERTIFICATE);
+    return directory.resolve(CertificateAuthority.NAME + IssuedCertificate.CERTIFICATE);
   }
 
   public TlsFiles operator() {
@@ -28,7 +28,7 @@ public record LocalCertificates(Path folder) {
   public TlsFiles of(String name) {
     return TlsFiles.of(
         ca(),
-        folder.resolve(name + IssuedCertificate.CERTIFICATE),
-        folder.resolve(name + IssuedCertificate.KEY));
+        directory.resolve(name + IssuedCertificate.CERTIFICATE),
+        directory.resolve(name + IssuedCertificate.KEY));
   }
 }

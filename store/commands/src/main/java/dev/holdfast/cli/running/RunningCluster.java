@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 ///
 /// @param processes in the order in which they were started
 /// @param servers gRPC addresses of the nodes, `host:port`
-/// @param isProtected whether they are called by the certificates in the folder
+/// @param isProtected whether they are called by the certificates in the directory
 public record RunningCluster(
     List<RunningProcess> processes, List<String> servers, boolean isProtected) {
 

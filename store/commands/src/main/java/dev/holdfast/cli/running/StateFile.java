@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The file in a data folder that lists the running processes, one per line with tabs between the
+/// The file in a data directory that lists the running processes, one per line with tabs between the
 /// fields. It is replaced atomically.
 public record StateFile(Path file) {
 
@@ -23,8 +23,8 @@ public record StateFile(Path file) {
   private static final String HEAD =
       "# What 'holdfast up' has started here; 'holdfast down' ends it by this list.";
 
-  public static StateFile in(Path dataFolder) {
-    return new StateFile(dataFolder.resolve(NAME));
+  public static StateFile in(Path dataDirectory) {
+    return new StateFile(dataDirectory.resolve(NAME));
   }
 
   /// The started processes, whether alive or not; empty if the cluster was never started or was

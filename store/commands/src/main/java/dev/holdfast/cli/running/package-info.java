@@ -1,4 +1,4 @@
-/// The cluster that `holdfast up` has started: its data folder, and the file that lists its
+/// The cluster that `holdfast up` has started: its data directory, and the file that lists its
 /// processes.
 ///
 /// Invariant: a process belongs to the cluster only if its id and its start time match the recorded

@@ -43,9 +43,9 @@ public final class ExportKeys extends ClusterCommand {
 
   @Parameters(
       index = "1",
-      paramLabel = "FOLDER",
-      description = "The folder for the key files. It is created if it does not exist.")
-  private Path folder;
+      paramLabel = "DIR",
+      description = "The directory for the key files. It is created if it does not exist.")
+  private Path directory;
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
@@ -54,7 +54,7 @@ public final class ExportKeys extends ClusterCommand {
     ExportKeysRequest request =
         ExportKeysRequest.newBuilder().setZone(zone).setRead(reading.message()).build();
     List<ExportedKey> keys = client.signing().exportKeys(request).getKeysList();
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     List<String> files = new ArrayList<>();
     for (ExportedKey key : keys) {
       files.add(write(key, files).toString());
@@ -76,12 +76,12 @@ public final class ExportKeys extends ClusterCommand {
     DomainName apex = DomainName.of(zone);
     Dnskey dnskey = key.dnskey(exported.getFlags());
     String name = KeyFile.name(apex, dnskey);
-    if (earlier.contains(folder.resolve(name + ".private").toString())) {
+    if (earlier.contains(directory.resolve(name + ".private").toString())) {
       name += "-" + earlier.size();
     }
     AtomicFile.write(
-        folder.resolve(name + ".key"), out -> out.write(KeyFile.publicText(apex, dnskey)));
-    Path file = folder.resolve(name + ".private");
+        directory.resolve(name + ".key"), out -> out.write(KeyFile.publicText(apex, dnskey)));
+    Path file = directory.resolve(name + ".private");
     AtomicFile.write(file, out -> out.write(KeyFile.privateText(key, Instant.now())));
     return file;
   }

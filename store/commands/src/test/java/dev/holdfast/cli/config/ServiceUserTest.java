@@ -11,16 +11,16 @@ import org.junit.jupiter.api.io.TempDir;
 /// `.ci/try-package` checks files as another user, which needs root.
 class ServiceUserTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
-  void ownsTheFolderThatWillHoldTheDataFolder() throws IOException {
-    assertThat(ServiceUser.of(folder.resolve("not/made/yet")))
-        .isEqualTo(new ServiceUser(Files.getOwner(folder).getName(), folder));
+  void ownsTheDirectoryThatWillHoldTheDataDirectory() throws IOException {
+    assertThat(ServiceUser.of(directory.resolve("not/made/yet")))
+        .isEqualTo(new ServiceUser(Files.getOwner(directory).getName(), directory));
   }
 
   @Test
   void needsNoCheckOfItsOwnIfItIsTheCaller() {
-    assertThat(new ServiceUser(System.getProperty("user.name"), folder).seesLess()).isFalse();
+    assertThat(new ServiceUser(System.getProperty("user.name"), directory).seesLess()).isFalse();
   }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.cli.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ class ServersTest {
   private static final Map<String, String> VARIABLE =
       Map.of("HOLDFAST_SERVERS", "10.0.0.1:7201, 10.0.0.2:7201");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void givenServersComeFirst() throws IOException {
@@ -25,25 +25,25 @@ class ServersTest {
   }
 
   @Test
-  void theEnvironmentComesBeforeTheClusterOfTheFolder() throws IOException {
+  void theEnvironmentComesBeforeTheClusterOfTheDirectory() throws IOException {
     up();
     assertThat(find(List.of(), VARIABLE).addresses())
         .containsExactly("10.0.0.1:7201", "10.0.0.2:7201");
   }
 
   @Test
-  void theClusterOfTheFolderComesBeforeTheUsualAddress() throws IOException {
+  void theClusterOfTheDirectoryComesBeforeTheUsualAddress() throws IOException {
     assertThat(find(List.of(), Map.of()).addresses()).containsExactly("127.0.0.1:7201");
     up();
     assertThat(find(List.of(), Map.of()).addresses()).containsExactly("127.0.0.1:8201");
   }
 
   private Servers find(List<String> given, Map<String, String> environment) throws IOException {
-    return Servers.find(given, environment, DataFolder.of(folder));
+    return Servers.find(given, environment, DataDirectory.of(directory));
   }
 
   private void up() throws IOException {
-    DataFolder.of(folder)
+    DataDirectory.of(directory)
         .stateFile()
         .write(new RunningCluster(List.of(), List.of("127.0.0.1:8201"), false));
   }

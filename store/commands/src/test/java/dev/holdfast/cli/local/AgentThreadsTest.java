@@ -2,7 +2,7 @@ package dev.holdfast.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.running.DataDirectory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -20,14 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 /// Goal: agents that share a JVM log and fail separately.
 class AgentThreadsTest {
 
-  private DataFolder folder;
+  private DataDirectory directory;
   private AgentThreads threads;
 
   @BeforeEach
-  void createFolder(@TempDir Path path) throws IOException {
-    folder = DataFolder.of(path);
-    Files.createDirectory(folder.logs());
-    threads = new AgentThreads(folder, Duration.ZERO);
+  void createDirectory(@TempDir Path path) throws IOException {
+    directory = DataDirectory.of(path);
+    Files.createDirectory(directory.logs());
+    threads = new AgentThreads(directory, Duration.ZERO);
   }
 
   @Test
@@ -48,8 +48,8 @@ class AgentThreadsTest {
     }
     err.print("no agent");
 
-    assertThat(folder.log("planner")).hasContent("planner\nchild");
-    assertThat(folder.log("enactor-1")).hasContent("enactor-1\nchild");
+    assertThat(directory.log("planner")).hasContent("planner\nchild");
+    assertThat(directory.log("enactor-1")).hasContent("enactor-1\nchild");
     assertThat(common.toString(StandardCharsets.UTF_8)).isEqualTo("no agent");
   }
 
@@ -68,6 +68,6 @@ class AgentThreadsTest {
         .join();
 
     assertThat(starts).hasValue(3);
-    assertThat(new AgentStatus(folder).failures()).isEmpty();
+    assertThat(new AgentStatus(directory).failures()).isEmpty();
   }
 }

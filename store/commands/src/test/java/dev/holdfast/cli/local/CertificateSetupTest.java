@@ -16,13 +16,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CertificateSetupTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private X509Certificate prepare() throws IOException {
-    LocalCertificates certificates = new LocalCertificates(folder);
+    LocalCertificates certificates = new LocalCertificates(directory);
     new CertificateSetup(certificates).prepare();
-    X509Certificate node = Pem.certificates(folder.resolve("node-1.crt")).getFirst();
-    assertThat(CertificateAuthority.load(folder).hasSigned(node)).isTrue();
+    X509Certificate node = Pem.certificates(directory.resolve("node-1.crt")).getFirst();
+    assertThat(CertificateAuthority.load(directory).hasSigned(node)).isTrue();
     return node;
   }
 
@@ -35,7 +35,7 @@ class CertificateSetupTest {
   @ValueSource(strings = {"ca.crt", "ca.key"})
   void aNewAuthoritySignsAllCertificates(String lost) throws IOException {
     X509Certificate first = prepare();
-    Files.delete(folder.resolve(lost));
+    Files.delete(directory.resolve(lost));
     assertThat(prepare()).isNotEqualTo(first);
   }
 }

@@ -1,2 +1,2 @@
-/// Tests how `up` and `down` treat folders, ports and processes, without starting a node.
+/// Tests how `up` and `down` treat directories, ports and processes, without starting a node.
 package dev.holdfast.cli.local;

@@ -20,11 +20,11 @@ class StateFileTest {
           List.of("127.0.0.1:7201", "127.0.0.1:7202"),
           true);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void readsBackTheWrittenCluster() throws IOException {
-    StateFile file = StateFile.in(folder);
+    StateFile file = StateFile.in(directory);
     file.write(CLUSTER);
     assertThat(file.read()).contains(CLUSTER);
     assertThat(file.isEnding()).isFalse();
@@ -32,12 +32,12 @@ class StateFileTest {
 
   @Test
   void isEmptyIfNoClusterWasStarted() throws IOException {
-    assertThat(StateFile.in(folder).read()).isEmpty();
+    assertThat(StateFile.in(directory).read()).isEmpty();
   }
 
   @Test
   void keepsTheClusterUntilItHasStopped() throws IOException {
-    StateFile file = StateFile.in(folder);
+    StateFile file = StateFile.in(directory);
     file.write(CLUSTER);
     file.markEnding();
     assertThat(file.isEnding()).isTrue();
@@ -48,8 +48,8 @@ class StateFileTest {
 
   @Test
   void refusesADamagedFile() throws IOException {
-    Files.writeString(folder.resolve("running"), "process\tnode-1\n");
-    assertThatThrownBy(() -> StateFile.in(folder).read())
+    Files.writeString(directory.resolve("running"), "process\tnode-1\n");
+    assertThatThrownBy(() -> StateFile.in(directory).read())
         .isInstanceOf(IOException.class)
         .hasMessageContaining("not as 'holdfast up' writes it");
   }

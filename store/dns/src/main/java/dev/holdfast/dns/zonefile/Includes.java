@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The files that `$INCLUDE` may read: those in and below the folder of the first file, after
+/// The files that `$INCLUDE` may read: those in and below the directory of the first file, after
 /// symbolic links and `..` are resolved.
 sealed interface Includes {
 
@@ -54,19 +54,19 @@ sealed interface Includes {
     }
   }
 
-  /// The source lies in or below `folder`.
+  /// The source lies in or below `directory`.
   ///
   /// @param file the name of the including file in messages
   /// @param open the real paths of the files that are being read, outermost first
-  record Within(Path folder, Path file, List<Path> open) implements Includes {
+  record Within(Path directory, Path file, List<Path> open) implements Includes {
 
     @Override
     public Included resolve(String name) {
       Path asNamed = named(name);
       Path path = open.getLast().resolveSibling(name).normalize();
-      requireWithin(folder, path, asNamed);
+      requireWithin(directory, path, asNamed);
       Path real = realPath(path, asNamed);
-      requireWithin(folder, real, asNamed);
+      requireWithin(directory, real, asNamed);
       if (!Files.isRegularFile(real)) {
         throw new InvalidRecordException("$INCLUDE of %s, which is not a file".formatted(asNamed));
       }
@@ -77,7 +77,7 @@ sealed interface Includes {
       }
       List<Path> deeper = new ArrayList<>(open);
       deeper.add(real);
-      return new Included(asNamed, real, new Within(folder, asNamed, List.copyOf(deeper)));
+      return new Included(asNamed, real, new Within(directory, asNamed, List.copyOf(deeper)));
     }
 
     private Path named(String name) {
@@ -90,10 +90,10 @@ sealed interface Includes {
 
     /// Also checked before any file system access, so that messages reveal nothing about files
     /// outside.
-    private static void requireWithin(Path folder, Path path, Path asNamed) {
-      if (!path.startsWith(folder)) {
+    private static void requireWithin(Path directory, Path path, Path asNamed) {
+      if (!path.startsWith(directory)) {
         throw new InvalidRecordException(
-            "$INCLUDE of %s leads out of the zone file's folder".formatted(asNamed));
+            "$INCLUDE of %s leads out of the zone file's directory".formatted(asNamed));
       }
     }
 

@@ -109,7 +109,7 @@ class ClientSubnetPeersIT {
   private final Random random = new Random(56);
   private final List<Set<String>> subnets = new ArrayList<>();
   private final AtomicLong queries = new AtomicLong();
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Path places;
   private DnsServer holdfast;
   private DatagramSocket socket;
@@ -135,7 +135,7 @@ class ClientSubnetPeersIT {
           text(subnet(i % 2 == 0, i % 2 == 0 ? 43 : 19)),
           PLACES.get(random.nextInt(PLACES.size())));
     }
-    places = GeoIpDatabaseFile.write(folder.resolve("places.mmdb"), 1000, world);
+    places = GeoIpDatabaseFile.write(directory.resolve("places.mmdb"), 1000, world);
     Zones zones =
         Zones.NONE.with(
             TestZones.enact(
@@ -227,7 +227,7 @@ class ClientSubnetPeersIT {
   void gdnsdGivesTheSameAddressesAndNoLongerScope() throws IOException {
     try (ZoneFileServer gdnsd =
         ZoneFileServer.gdnsd(
-            folder.resolve("gdnsd"),
+            directory.resolve("gdnsd"),
             "example.",
             ZONE + "www 600 DYNA geoip!www\n",
             plugins(),
@@ -258,11 +258,11 @@ class ClientSubnetPeersIT {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.next());
     Path file =
         Files.writeString(
-            folder.resolve("unbound.conf"),
+            directory.resolve("unbound.conf"),
             UNBOUND.formatted(
-                resolver.getPort(), folder, holdfast.addresses().getFirst().getPort()));
+                resolver.getPort(), directory, holdfast.addresses().getFirst().getPort()));
     try (ChildProcess unbound =
-        Program.of("unbound", "-d", "-c", file.toString()).logTo(folder.resolve("log")).start()) {
+        Program.of("unbound", "-d", "-c", file.toString()).logTo(directory.resolve("log")).start()) {
       awaitAnswer(resolver);
       int cached = 0;
       for (int i = 0; i < 10_000; i++) {

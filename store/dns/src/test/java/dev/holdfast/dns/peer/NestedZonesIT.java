@@ -63,7 +63,7 @@ class NestedZonesIT {
   private final Map<DomainName, SortedMap<DomainName, RecordSets>> meant = new TreeMap<>();
   private State state = State.EMPTY;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @EnumSource(names = {"KNOT", "NSD", "BIND"})
@@ -164,7 +164,7 @@ class NestedZonesIT {
       ZoneFileWriter.write(file(apex), text);
       files.put(apex.toString(), text.toString());
     }
-    try (ZoneFileServer peer = ZoneFileServer.start(kind, folder, files, List.of());
+    try (ZoneFileServer peer = ZoneFileServer.start(kind, directory, files, List.of());
         DnsServer front =
             DnsServer.start(
                 DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0)),

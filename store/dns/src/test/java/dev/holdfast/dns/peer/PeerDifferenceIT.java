@@ -47,7 +47,7 @@ class PeerDifferenceIT {
   private final long seed = Long.getLong("holdfast.seed", 20_251_019);
   private final Random random = new Random(seed);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @EnumSource(names = {"KNOT", "NSD", "BIND"})
@@ -74,7 +74,7 @@ class PeerDifferenceIT {
     StringWriter text = new StringWriter();
     ZoneFileWriter.write(zone, text);
     try (ZoneFileServer peer =
-            ZoneFileServer.start(kind, folder, zone.apex().toString(), text.toString(), List.of());
+            ZoneFileServer.start(kind, directory, zone.apex().toString(), text.toString(), List.of());
         DnsServer front =
             DnsServer.start(
                 DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0)),

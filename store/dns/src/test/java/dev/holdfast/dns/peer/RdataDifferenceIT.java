@@ -40,7 +40,7 @@ class RdataDifferenceIT {
   private final long seed = Seed.draw();
   private final RandomValues values = new RandomValues(new Random(seed));
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void bindEncodesEachValueTheSame() throws IOException, InterruptedException {
@@ -84,8 +84,8 @@ class RdataDifferenceIT {
   /// The records that BIND writes for the zone in `text`, without comments, which contain the time.
   private List<String> compiled(String name, CharSequence text)
       throws IOException, InterruptedException {
-    Path in = Files.writeString(folder.resolve(name), text);
-    Path out = folder.resolve(name + ".compiled");
+    Path in = Files.writeString(directory.resolve(name), text);
+    Path out = directory.resolve(name + ".compiled");
 
     List<String> command = new ArrayList<>(List.of("named-compilezone", "-s", "full"));
     for (String check : List.of("-i none", "-k ignore", "-n ignore", "-m ignore", "-r ignore")) {

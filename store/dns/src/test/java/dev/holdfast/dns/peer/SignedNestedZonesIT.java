@@ -97,7 +97,7 @@ class SignedNestedZonesIT {
   private State state = State.EMPTY;
   private long serial = 1;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private enum Signing {
     NONE,
@@ -112,7 +112,7 @@ class SignedNestedZonesIT {
   @EnumSource(names = {"KNOT", "NSD", "BIND"})
   void anotherServerGivesTheSameAnswersAndTransfersFromBothZones(ZoneFileServer.Kind kind)
       throws Exception {
-    ZoneSigner signer = new ZoneSigner(folder);
+    ZoneSigner signer = new ZoneSigner(directory);
     String outerKey = signer.key("ECDSAP256SHA256", "example", "-f", "KSK");
     for (int round = 0; round < ROUNDS; round++) {
       String innerKey = signer.key("ED25519", "a.example", "-f", "KSK");
@@ -167,8 +167,8 @@ class SignedNestedZonesIT {
     StringWriter text = new StringWriter();
     ZoneFileWriter.write(new ZoneFile(zone.apex(), zone.soa(), ++serial, endpoints), text);
     unsigned.put(zone.apex(), zone);
-    Path file = Files.writeString(folder.resolve("unsigned"), text.toString());
-    Path signed = folder.resolve("signed");
+    Path file = Files.writeString(directory.resolve("unsigned"), text.toString());
+    Path signed = directory.resolve("signed");
     String apex = zone.apex().toString();
     String salt = "%04x".formatted(random.nextInt(65536));
     Signing signing = Signing.values()[random.nextInt(Signing.values().length)];
@@ -251,7 +251,7 @@ class SignedNestedZonesIT {
             (_, _, _) -> Optional.empty(),
             new ZoneHistory(1, _ -> false),
             Signer.withoutSecret());
-    try (ZoneFileServer peer = ZoneFileServer.start(kind, folder, files, List.of());
+    try (ZoneFileServer peer = ZoneFileServer.start(kind, directory, files, List.of());
         DnsServer front =
             DnsServer.start(
                 DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))

@@ -119,7 +119,7 @@ class ValidatedAnswersIT {
           "b.moved." + ZONE + ". CNAME",
           "b.moved." + ZONE + ". DNAME");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @CsvSource({
@@ -141,7 +141,7 @@ class ValidatedAnswersIT {
     try (ZoneFileServer nsd =
             ZoneFileServer.start(
                 ZoneFileServer.Kind.NSD,
-                folder.resolve("nsd"),
+                directory.resolve("nsd"),
                 ZONE,
                 Files.readString(signed),
                 List.of());
@@ -152,10 +152,10 @@ class ValidatedAnswersIT {
                 AnswerPolicy.ALWAYS,
                 DnsServerListener.NONE)) {
       awaitAnswer(nsd.address());
-      Path anchor = folder.resolve("anchor");
-      try (Unbound beforeNsd = Unbound.before(nsd.address(), ZONE, anchor, folder.resolve("1"));
+      Path anchor = directory.resolve("anchor");
+      try (Unbound beforeNsd = Unbound.before(nsd.address(), ZONE, anchor, directory.resolve("1"));
           Unbound beforeHoldfast =
-              Unbound.before(holdfast.addresses().getFirst(), ZONE, anchor, folder.resolve("2"))) {
+              Unbound.before(holdfast.addresses().getFirst(), ZONE, anchor, directory.resolve("2"))) {
         awaitAnswer(beforeNsd.address());
         awaitAnswer(beforeHoldfast.address());
         compare(beforeHoldfast, beforeNsd, options.contains("-A"));
@@ -211,15 +211,15 @@ class ValidatedAnswersIT {
 
   /// Returns the signed file, and leaves the trusted key in `anchor`.
   private Path sign(String algorithm, String options, String names) throws Exception {
-    Path zone = Files.writeString(folder.resolve("zone"), "$ORIGIN " + ZONE + ".\n" + names);
+    Path zone = Files.writeString(directory.resolve("zone"), "$ORIGIN " + ZONE + ".\n" + names);
     String key = run("dnssec-keygen -q -a " + algorithm + " -f KSK " + ZONE);
     run("dnssec-keygen -q -a " + algorithm + " " + ZONE);
-    Files.copy(folder.resolve(key + ".key"), folder.resolve("anchor"));
+    Files.copy(directory.resolve(key + ".key"), directory.resolve("anchor"));
     run("dnssec-signzone -q -S " + options + " -o " + ZONE + " -f signed " + zone);
-    return folder.resolve("signed");
+    return directory.resolve("signed");
   }
 
   private String run(String command) throws IOException {
-    return new ZoneSigner(folder).run(command.split(" "));
+    return new ZoneSigner(directory).run(command.split(" "));
   }
 }

@@ -33,15 +33,15 @@ class ZoneFileDifferenceIT {
   private final long seed = Seed.draw();
   private final Random random = new Random(seed);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void readsZoneFilesAsBindDoes() throws IOException, InterruptedException {
-    Files.writeString(folder.resolve("included"), RandomZoneFile.INCLUDED);
+    Files.writeString(directory.resolve("included"), RandomZoneFile.INCLUDED);
     int loaded = 0;
     for (int round = 0; round < FILES; round++) {
       String text = RandomZoneFile.from(random);
-      Path file = Files.writeString(folder.resolve("zone"), text);
+      Path file = Files.writeString(directory.resolve("zone"), text);
       Optional<ZoneFile> expected = readByBind(file);
       if (expected.isPresent()) {
         loaded++;
@@ -69,7 +69,7 @@ class ZoneFileDifferenceIT {
 
   /// The zone that BIND writes out, one whole record a line; empty if it loads none.
   private Optional<ZoneFile> readByBind(Path file) throws IOException, InterruptedException {
-    Path out = folder.resolve("out");
+    Path out = directory.resolve("out");
     Files.deleteIfExists(out);
     List<String> command =
         Stream.of(
@@ -77,7 +77,7 @@ class ZoneFileDifferenceIT {
                     + " zone")
             .flatMap(line -> Stream.of(line.split(" ")))
             .toList();
-    int exitCode = Program.of(command).in(folder).logTo(folder.resolve("log")).run().exitCode();
+    int exitCode = Program.of(command).in(directory).logTo(directory.resolve("log")).run().exitCode();
     return exitCode == 0 ? Optional.of(ZoneFileReader.read(out, APEX)) : Optional.empty();
   }
 }

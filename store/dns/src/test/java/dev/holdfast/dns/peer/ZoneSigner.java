@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 /// Signs zone files with BIND's and NLnet Labs' tools, which must be on the PATH.
 ///
-/// @param folder for keys and files
-record ZoneSigner(Path folder) {
+/// @param directory for keys and files
+record ZoneSigner(Path directory) {
 
   /// Makes a key for `zone`, and returns the name of its files without their endings.
   String key(String algorithm, String zone, String... flags) throws IOException {
@@ -29,7 +29,7 @@ record ZoneSigner(Path folder) {
 
   String run(String... command) throws IOException {
     try {
-      return Program.of(command).in(folder).output().strip();
+      return Program.of(command).in(directory).output().strip();
     } catch (InterruptedException stopped) {
       throw new IllegalStateException(stopped);
     }

@@ -52,7 +52,7 @@ class TlsConnectionTest {
           $GENERATE 0-1999 huge AAAA 2001:db8::${0,1,x}
           """);
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static SSLContext context;
 
@@ -61,7 +61,7 @@ class TlsConnectionTest {
   /// A context that shows, and trusts, one certificate of its own making.
   @BeforeAll
   static void makeCertificate() throws IOException, InterruptedException, GeneralSecurityException {
-    context = SelfSignedCertificate.create(folder, "front").context();
+    context = SelfSignedCertificate.create(directory, "front").context();
   }
 
   private DnsServer start(Duration idleTimeout) {

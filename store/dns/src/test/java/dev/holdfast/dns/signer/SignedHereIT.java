@@ -47,7 +47,7 @@ class SignedHereIT {
 
   private final SigningServer server = new SigningServer(SigningServer.SECRET);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @AfterEach
   void stop() {
@@ -69,14 +69,14 @@ class SignedHereIT {
           .forEach(server::publish);
     }
     String key = RdataText.print(RecordType.DNSKEY, signing.ksk().key().dnskey().rdata());
-    Path anchor = Files.writeString(folder.resolve("anchor"), "example. DNSKEY " + key + "\n");
+    Path anchor = Files.writeString(directory.resolve("anchor"), "example. DNSKEY " + key + "\n");
     Files.writeString(
-        folder.resolve("delv.conf"),
+        directory.resolve("delv.conf"),
         "trust-anchors { example. static-key %s\"; };\n"
             .formatted(key.replaceFirst("^(\\d+ \\d+ \\d+ )", "$1\"")));
 
     try (Unbound unbound =
-        Unbound.before(server.address(), SampleZone.APEX, anchor, folder.resolve("unbound"))) {
+        Unbound.before(server.address(), SampleZone.APEX, anchor, directory.resolve("unbound"))) {
       await()
           .atMost(TestTimeouts.WAIT)
           .ignoreExceptions()
@@ -116,7 +116,7 @@ class SignedHereIT {
             "delv -a delv.conf +root=example. @127.0.0.1 -p %d %s"
                 .formatted(server.address().getPort(), question)
                 .split(" ", -1))
-        .in(folder)
+        .in(directory)
         .output();
   }
 
@@ -130,16 +130,16 @@ class SignedHereIT {
     for (int round = 0; round < 15; round++) {
       server.publish(zone);
       Files.write(
-          folder.resolve("zone"),
+          directory.resolve("zone"),
           server.axfr(SampleZone.APEX).reversed().stream().map(Record::toString).toList());
 
       assertThat(
-              Program.of("dnssec-verify", "-z", "-o", SampleZone.APEX, "zone").in(folder).output())
+              Program.of("dnssec-verify", "-z", "-o", SampleZone.APEX, "zone").in(directory).output())
           .contains("Zone fully signed");
       if (round == 0) {
         // Knot refuses the names below a DNAME that later rounds have.
         Program.of("kzonecheck", "--dnssec", "on", "-o", SampleZone.APEX, "zone")
-            .in(folder)
+            .in(directory)
             .output();
       }
 
@@ -166,14 +166,14 @@ class SignedHereIT {
         zone = SigningServer.signed(zone, signing).nextVersion();
         server.publish(zone);
         Files.write(
-            folder.resolve("zone"),
+            directory.resolve("zone"),
             server.axfr(SampleZone.APEX).reversed().stream().map(Record::toString).toList());
         Program.of("kzonecheck", "--dnssec", "on", "-o", SampleZone.APEX, "zone")
-            .in(folder)
+            .in(directory)
             .output();
         assertThat(
                 Program.of("dnssec-verify", "-z", "-o", SampleZone.APEX, "zone")
-                    .in(folder)
+                    .in(directory)
                     .output())
             .contains("Zone fully signed");
 

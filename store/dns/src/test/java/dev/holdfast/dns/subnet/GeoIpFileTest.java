@@ -34,14 +34,14 @@ class GeoIpFileTest {
           "255.0.0.0/8", "OC",
           "2001:db8::/48", "EU-DE");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private GeoIpFile world() throws IOException {
     return GeoIpFile.of(Optional.of(GeoIpDatabaseFile.write(file(), 1000, WORLD)));
   }
 
   private Path file() {
-    return folder.resolve("places.mmdb");
+    return directory.resolve("places.mmdb");
   }
 
   private static String choice(GeoIpFile places, String client, String... rules) {
@@ -163,7 +163,7 @@ class GeoIpFileTest {
     for (int at = 0; at < whole.length; at++) {
       byte[] damaged = whole.clone();
       damaged[at] = (byte) random.nextInt();
-      Path path = Files.write(folder.resolve("damaged-" + at), damaged);
+      Path path = Files.write(directory.resolve("damaged-" + at), damaged);
       try {
         GeoIpTable places = GeoIpDatabase.read(path);
         WORLD.keySet().forEach(it -> places.describe(ClientSubnet.of(Network.of(it))));

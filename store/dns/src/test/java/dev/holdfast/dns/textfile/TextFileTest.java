@@ -18,7 +18,7 @@ import org.snakeyaml.engine.v2.exceptions.ParserException;
 /// Goal: a file is read the same however it was saved, and no file uses up a reader's memory.
 class TextFileTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @ParameterizedTest
   @CsvSource({
@@ -33,7 +33,7 @@ class TextFileTest {
   void readsEveryEncodingAndLineEnd(String charset, String mark) throws IOException {
     for (String end : new String[] {"\n", "\r\n", "\r"}) {
       String text = mark + "one // süß" + end + end + "  two " + end;
-      Path file = Files.write(folder.resolve("file"), text.getBytes(Charset.forName(charset)));
+      Path file = Files.write(directory.resolve("file"), text.getBytes(Charset.forName(charset)));
 
       assertThat(TextFile.lines(file)).containsExactly("one", "two");
     }
@@ -41,7 +41,7 @@ class TextFileTest {
 
   @Test
   void namesTheCauseWhereTheEncodingIsUnknown() throws IOException {
-    Path file = Files.write(folder.resolve("file"), new byte[] {'s', (byte) 0xfc, 'd'});
+    Path file = Files.write(directory.resolve("file"), new byte[] {'s', (byte) 0xfc, 'd'});
 
     assertThatThrownBy(() -> TextFile.read(file))
         .hasMessage(file + " is not UTF-8; save it as UTF-8");
@@ -49,7 +49,7 @@ class TextFileTest {
 
   @Test
   void readsNoMoreThanItsLimit() throws IOException {
-    Path file = Files.write(folder.resolve("file"), new byte[(1 << 20) + 1]);
+    Path file = Files.write(directory.resolve("file"), new byte[(1 << 20) + 1]);
 
     assertThatThrownBy(() -> TextFile.read(file)).hasMessageContaining("is larger than");
   }

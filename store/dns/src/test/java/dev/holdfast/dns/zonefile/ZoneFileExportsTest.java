@@ -15,7 +15,7 @@ class ZoneFileExportsTest {
 
   private static final DomainName APEX = DomainName.of("example.com.");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// The SOA's owner has no final dot; all other names show which zone is meant.
   @Test
@@ -263,6 +263,6 @@ class ZoneFileExportsTest {
   }
 
   private Path file() {
-    return folder.resolve("export");
+    return directory.resolve("export");
   }
 }

@@ -14,22 +14,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A file may include files of its own folder and no others.
+/// A file may include files of its own directory and no others.
 class ZoneFileIncludeTest {
 
   @TempDir Path temporary;
 
-  private Path folder;
+  private Path directory;
 
   @BeforeEach
-  void createAFolderBesideASecretFile() throws IOException {
-    folder = Files.createDirectories(temporary.resolve("zones"));
+  void createADirectoryBesideASecretFile() throws IOException {
+    directory = Files.createDirectories(temporary.resolve("zones"));
     Files.writeString(temporary.resolve("secret.zone"), "secret 60 TXT \"no\"\n");
   }
 
   @Test
   void anIncludedFileChangesTheTtlButNotTheOriginOfItsParent() throws IOException {
-    Files.createDirectories(folder.resolve("parts"));
+    Files.createDirectories(directory.resolve("parts"));
     write("parts/hosts.zone", "a 60 A 192.0.2.1\n$ORIGIN deep\n$TTL 5\nb A 192.0.2.2\n");
     write(
         "main.zone",
@@ -65,14 +65,14 @@ class ZoneFileIncludeTest {
 
     assertThatThrownBy(() -> read("main.zone"))
         .isInstanceOf(InvalidZoneFileException.class)
-        .hasMessageContaining(folder.resolve("hosts.zone") + ":2: A value '1.2.3'");
+        .hasMessageContaining(directory.resolve("hosts.zone") + ":2: A value '1.2.3'");
   }
 
   @Test
-  void refusesToIncludeFilesOutsideTheFolder() throws IOException {
+  void refusesToIncludeFilesOutsideTheDirectory() throws IOException {
     Path outside = temporary.resolve("secret.zone");
-    Files.createSymbolicLink(folder.resolve("link.zone"), outside);
-    Files.createSymbolicLink(folder.resolve("up"), temporary);
+    Files.createSymbolicLink(directory.resolve("link.zone"), outside);
+    Files.createSymbolicLink(directory.resolve("up"), temporary);
     for (String way :
         new String[] {
           "../secret.zone",
@@ -87,21 +87,21 @@ class ZoneFileIncludeTest {
           .as(way)
           .isInstanceOf(InvalidZoneFileException.class)
           .hasMessageContaining("main.zone:3: $INCLUDE of")
-          .hasMessageContaining("leads out of the zone file's folder");
+          .hasMessageContaining("leads out of the zone file's directory");
     }
   }
 
   @Test
-  void aLinkWithinTheFolderIsFollowed() throws IOException {
+  void aLinkWithinTheDirectoryIsFollowed() throws IOException {
     write("hosts.zone", "a 60 A 192.0.2.1\n");
-    Files.createSymbolicLink(folder.resolve("link.zone"), folder.resolve("hosts.zone"));
+    Files.createSymbolicLink(directory.resolve("link.zone"), directory.resolve("hosts.zone"));
     write("main.zone", HEAD + "$INCLUDE link.zone\n");
 
     assertThat(read("main.zone").endpoints()).containsKey(DomainName.of("a.example.com."));
   }
 
   @Test
-  void aMissingFileAFolderAndACircleAreReported() throws IOException {
+  void aMissingFileADirectoryAndACircleAreReported() throws IOException {
     write("circle.zone", "$INCLUDE main.zone\n");
     write(
         "main.zone", HEAD + "$INCLUDE nowhere.zone\n$INCLUDE .\n$INCLUDE circle.zone\n$INCLUDE\n");
@@ -110,10 +110,10 @@ class ZoneFileIncludeTest {
         .isInstanceOf(InvalidZoneFileException.class)
         .hasMessageContaining("has 4 problems")
         .hasMessageContaining(
-            "main.zone:3: $INCLUDE of " + folder.resolve("nowhere.zone") + ": no such file")
+            "main.zone:3: $INCLUDE of " + directory.resolve("nowhere.zone") + ": no such file")
         .hasMessageContaining("main.zone:4: $INCLUDE of")
         .hasMessageContaining(
-            "circle.zone:1: $INCLUDE of " + folder.resolve("main.zone") + " forms a cycle")
+            "circle.zone:1: $INCLUDE of " + directory.resolve("main.zone") + " forms a cycle")
         .hasMessageContaining("main.zone:6: the file of $INCLUDE is missing");
   }
 
@@ -136,11 +136,11 @@ class ZoneFileIncludeTest {
         www 60 A 192.0.2.1
         """);
 
-    ZoneFile zone = ZoneFileReader.read(folder.resolve("plain.zone"));
+    ZoneFile zone = ZoneFileReader.read(directory.resolve("plain.zone"));
 
     assertThat(zone.soa().primary()).isEqualTo(DomainName.of("ns1.example.com."));
     assertThat(zone.endpoints()).containsKey(DomainName.of("www.example.com."));
-    assertThat(ZoneFileReader.readWithFallback(folder.resolve("plain.zone"), DomainName.of("old.")))
+    assertThat(ZoneFileReader.readWithFallback(directory.resolve("plain.zone"), DomainName.of("old.")))
         .isEqualTo(zone);
   }
 
@@ -148,9 +148,9 @@ class ZoneFileIncludeTest {
   void usesTheFallbackOriginForAFileWithoutAZoneName() throws IOException {
     write("plain.zone", HEAD + "www 60 A 192.0.2.1\n");
 
-    assertThat(ZoneFileReader.readWithFallback(folder.resolve("plain.zone"), APEX))
+    assertThat(ZoneFileReader.readWithFallback(directory.resolve("plain.zone"), APEX))
         .isEqualTo(read("plain.zone"));
-    assertThatThrownBy(() -> ZoneFileReader.read(folder.resolve("plain.zone")))
+    assertThatThrownBy(() -> ZoneFileReader.read(directory.resolve("plain.zone")))
         .isInstanceOf(InvalidZoneFileException.class)
         .hasMessageContaining("plain.zone:1: name '@' has no final dot, and no origin is known");
   }
@@ -159,15 +159,15 @@ class ZoneFileIncludeTest {
   void anOriginInTheFileWinsOverTheFallback() throws IOException {
     write("own.zone", "$ORIGIN example.com.\n" + HEAD);
 
-    assertThat(ZoneFileReader.readWithFallback(folder.resolve("own.zone"), DomainName.of("old.")))
-        .isEqualTo(ZoneFileReader.read(folder.resolve("own.zone")));
+    assertThat(ZoneFileReader.readWithFallback(directory.resolve("own.zone"), DomainName.of("old.")))
+        .isEqualTo(ZoneFileReader.read(directory.resolve("own.zone")));
   }
 
   @Test
   void readsAFileWithItsOwnOrigin() throws IOException {
     write("own.zone", "$ORIGIN example.com.\n" + HEAD);
 
-    assertThat(ZoneFileReader.read(folder.resolve("own.zone")).apex()).isEqualTo(APEX);
+    assertThat(ZoneFileReader.read(directory.resolve("own.zone")).apex()).isEqualTo(APEX);
   }
 
   @Test
@@ -176,10 +176,10 @@ class ZoneFileIncludeTest {
   }
 
   private void write(String name, String text) throws IOException {
-    Files.writeString(folder.resolve(name), text);
+    Files.writeString(directory.resolve(name), text);
   }
 
   private ZoneFile read(String name) throws IOException {
-    return ZoneFileReader.read(folder.resolve(name), APEX);
+    return ZoneFileReader.read(directory.resolve(name), APEX);
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// A record without a TTL gets the one that BIND gives it.
 class ZoneFileTtlTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// The TTL of `v` at the end of each file; `~` is a line end.
   @ParameterizedTest(name = "{0}")
@@ -42,11 +42,11 @@ class ZoneFileTtlTest {
 
   @Test
   void theTtlOfAnIncludedFileAppliesAfterIt() throws IOException {
-    Files.writeString(folder.resolve("ttl"), "$TTL 77\n");
+    Files.writeString(directory.resolve("ttl"), "$TTL 77\n");
     Files.writeString(
-        folder.resolve("zone"), "$INCLUDE ttl\n@ SOA a b 1 2 3 4 500\n@ NS c.\nv A 192.0.2.9\n");
+        directory.resolve("zone"), "$INCLUDE ttl\n@ SOA a b 1 2 3 4 500\n@ NS c.\nv A 192.0.2.9\n");
 
-    ZoneFile zone = ZoneFileReader.read(folder.resolve("zone"), APEX);
+    ZoneFile zone = ZoneFileReader.read(directory.resolve("zone"), APEX);
 
     assertThat(zone.soa().ttlSeconds()).isEqualTo(77);
     assertThat(ttlOf("v", zone)).isEqualTo(77);

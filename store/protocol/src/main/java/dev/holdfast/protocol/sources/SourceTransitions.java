@@ -57,7 +57,7 @@ public final class SourceTransitions {
                 .filter(Membership::isCertain)
                 .or(() -> find(state, command.files(), mayJoin))
                 .orElseGet(
-                    () -> new Membership(freeName(state.sources(), command.files().folder()), true))
+                    () -> new Membership(freeName(state.sources(), command.files().directory()), true))
             : new Membership(command.source(), true);
     if (!mayJoin.test(membership.source())) {
       return Transition.refused(state, new Refusal.SourceOfOthers(membership.source()));
@@ -88,7 +88,7 @@ public final class SourceTransitions {
   /// A caller must not draw the planners of other teams into its source.
   private static FilesSample withinRole(FilesSample files, PlannerScope scope) {
     return new FilesSample(
-        files.folder(),
+        files.directory(),
         files.location(),
         files.names().stream().filter(scope::covers).toList(),
         files.total());
@@ -107,10 +107,10 @@ public final class SourceTransitions {
                     .thenComparing(it -> members.get(it).joinedAt())));
   }
 
-  private static String freeName(Sources sources, String folder) {
+  private static String freeName(Sources sources, String directory) {
     String stem =
-        Source.isName(folder) && folder.length() + SUFFIX_CHARACTERS <= Source.NAME_CHARACTERS
-            ? folder
+        Source.isName(directory) && directory.length() + SUFFIX_CHARACTERS <= Source.NAME_CHARACTERS
+            ? directory
             : "files";
     String name = stem;
     for (int number = 2; sources.byName().containsKey(name); number++) {

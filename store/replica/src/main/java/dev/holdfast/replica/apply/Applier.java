@@ -13,7 +13,7 @@ import dev.holdfast.replica.format.FormatGate;
 import dev.holdfast.replica.heap.HeapForecast;
 import dev.holdfast.replica.storage.AppliedMark;
 import dev.holdfast.replica.storage.LogPosition;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import dev.holdfast.replica.trace.Recorder;
 import java.io.IOException;
 import java.time.Duration;
@@ -142,7 +142,7 @@ public final class Applier {
 
   /// Replaces the state with that of a snapshot from another node. Listeners get one step in which
   /// both `before` and `after` are the new state.
-  public void install(LogPosition at, SnapshotFolder.Content content) throws IOException {
+  public void install(LogPosition at, SnapshotDirectory.Content content) throws IOException {
     formats.met(content.header().formatVersion(), () -> "the snapshot at " + at);
     State state = content.state();
     recorder.begin(at.index(), state);

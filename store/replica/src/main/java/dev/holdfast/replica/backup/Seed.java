@@ -36,10 +36,10 @@ public record Seed(String from, int formatVersion, long index, State state) {
     return StateHash.of(state);
   }
 
-  /// Makes the data folder of the node that `config` describes. On return it is complete and on
+  /// Makes the data directory of the node that `config` describes. On return it is complete and on
   /// disk; until then there is none under its name.
   ///
-  /// @throws dev.holdfast.replica.storage.StorageException if the folder is not empty
+  /// @throws dev.holdfast.replica.storage.StorageException if the directory is not empty
   /// @throws IllegalArgumentException if the new cluster has the name of the saved one
   public void plant(ReplicaConfig config) throws IOException {
     if (config.cluster().equals(from)) {

@@ -12,7 +12,7 @@ import java.util.SortedSet;
 ///   -1 before the first
 /// @param differing members whose copy differed in the last comparison
 /// @param miscounts full recounts that disagreed with the running checksum
-/// @param freeOctets free space on the disk of the data folder
+/// @param freeOctets free space on the disk of the data directory
 /// @param alarms of all members that answered lately, this node's first
 public record ConsistencyCheck(
     long index,

@@ -63,9 +63,9 @@ import dev.holdfast.replica.status.ConsistencyCheckRounds;
 import dev.holdfast.replica.status.ClockWatch;
 import dev.holdfast.replica.status.MemberProgressWatch;
 import dev.holdfast.replica.status.MemberStatusService;
-import dev.holdfast.replica.storage.FolderState;
+import dev.holdfast.replica.storage.DirectoryState;
 import dev.holdfast.replica.storage.LogPosition;
-import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.NodeDirectory;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.replica.trace.ConsensusRecorder;
 import dev.holdfast.replica.trace.ConsensusTrace;
@@ -380,12 +380,12 @@ public final class RatisReplica implements Replica {
       MemberClocks clocks =
           new MemberClocks(config.node(), clock, System::nanoTime, () -> voters());
       storeClock = new StoreClock(clock, System::nanoTime, clocks);
-      PreparedFolder opened = PreparedFolder.open(config, clocks, stop, parts);
-      PreparedFolder data = opened.withoutState();
+      PreparedDirectory opened = PreparedDirectory.open(config, clocks, stop, parts);
+      PreparedDirectory data = opened.withoutState();
       attempts = data.attempts();
       progress =
           new MemberProgressWatch(
-              member -> data.seen().of(member).map(FolderState::index),
+              member -> data.seen().of(member).map(DirectoryState::index),
               config.safeguards().compareEvery().multipliedBy(STALLED_ROUNDS));
       ConsensusRecorder consensus = parts.add(ConsensusTrace.open(config.node(), config.trace()));
       consensus.found(data.found());
@@ -407,7 +407,7 @@ public final class RatisReplica implements Replica {
       EmbeddedRaft raft =
           new EmbeddedRaft(
               config,
-              data.folder(),
+              data.directory(),
               data.known(),
               data.copies()::lostNothing,
               consensus,
@@ -506,8 +506,8 @@ public final class RatisReplica implements Replica {
     } catch (IOException e) {
       close();
       throw new StorageException(
-          "node %s cannot start with data folder %s: %s"
-              .formatted(config.node(), config.dataFolder(), e.getMessage()),
+          "node %s cannot start with data directory %s: %s"
+              .formatted(config.node(), config.dataDirectory(), e.getMessage()),
           e);
     } catch (RuntimeException e) {
       close();
@@ -530,7 +530,7 @@ public final class RatisReplica implements Replica {
 
   private RaftStateMachine stateMachine(
       ReplicaConfig config,
-      PreparedFolder data,
+      PreparedDirectory data,
       Applier applier,
       EmbeddedRaft raft,
       NodeChannels ports,
@@ -538,7 +538,7 @@ public final class RatisReplica implements Replica {
     SnapshotFetcher fetcher =
         new SnapshotFetcher(config.cluster(), data.snapshots(), ports, completions);
     return new RaftStateMachine(
-        data.folder(),
+        data.directory(),
         data.snapshots(),
         snapshotTaker,
         applier,
@@ -557,14 +557,14 @@ public final class RatisReplica implements Replica {
   }
 
   /// Applies the log as far as it was applied before the stop, and then starts the tasks that keep
-  /// the data folder up to date.
-  private void follow(PreparedFolder data) throws IOException {
+  /// the data directory up to date.
+  private void follow(PreparedDirectory data) throws IOException {
     data.mark().before().ifPresent(at -> Replay.upTo(at, division.getRaftLog(), publication));
     attempts.unfinished().ifPresent(this::retry);
     attempts.retried();
     stopIfFaultIsLocal(data);
     durable.begin();
-    data.vitals().sendFolderState(() -> state(data.folder()));
+    data.vitals().sendDirectoryState(() -> state(data.directory()));
     data.vitals()
         .listen(answers -> {
           data.copies().look(answers, data::takeOutOfService);
@@ -592,7 +592,7 @@ public final class RatisReplica implements Replica {
   /// Stops this node if a majority has applied the entry on which it has given up. The cluster then
   /// continues without this node, whose answers would get ever older. One other member is not
   /// enough: it may be the first with a corrected release, and cannot continue alone.
-  private void stopIfFaultIsLocal(PreparedFolder data) {
+  private void stopIfFaultIsLocal(PreparedDirectory data) {
     Optional<FailedEntry> failed = failedEntry();
     if (failed.isEmpty()) {
       return;
@@ -644,9 +644,9 @@ public final class RatisReplica implements Replica {
     return voters;
   }
 
-  private FolderState state(NodeFolder folder) {
+  private DirectoryState state(NodeDirectory directory) {
     try {
-      return folder.state(durable.applied().index());
+      return directory.state(durable.applied().index());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

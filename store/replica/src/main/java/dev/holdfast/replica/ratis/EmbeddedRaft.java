@@ -4,7 +4,7 @@ import dev.holdfast.replica.FatalErrorHandler;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
-import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.NodeDirectory;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.replica.trace.ConsensusRecorder;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class EmbeddedRaft implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedRaft.class);
 
   private final ReplicaConfig config;
-  private final NodeFolder folder;
+  private final NodeDirectory directory;
   private final BooleanSupplier lostNothing;
   private final FatalErrorHandler halt;
   private final RaftGroup group;
@@ -54,17 +54,17 @@ public final class EmbeddedRaft implements AutoCloseable {
   private Optional<ConnectionRenewal> renewal = Optional.empty();
 
   /// @param known the members this node begins with
-  /// @param lostNothing whether this node's folder is known to be complete
+  /// @param lostNothing whether this node's directory is known to be complete
   /// @param recorder receives what this node does and agrees to
   public EmbeddedRaft(
       ReplicaConfig config,
-      NodeFolder folder,
+      NodeDirectory directory,
       Configuration known,
       BooleanSupplier lostNothing,
       ConsensusRecorder recorder,
       FatalErrorHandler halt) {
     this.config = config;
-    this.folder = folder;
+    this.directory = directory;
     this.lostNothing = lostNothing;
     this.halt = halt;
     this.group = RaftSettings.group(config.cluster(), config.node(), known);
@@ -85,7 +85,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     requireSpace();
     ProcessExits.keepToOurselves();
     machine.report(observer);
-    LogSync sync = new LogSync(folder, () -> division.map(RaftServer.Division::getRaftLog), halt);
+    LogSync sync = new LogSync(directory, () -> division.map(RaftServer.Division::getRaftLog), halt);
     logSync = Optional.of(sync);
     machine.useLogHooks(sync);
     ConfirmedRemoval removal =
@@ -119,7 +119,7 @@ public final class EmbeddedRaft implements AutoCloseable {
             .setGroup(group)
             .setStateMachine(machine)
             .setOption(RaftStorage.StartupOption.RECOVER)
-            .setProperties(RaftSettings.properties(config, folder.raft()))
+            .setProperties(RaftSettings.properties(config, directory.raft()))
             .setParameters(parameters)
             .setThreadGroup(threads)
             .build();
@@ -147,11 +147,11 @@ public final class EmbeddedRaft implements AutoCloseable {
   }
 
   private void requireSpace() throws IOException {
-    long free = Files.getFileStore(folder.raft()).getUsableSpace();
+    long free = Files.getFileStore(directory.raft()).getUsableSpace();
     if (free < config.retention().freeBytes()) {
       throw new StorageException(
           "the disk of %s has %d octets free and a node needs %d to start; make room"
-              .formatted(folder.raft(), free, config.retention().freeBytes()));
+              .formatted(directory.raft(), free, config.retention().freeBytes()));
     }
   }
 
@@ -214,10 +214,10 @@ public final class EmbeddedRaft implements AutoCloseable {
   public void dropLog(long needless) {
     try {
       long old =
-          LogSegments.in(folder.raftCurrent()).lastEntryBefore(config.retention().logBytes());
+          LogSegments.in(directory.raftCurrent()).lastEntryBefore(config.retention().logBytes());
       division.ifPresent(it -> it.getRaftLog().purge(Math.min(needless, old)));
     } catch (IOException e) {
-      LOG.warn("The log is kept until the next snapshot, since its folder cannot be read", e);
+      LOG.warn("The log is kept until the next snapshot, since its directory cannot be read", e);
     }
   }
 

@@ -21,7 +21,7 @@ final class FirstVotes<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   private final BooleanSupplier lostNothing;
 
-  /// @param lostNothing whether the other members have confirmed that this node's folder is
+  /// @param lostNothing whether the other members have confirmed that this node's directory is
   ///   complete
   FirstVotes(ServerCall<Q, R> call, BooleanSupplier lostNothing) {
     super(call);

@@ -4,9 +4,9 @@ import dev.holdfast.file.FileTrees;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.storage.FileSync;
-import dev.holdfast.replica.storage.FolderOwner;
+import dev.holdfast.replica.storage.DirectoryOwner;
 import dev.holdfast.replica.storage.LogPosition;
-import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.NodeDirectory;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.replica.storage.VoteFile;
@@ -22,9 +22,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Makes the data folder of a node whose cluster begins with a given state.
+/// Makes the data directory of a node whose cluster begins with a given state.
 ///
-/// The folder looks as if the node had taken part and then installed a snapshot: a marker, a term,
+/// The directory looks as if the node had taken part and then installed a snapshot: a marker, a term,
 /// a snapshot at the first term, and no log behind it. So the node neither starts as one that has
 /// never voted, nor accepts a leader that lacks the snapshot: its log ends where the snapshot does.
 public final class FreshRaft {
@@ -32,62 +32,62 @@ public final class FreshRaft {
   /// The term of the snapshot. The first election is for the next one.
   private static final long FIRST_TERM = 1;
 
-  /// The subfolder in which the files are prepared.
+  /// The subdirectory in which the files are prepared.
   private static final String PART = "part";
 
-  /// A folder that is the root of a file system has this entry even when it is empty.
+  /// A directory that is the root of a file system has this entry even when it is empty.
   private static final String FOUND = "lost+found";
 
   private FreshRaft() {}
 
   /// @param formatVersion of `state`
   /// @param index the log entry whose effect is the last in `state`
-  /// @throws StorageException if the folder exists and is not empty
+  /// @throws StorageException if the directory exists and is not empty
   public static void begin(ReplicaConfig config, int formatVersion, long index, State state)
       throws IOException {
-    Path folder = config.dataFolder().toAbsolutePath();
-    FileSync.createDirectories(folder);
-    if (isUnfinished(folder)) {
-      for (Path file : files(folder)) {
+    Path directory = config.dataDirectory().toAbsolutePath();
+    FileSync.createDirectories(directory);
+    if (isUnfinished(directory)) {
+      for (Path file : files(directory)) {
         FileTrees.delete(file);
       }
-    } else if (!files(folder).isEmpty()) {
+    } else if (!files(directory).isEmpty()) {
       throw new StorageException(
-          "data folder %s holds something already, and nothing is ever written over; name another, or move it away"
-              .formatted(folder));
+          "data directory %s holds something already, and nothing is ever written over; name another, or move it away"
+              .formatted(directory));
     }
-    Path part = folder.resolve(PART);
+    Path part = directory.resolve(PART);
     fill(config, part, formatVersion, index, state);
-    moveUp(part, folder);
+    moveUp(part, directory);
   }
 
-  /// Whether an earlier attempt was interrupted. No node can have started from such a folder.
-  private static boolean isUnfinished(Path folder) {
-    return Files.exists(folder.resolve(PART)) && !Files.exists(folder.resolve(NodeFolder.RAFT));
+  /// Whether an earlier attempt was interrupted. No node can have started from such a directory.
+  private static boolean isUnfinished(Path directory) {
+    return Files.exists(directory.resolve(PART)) && !Files.exists(directory.resolve(NodeDirectory.RAFT));
   }
 
-  private static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> !file.endsWith(FOUND)).toList();
     }
   }
 
-  /// Moves the files one by one, because `folder` may be a mount point, which cannot be replaced.
+  /// Moves the files one by one, because `directory` may be a mount point, which cannot be replaced.
   /// The marker goes first and Raft's files go last, so that a node refuses to start from a
-  /// half-filled folder.
-  private static void moveUp(Path part, Path folder) throws IOException {
+  /// half-filled directory.
+  private static void moveUp(Path part, Path directory) throws IOException {
     for (Path file :
         files(part).stream().sorted(Comparator.comparingInt(FreshRaft::order)).toList()) {
-      Files.move(file, folder.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
-      FileSync.directory(folder);
+      Files.move(file, directory.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+      FileSync.directory(directory);
     }
     Files.delete(part);
   }
 
   private static int order(Path file) {
     return switch (file.getFileName().toString()) {
-      case NodeFolder.MARKER -> 0;
-      case NodeFolder.RAFT -> 2;
+      case NodeDirectory.MARKER -> 0;
+      case NodeDirectory.RAFT -> 2;
       default -> 1;
     };
   }
@@ -97,9 +97,9 @@ public final class FreshRaft {
       throws IOException {
     SortedMap<String, String> members = new TreeMap<>();
     config.members().forEach((id, member) -> members.put(id, member.raft()));
-    FolderOwner membership = new FolderOwner(config.cluster(), config.node(), members);
-    try (NodeFolder made =
-        NodeFolder.open(part, RaftSettings.groupId(config.cluster()), membership, true)) {
+    DirectoryOwner membership = new DirectoryOwner(config.cluster(), config.node(), members);
+    try (NodeDirectory made =
+        NodeDirectory.open(part, RaftSettings.groupId(config.cluster()), membership, true)) {
       LogPosition at = new LogPosition(FIRST_TERM, index);
       made.snapshots()
           .write(

@@ -2,7 +2,7 @@ package dev.holdfast.replica.ratis;
 
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.storage.MembersFile;
-import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.NodeDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -31,15 +31,15 @@ public final class KnownMembers {
   /// The result is empty if those members do not include `node`, because Ratis would not start it
   /// then. This happens to a new node that stopped before it received the configuration that adds
   /// it.
-  public static Optional<Configuration> prepare(NodeFolder folder, String node) throws IOException {
-    Optional<MembersFile.Known> known = folder.members().read();
-    Path rafts = folder.raftCurrent().resolve(RAFTS_FILE);
+  public static Optional<Configuration> prepare(NodeDirectory directory, String node) throws IOException {
+    Optional<MembersFile.Known> known = directory.members().read();
+    Path rafts = directory.raftCurrent().resolve(RAFTS_FILE);
     if (known.isPresent() && Files.exists(rafts) && index(rafts) < known.get().index()) {
       Files.move(
           rafts,
           rafts.resolveSibling(RAFTS_FILE + ".outdated"),
           StandardCopyOption.REPLACE_EXISTING);
-      folder.syncRaft();
+      directory.syncRaft();
       LOG.warn(
           "Raft's own file of the members, {}, is older than what this node knew; it was put aside",
           rafts);

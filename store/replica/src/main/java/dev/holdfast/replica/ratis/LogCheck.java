@@ -49,15 +49,15 @@ public final class LogCheck {
     this.synced = synced;
   }
 
-  /// Checks the log in `folder`, and repairs it if its last write was interrupted.
+  /// Checks the log in `directory`, and repairs it if its last write was interrupted.
   ///
   /// @param applied the last position that this node is known to have applied
   /// @param synced the [SyncedMark] of the last run
   /// @return the entries in the log, if any
   /// @throws StorageException if the log is damaged
-  static Optional<Extent> run(Path folder, Optional<LogPosition> applied, OptionalLong synced) {
+  static Optional<Extent> run(Path directory, Optional<LogPosition> applied, OptionalLong synced) {
     try {
-      LogSegments segments = LogSegments.in(folder);
+      LogSegments segments = LogSegments.in(directory);
       segments.requireNoGap();
       LogCheck check = new LogCheck(applied.map(LogPosition::index).orElse(-1L), synced);
       long last = -1;
@@ -71,7 +71,7 @@ public final class LogCheck {
           ? Optional.empty()
           : Optional.of(new Extent(segments.all().getFirst().first(), check.terms));
     } catch (IOException e) {
-      throw new StorageException("the Raft log in %s cannot be read: %s".formatted(folder, e), e);
+      throw new StorageException("the Raft log in %s cannot be read: %s".formatted(directory, e), e);
     }
   }
 

@@ -23,11 +23,11 @@ record LogSegments(List<Segment> closed, List<Segment> open) {
   /// @param last index of the last entry; below `first` where the name has none
   record Segment(Path file, long first, long last) {}
 
-  static LogSegments in(Path folder) throws IOException {
+  static LogSegments in(Path directory) throws IOException {
     List<Segment> closed = new ArrayList<>();
     List<Segment> open = new ArrayList<>();
-    if (Files.isDirectory(folder)) {
-      try (Stream<Path> files = Files.list(folder)) {
+    if (Files.isDirectory(directory)) {
+      try (Stream<Path> files = Files.list(directory)) {
         for (Path file : files.toList()) {
           String name = file.getFileName().toString();
           Matcher ended = CLOSED.matcher(name);

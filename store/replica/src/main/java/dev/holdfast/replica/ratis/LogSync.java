@@ -1,7 +1,7 @@
 package dev.holdfast.replica.ratis;
 
 import dev.holdfast.replica.FatalErrorHandler;
-import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.NodeDirectory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +18,10 @@ import org.apache.ratis.statemachine.StateMachine;
 /// already, and the flush index still covers the old ones. Ratis would then acknowledge, commit and
 /// apply entries that are in no file.
 ///
-/// This class also runs [LogFolderSync] before each sync, and writes the [SyncedMark] after it.
+/// This class also runs [LogDirectorySync] before each sync, and writes the [SyncedMark] after it.
 final class LogSync implements StateMachine.DataApi, AutoCloseable {
 
-  private final LogFolderSync folderSync;
+  private final LogDirectorySync directorySync;
   private final SyncedMark mark;
   private final Supplier<Optional<RaftLog>> log;
   private final FatalErrorHandler halt;
@@ -42,16 +42,16 @@ final class LogSync implements StateMachine.DataApi, AutoCloseable {
   }
 
   /// @param log is empty until Ratis has started
-  LogSync(NodeFolder folder, Supplier<Optional<RaftLog>> log, FatalErrorHandler halt)
+  LogSync(NodeDirectory directory, Supplier<Optional<RaftLog>> log, FatalErrorHandler halt)
       throws IOException {
-    this.folderSync = new LogFolderSync(folder.raftCurrent());
-    this.mark = SyncedMark.open(folder);
+    this.directorySync = new LogDirectorySync(directory.raftCurrent());
+    this.mark = SyncedMark.open(directory);
     this.log = log;
     this.halt = halt;
     // Without a valid mark on the disk, a start could repair only the last entry.
     mark.write(marked);
     mark.force();
-    folder.syncRaft();
+    directory.syncRaft();
   }
 
   /// Marks the entries that Ratis has read at its start. [LogCheck] has synced them.
@@ -85,7 +85,7 @@ final class LogSync implements StateMachine.DataApi, AutoCloseable {
   @Override
   public CompletableFuture<Void> flush(long index) {
     forgetExecutedTruncations();
-    orStop("the Raft folder could not be synchronised", folderSync::beforeSync);
+    orStop("the Raft directory could not be synchronised", directorySync::beforeSync);
     return whenAsked(
         () -> orStop("the synced log index could not be written", () -> raiseMark(index)));
   }
@@ -101,7 +101,7 @@ final class LogSync implements StateMachine.DataApi, AutoCloseable {
   public CompletableFuture<Void> truncate(long index) {
     Truncation truncation = new Truncation(index);
     orStop("the synced log index could not be written", () -> begin(truncation));
-    folderSync.beforeTruncate();
+    directorySync.beforeTruncate();
     return whenAsked(() -> truncation.executed = true);
   }
 

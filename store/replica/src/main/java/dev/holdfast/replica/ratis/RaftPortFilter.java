@@ -52,7 +52,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   /// @param failureDetector watches the calls over which leaders send entries
   /// @param serializer serialises entries and requests for votes
   /// @param logSync tracks which entries of this node's log are on the disk
-  /// @param lostNothing whether this node's folder is known to be complete
+  /// @param lostNothing whether this node's directory is known to be complete
   /// @param mayVote whether this node answers requests for its vote
   /// @param observer records how Ratis has processed the entries
   /// @param votes gives the votes that Ratis withholds during a change of the members

@@ -55,15 +55,15 @@ public final class RaftSettings {
     return RaftGroup.valueOf(RaftGroupId.valueOf(groupId(cluster)), peers);
   }
 
-  static RaftProperties properties(ReplicaConfig config, Path folder) {
+  static RaftProperties properties(ReplicaConfig config, Path directory) {
     RaftProperties properties = new RaftProperties();
     elections(properties, config.timing());
     log(properties, config.retention());
     snapshots(properties);
     reads(properties);
     network(properties, config);
-    RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
-    RaftServerConfigKeys.setRemovedGroupsDir(properties, folder.resolve("removed").toFile());
+    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
+    RaftServerConfigKeys.setRemovedGroupsDir(properties, directory.resolve("removed").toFile());
     return properties;
   }
 

@@ -8,9 +8,9 @@ import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.snapshot.SnapshotTaker;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.MembersFile;
-import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.NodeDirectory;
 import dev.holdfast.replica.storage.Snapshot;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -68,8 +68,8 @@ public final class RaftStateMachine extends BaseStateMachine {
 
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-  private final NodeFolder folder;
-  private final SnapshotFolder snapshots;
+  private final NodeDirectory directory;
+  private final SnapshotDirectory snapshots;
   private final SnapshotTaker snapshotTaker;
   private final Applier applier;
   private final FatalErrorHandler halt;
@@ -88,8 +88,8 @@ public final class RaftStateMachine extends BaseStateMachine {
   /// @param fetch gets the newest snapshot of a leader, if it is of a given index or a later one
   /// @param applied receives each applied index, after Ratis has counted it as applied
   public RaftStateMachine(
-      NodeFolder folder,
-      SnapshotFolder snapshots,
+      NodeDirectory directory,
+      SnapshotDirectory snapshots,
       SnapshotTaker snapshotTaker,
       Applier applier,
       FatalErrorHandler halt,
@@ -98,7 +98,7 @@ public final class RaftStateMachine extends BaseStateMachine {
       BiFunction<RaftPeerProto, Long, CompletableFuture<Optional<Snapshot>>> fetch,
       LongConsumer applied) {
     this.applied = applied;
-    this.folder = folder;
+    this.directory = directory;
     this.snapshots = snapshots;
     this.snapshotTaker = snapshotTaker;
     this.applier = applier;
@@ -134,8 +134,8 @@ public final class RaftStateMachine extends BaseStateMachine {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
-    VoteStore.guard(storage, folder.votes(), observer::voted, this::voteFailed);
-    folder.markInitialised();
+    VoteStore.guard(storage, directory.votes(), observer::voted, this::voteFailed);
+    directory.markInitialised();
     loaded.ifPresent(snapshot -> setLastAppliedTermIndex(termIndex(snapshot.at())));
     getLifeCycle().transition(LifeCycle.State.STARTING);
     getLifeCycle().transition(LifeCycle.State.RUNNING);
@@ -178,11 +178,11 @@ public final class RaftStateMachine extends BaseStateMachine {
       stopUnlessClosing(CLOSED_ITSELF, Optional.empty());
     } else if (!closing) {
       try {
-        folder.markRemoved();
+        directory.markRemoved();
         stopUnlessClosing(REMOVED, Optional.empty());
       } catch (IOException e) {
         stopUnlessClosing(
-            REMOVED + ", and that could not be noted in its data folder", Optional.of(e));
+            REMOVED + ", and that could not be noted in its data directory", Optional.of(e));
       }
     }
   }
@@ -282,10 +282,10 @@ public final class RaftStateMachine extends BaseStateMachine {
               ProtoUtils.toRaftPeers(configuration.getListenersList()));
       members = addresses(agreed);
       try {
-        folder.members().write(new MembersFile.Known(index, agreed));
+        directory.members().write(new MembersFile.Known(index, agreed));
       } catch (IOException e) {
         stopUnlessClosing(
-            "the members could not be written to the data folder; check the disk", Optional.of(e));
+            "the members could not be written to the data directory; check the disk", Optional.of(e));
       }
     }
   }
@@ -429,12 +429,12 @@ public final class RaftStateMachine extends BaseStateMachine {
 
     @Override
     public void init(RaftStorage storage) {
-      // NodeFolder has created the folder of the snapshots.
+      // NodeDirectory has created the directory of the snapshots.
     }
 
     @Override
     public void format() {
-      // A new data folder has no snapshots to delete.
+      // A new data directory has no snapshots to delete.
     }
 
     @Override

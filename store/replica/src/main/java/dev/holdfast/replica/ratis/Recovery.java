@@ -4,9 +4,9 @@ import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.storage.DamagedSnapshotException;
 import dev.holdfast.replica.storage.LogPosition;
-import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.NodeDirectory;
 import dev.holdfast.replica.storage.Snapshot;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import dev.holdfast.replica.storage.StorageException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,22 +39,22 @@ public record Recovery(
   /// @param applied the last position that this node is known to have applied
   /// @throws StorageException if log and snapshots are incomplete
   public static Recovery run(
-      NodeFolder folder, SnapshotFolder snapshots, Optional<LogPosition> applied) {
-    OptionalLong synced = syncedMark(folder);
-    Optional<LogCheck.Extent> log = LogCheck.run(folder.raftCurrent(), applied, synced);
+      NodeDirectory directory, SnapshotDirectory snapshots, Optional<LogPosition> applied) {
+    OptionalLong synced = syncedMark(directory);
+    Optional<LogCheck.Extent> log = LogCheck.run(directory.raftCurrent(), applied, synced);
     Recovery recovered = newestReadable(snapshots, log);
-    applied.ifPresent(it -> requireReach(folder, recovered, "applied", it.index()));
-    synced.ifPresent(index -> requireReach(folder, recovered, "synced", index));
-    log.filter(recovered::isPast).ifPresent(needless -> dropLog(folder, needless));
+    applied.ifPresent(it -> requireReach(directory, recovered, "applied", it.index()));
+    synced.ifPresent(index -> requireReach(directory, recovered, "synced", index));
+    log.filter(recovered::isPast).ifPresent(needless -> dropLog(directory, needless));
     return recovered;
   }
 
-  private static OptionalLong syncedMark(NodeFolder folder) {
+  private static OptionalLong syncedMark(NodeDirectory directory) {
     try {
-      return SyncedMark.read(folder);
+      return SyncedMark.read(directory);
     } catch (IOException e) {
       throw new StorageException(
-          "the Raft log in %s cannot be read: %s".formatted(folder.raftCurrent(), e), e);
+          "the Raft log in %s cannot be read: %s".formatted(directory.raftCurrent(), e), e);
     }
   }
 
@@ -68,10 +68,10 @@ public record Recovery(
   /// The defect is that `SegmentedRaftLog.loadLogSegments` purges only closed segments in this
   /// case. It would keep the open one, and then refuse every entry after the snapshot because of
   /// the gap.
-  private static void dropLog(NodeFolder folder, LogCheck.Extent log) {
+  private static void dropLog(NodeDirectory directory, LogCheck.Extent log) {
     try {
-      LogSegments.in(folder.raftCurrent()).delete();
-      folder.syncRaft();
+      LogSegments.in(directory.raftCurrent()).delete();
+      directory.syncRaft();
       LOG.info(
           "The Raft log, entries {} to {}, was dropped: the snapshot is newer than all of it",
           log.first(),
@@ -79,17 +79,17 @@ public record Recovery(
     } catch (IOException e) {
       throw new StorageException(
           "the Raft log in %s, which a snapshot has made needless, cannot be deleted: %s"
-              .formatted(folder.raftCurrent(), e),
+              .formatted(directory.raftCurrent(), e),
           e);
     }
   }
 
-  private static Recovery newestReadable(SnapshotFolder snapshots, Optional<LogCheck.Extent> log) {
+  private static Recovery newestReadable(SnapshotDirectory snapshots, Optional<LogCheck.Extent> log) {
     List<Snapshot> damaged = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     for (Snapshot snapshot : snapshots.newestFirst()) {
       try {
-        SnapshotFolder.Content content = snapshots.content(snapshot);
+        SnapshotDirectory.Content content = snapshots.content(snapshot);
         requireNoGap(Optional.of(snapshot), log, reasons);
         damaged.forEach(snapshots::putAside);
         return new Recovery(
@@ -142,12 +142,12 @@ public record Recovery(
     }
   }
 
-  private static void requireReach(NodeFolder folder, Recovery recovered, String done, long index) {
+  private static void requireReach(NodeDirectory directory, Recovery recovered, String done, long index) {
     long reach = recovered.end().map(LogPosition::index).orElse(-1L);
     if (index > reach) {
       throw new StorageException(
           "the Raft log in %s ends with entry %d, but this node had %s entry %d: a part of the log is gone%s"
-              .formatted(folder.raftCurrent(), reach, done, index, REJOIN));
+              .formatted(directory.raftCurrent(), reach, done, index, REJOIN));
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.replica.ratis;
 
-import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.NodeDirectory;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -34,32 +34,32 @@ final class SyncedMark implements AutoCloseable {
     this.start = start;
   }
 
-  /// Opens the mark for writing. The folder must have counted the current start.
-  static SyncedMark open(NodeFolder folder) throws IOException {
-    byte[] start = start(folder);
-    return new SyncedMark(new RandomAccessFile(path(folder).toFile(), "rw"), start);
+  /// Opens the mark for writing. The directory must have counted the current start.
+  static SyncedMark open(NodeDirectory directory) throws IOException {
+    byte[] start = start(directory);
+    return new SyncedMark(new RandomAccessFile(path(directory).toFile(), "rw"), start);
   }
 
   /// The mark that the last run of the node has left; empty if that run has left none, or the file
   /// is damaged.
-  static OptionalLong read(NodeFolder folder) throws IOException {
-    if (folder.isNew() || !Files.exists(path(folder))) {
+  static OptionalLong read(NodeDirectory directory) throws IOException {
+    if (directory.isNew() || !Files.exists(path(directory))) {
       return OptionalLong.empty();
     }
-    byte[] found = Arrays.copyOf(Files.readAllBytes(path(folder)), BYTES);
+    byte[] found = Arrays.copyOf(Files.readAllBytes(path(directory)), BYTES);
     long index = ByteBuffer.wrap(found).getLong();
-    return Arrays.equals(found, encode(index, start(folder)))
+    return Arrays.equals(found, encode(index, start(directory)))
         ? OptionalLong.of(index)
         : OptionalLong.empty();
   }
 
-  private static Path path(NodeFolder folder) {
-    return folder.raftCurrent().resolve(NAME);
+  private static Path path(NodeDirectory directory) {
+    return directory.raftCurrent().resolve(NAME);
   }
 
   /// The content of the file that counts the starts, which has a random id for each start.
-  private static byte[] start(NodeFolder folder) throws IOException {
-    Path start = folder.raft().resolveSibling("start");
+  private static byte[] start(NodeDirectory directory) throws IOException {
+    Path start = directory.raft().resolveSibling("start");
     return Files.exists(start) ? Files.readAllBytes(start) : new byte[0];
   }
 

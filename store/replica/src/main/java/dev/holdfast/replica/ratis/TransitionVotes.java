@@ -45,7 +45,7 @@ final class TransitionVotes {
   private final Duration electionMin;
   private volatile long leaderContactNanos = System.nanoTime();
 
-  /// @param lostNothing whether this node's folder is known to be complete
+  /// @param lostNothing whether this node's directory is known to be complete
   TransitionVotes(
       Supplier<Optional<RaftServer.Division>> division,
       RatisInternals internals,
@@ -129,7 +129,7 @@ final class TransitionVotes {
   ///
   /// A leader logs a new voter only after that node has stored the first step of its promotion. So
   /// no candidate needs the vote of a node that is still a learner by its own log. Such a node may
-  /// be a former voter that has lost its folder, and must not vote.
+  /// be a former voter that has lost its directory, and must not vote.
   private static boolean isWithheld(RaftServer.Division raft, RaftPeerId candidate) {
     String self = raft.getId().toString();
     Configuration members = RaftPeers.configuration(raft.getRaftConf());

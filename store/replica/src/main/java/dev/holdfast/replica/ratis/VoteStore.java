@@ -18,7 +18,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 ///   writes are serialised, and the first vote of a term stays.
 /// - `RaftStorageMetadataFileImpl.atomicWrite` renames the new file over the old one even after a
 ///   failed write, so a full disk leaves the file empty.
-/// - It does not sync the folder, so a power cut can bring the previous vote back.
+/// - It does not sync the directory, so a power cut can bring the previous vote back.
 final class VoteStore implements RaftStorageMetadataFile {
 
   private static final RaftPeerId NOBODY = RaftStorageMetadata.valueOf(0, null).getVotedFor();

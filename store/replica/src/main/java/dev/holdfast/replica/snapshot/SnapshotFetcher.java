@@ -5,7 +5,7 @@ import dev.holdfast.replica.codec.SnapshotFormat.PieceRequest;
 import dev.holdfast.replica.port.NodeChannels;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.Snapshot;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -32,14 +32,14 @@ public final class SnapshotFetcher {
   private static final int MESSAGE_OCTETS_MAX = 4 << 20;
 
   private final String cluster;
-  private final SnapshotFolder folder;
+  private final SnapshotDirectory directory;
   private final NodeChannels channels;
   private final Executor executor;
 
   public SnapshotFetcher(
-      String cluster, SnapshotFolder folder, NodeChannels channels, Executor executor) {
+      String cluster, SnapshotDirectory directory, NodeChannels channels, Executor executor) {
     this.cluster = cluster;
-    this.folder = folder;
+    this.directory = directory;
     this.channels = channels;
     this.executor = executor;
   }
@@ -88,7 +88,7 @@ public final class SnapshotFetcher {
 
   private Snapshot fetch(ManagedChannel channel, String address, Piece first) throws IOException {
     LogPosition at = new LogPosition(first.getTerm(), first.getIndex());
-    Path part = folder.partFor(at);
+    Path part = directory.partFor(at);
     try (FileChannel file =
         FileChannel.open(
             part,
@@ -108,7 +108,7 @@ public final class SnapshotFetcher {
       }
       file.force(true);
     }
-    Snapshot snapshot = folder.adopt(part, at);
+    Snapshot snapshot = directory.adopt(part, at);
     LOG.info("Fetched the snapshot at {} from {}, {} octets", at, address, first.getSize());
     return snapshot;
   }

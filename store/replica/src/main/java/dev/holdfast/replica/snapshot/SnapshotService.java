@@ -7,7 +7,7 @@ import dev.holdfast.replica.codec.SnapshotFormat.Piece;
 import dev.holdfast.replica.codec.SnapshotFormat.PieceRequest;
 import dev.holdfast.replica.port.RatisMarshallers;
 import dev.holdfast.replica.storage.Snapshot;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -39,14 +39,14 @@ public final class SnapshotService {
           NAME, "KnownFormats", KnownFormatsRequest.parser(), KnownFormats.parser());
 
   private final String cluster;
-  private final SnapshotFolder folder;
+  private final SnapshotDirectory directory;
   private final SnapshotLeases lent;
   private final int newestFormat;
 
   private SnapshotService(
-      String cluster, SnapshotFolder folder, SnapshotLeases lent, int newestFormat) {
+      String cluster, SnapshotDirectory directory, SnapshotLeases lent, int newestFormat) {
     this.cluster = cluster;
-    this.folder = folder;
+    this.directory = directory;
     this.lent = lent;
     this.newestFormat = newestFormat;
   }
@@ -54,8 +54,8 @@ public final class SnapshotService {
   /// @param lent receives which snapshots are being fetched
   /// @param newestFormat the newest format version that this node knows
   public static ServerServiceDefinition of(
-      String cluster, SnapshotFolder folder, SnapshotLeases lent, int newestFormat) {
-    SnapshotService service = new SnapshotService(cluster, folder, lent, newestFormat);
+      String cluster, SnapshotDirectory directory, SnapshotLeases lent, int newestFormat) {
+    SnapshotService service = new SnapshotService(cluster, directory, lent, newestFormat);
     return ServerServiceDefinition.builder(NAME)
         .addMethod(FETCH, ServerCalls.asyncUnaryCall(service::fetch))
         .addMethod(KNOWN_FORMATS, ServerCalls.asyncUnaryCall(service::knownFormats))
@@ -124,10 +124,10 @@ public final class SnapshotService {
 
   private Optional<Snapshot> wanted(PieceRequest request) {
     return request.hasIndex()
-        ? folder.newestFirst().stream()
+        ? directory.newestFirst().stream()
             .filter(
                 it -> it.at().index() == request.getIndex() && it.at().term() == request.getTerm())
             .findFirst()
-        : folder.newest();
+        : directory.newest();
   }
 }

@@ -8,7 +8,7 @@ import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.SnapshotCounts;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.Snapshot;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.WritePace;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class SnapshotTaker implements AutoCloseable {
 
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-  private final SnapshotFolder folder;
+  private final SnapshotDirectory directory;
   private final String cluster;
   private final ReplicaConfig.Retention retention;
   private final SnapshotLeases lent;
@@ -70,11 +70,11 @@ public final class SnapshotTaker implements AutoCloseable {
   /// @param dropLog receives the last entry that a new snapshot makes needless in the log
   public SnapshotTaker(
       ReplicaConfig config,
-      SnapshotFolder folder,
+      SnapshotDirectory directory,
       SnapshotLeases lent,
       Optional<Snapshot> loaded,
       LongConsumer dropLog) {
-    this.folder = folder;
+    this.directory = directory;
     this.cluster = config.cluster();
     this.retention = config.retention();
     this.due =
@@ -135,12 +135,12 @@ public final class SnapshotTaker implements AutoCloseable {
     try {
       long start = System.nanoTime();
       long work = THREADS.getCurrentThreadCpuTime();
-      Snapshot written = folder.write(header, state, pace);
+      Snapshot written = directory.write(header, state, pace);
       finished(written);
       note(announced, written);
       lastWork = Duration.ofNanos(THREADS.getCurrentThreadCpuTime() - work);
       SortedSet<Long> needed = lent.now();
-      folder.keepNewest(retention.snapshots(), needed);
+      directory.keepNewest(retention.snapshots(), needed);
       needed.add(header.at().index());
       Duration took = Duration.ofNanos(System.nanoTime() - start);
       tally.updateAndGet(before -> before.withTaken(header.at().index(), took));

@@ -89,7 +89,7 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
   public record Members(Map<String, String> others, SortedSet<String> voters) {}
 
   /// @param caller requests the others' status
-  /// @param freeOctets free space on the disk of the data folder
+  /// @param freeOctets free space on the disk of the data directory
   /// @param led whether this node has a leader
   /// @param outOfService takes this node out of service for good, because its copy differs from the
   ///   cluster's

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks that a node with an empty folder has never run.
+/// Checks that a node with an empty directory has never run.
 ///
-/// The configuration may still allow an empty folder when the node has run for long and has lost
+/// The configuration may still allow an empty directory when the node has run for long and has lost
 /// its data. It would then vote again in terms in which it has voted, and count as a holder of
 /// entries that it lost; two such nodes can lose or fork the store. The other members remember its
 /// id.
@@ -36,9 +36,9 @@ public final class FirstStartCheck {
         answers.keySet().stream().filter(id -> hasRun(answers.get(id))).toList();
     if (!witnesses.isEmpty()) {
       throw StorageException.lost(
-          "data folder %s holds no data of node '%s', but %s known it to run"
+          "data directory %s holds no data of node '%s', but %s known it to run"
               .formatted(
-                  config.dataFolder(),
+                  config.dataDirectory(),
                   config.node(),
                   String.join(" and ", witnesses) + (witnesses.size() == 1 ? " has" : " have")));
     }

@@ -6,9 +6,9 @@ import dev.holdfast.replica.clock.WallTime;
 import dev.holdfast.replica.codec.VitalsFormat.Vitals;
 import dev.holdfast.replica.codec.VitalsFormat.VitalsRequest;
 import dev.holdfast.replica.port.NodeChannels;
-import dev.holdfast.replica.storage.FolderState;
+import dev.holdfast.replica.storage.DirectoryState;
 import dev.holdfast.replica.storage.KnownNodeIds;
-import dev.holdfast.replica.storage.SeenFolderStates;
+import dev.holdfast.replica.storage.SeenDirectoryStates;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,17 +47,17 @@ public final class MemberStatusClient implements AutoCloseable {
   private final KnownNodeIds acquaintances;
   private final MemberClocks clocks;
   private final NodeChannels channels;
-  private final SeenFolderStates seen;
+  private final SeenDirectoryStates seen;
   private final Map<String, ManagedChannel> byAddress = new HashMap<>();
   private final Map<String, Integer> unanswered = new ConcurrentHashMap<>();
-  private volatile Optional<Supplier<FolderState>> folder = Optional.empty();
+  private volatile Optional<Supplier<DirectoryState>> directory = Optional.empty();
   private volatile Consumer<Map<String, Vitals>> answered = _ -> {};
 
   /// @param clocks receives the time of each node's clock
   public MemberStatusClient(
       ReplicaConfig config,
       KnownNodeIds acquaintances,
-      SeenFolderStates seen,
+      SeenDirectoryStates seen,
       MemberClocks clocks) {
     this.config = config;
     this.clocks = clocks;
@@ -66,9 +66,9 @@ public final class MemberStatusClient implements AutoCloseable {
     this.channels = new NodeChannels(config.tls());
   }
 
-  /// Sends `state`, how far this node's folder has come, with all further requests.
-  public void sendFolderState(Supplier<FolderState> state) {
-    folder = Optional.of(state);
+  /// Sends `state`, how far this node's directory has come, with all further requests.
+  public void sendDirectoryState(Supplier<DirectoryState> state) {
+    directory = Optional.of(state);
   }
 
   /// From here on shows all answers to `listener`.
@@ -87,7 +87,7 @@ public final class MemberStatusClient implements AutoCloseable {
             .setCluster(config.cluster())
             .setIndex(index)
             .setCaller(config.node());
-    folder.map(Supplier::get).map(StaleFolderCheck::encode).ifPresent(request::setFolder);
+    directory.map(Supplier::get).map(StaleDirectoryCheck::encode).ifPresent(request::setDirectory);
     Map<String, Future<Vitals>> calls = new TreeMap<>();
     nodes.forEach((node, address) -> calls.put(node, call(node, address, request.build())));
     Map<String, Vitals> answers = new TreeMap<>();

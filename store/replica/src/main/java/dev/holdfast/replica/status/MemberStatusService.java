@@ -13,7 +13,7 @@ import dev.holdfast.replica.codec.VitalsFormat.Vitals;
 import dev.holdfast.replica.codec.VitalsFormat.VitalsRequest;
 import dev.holdfast.replica.port.RatisMarshallers;
 import dev.holdfast.replica.storage.KnownNodeIds;
-import dev.holdfast.replica.storage.SeenFolderStates;
+import dev.holdfast.replica.storage.SeenDirectoryStates;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ public final class MemberStatusService {
   private final StateSums sums;
   private final LocalAlarms alarms;
   private final KnownNodeIds acquaintances;
-  private final SeenFolderStates seen;
+  private final SeenDirectoryStates seen;
   private final Supplier<WallTime> clock;
   private final long maxHeap;
 
@@ -44,7 +44,7 @@ public final class MemberStatusService {
       StateSums sums,
       LocalAlarms alarms,
       KnownNodeIds acquaintances,
-      SeenFolderStates seen,
+      SeenDirectoryStates seen,
       Supplier<WallTime> clock,
       long maxHeap) {
     this.config = config;
@@ -63,7 +63,7 @@ public final class MemberStatusService {
       StateSums sums,
       LocalAlarms alarms,
       KnownNodeIds acquaintances,
-      SeenFolderStates seen,
+      SeenDirectoryStates seen,
       Supplier<WallTime> clock,
       long maxHeap) {
     MemberStatusService service =
@@ -88,9 +88,9 @@ public final class MemberStatusService {
             .map(digest -> UnsafeByteOperations.unsafeWrap(digest.toBytes()))
             .orElse(ByteString.EMPTY);
     Vitals.Builder vitals = Vitals.newBuilder();
-    seen.of(request.getCaller()).map(StaleFolderCheck::encode).ifPresent(vitals::setSeen);
-    if (request.hasFolder()) {
-      seen.note(request.getCaller(), StaleFolderCheck.decode(request.getFolder()));
+    seen.of(request.getCaller()).map(StaleDirectoryCheck::encode).ifPresent(vitals::setSeen);
+    if (request.hasDirectory()) {
+      seen.note(request.getCaller(), StaleDirectoryCheck.decode(request.getDirectory()));
     }
     WallTime time = clock.get();
     caller.onNext(

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Properties;
 import java.util.UUID;
 
-/// Counts the starts of a node with its folder.
+/// Counts the starts of a node with its directory.
 final class StartFile {
 
   private final SmallFile file;

@@ -31,9 +31,9 @@ public final class VoteFile {
     this.file = file;
   }
 
-  /// The one in Raft's folder of the log.
-  public static VoteFile in(Path folder) {
-    return new VoteFile(new SmallFile(folder.resolve(NAME)));
+  /// The one in Raft's directory of the log.
+  public static VoteFile in(Path directory) {
+    return new VoteFile(new SmallFile(directory.resolve(NAME)));
   }
 
   /// @param votedFor empty where no vote was given

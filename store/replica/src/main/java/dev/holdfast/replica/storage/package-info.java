@@ -1,7 +1,7 @@
-/// The data folder of a node: the marker that names its owner, the snapshots, and the small files
+/// The data directory of a node: the marker that names its owner, the snapshots, and the small files
 /// for the vote, the members and the applied index.
 ///
-/// This package detects a folder that has lost its data, and verifies snapshots before they are
+/// This package detects a directory that has lost its data, and verifies snapshots before they are
 /// used. The files of the log belong to Apache Ratis, and [dev.holdfast.replica.ratis] checks them.
 ///
 /// Invariants: a file under its final name is complete and synced. A damaged file is kept under

@@ -29,14 +29,14 @@ class DurableIndexTest {
 
   private static final Applied START = new Applied(3, State.EMPTY);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Path file;
   private AppliedMark mark;
 
   @BeforeEach
   void open() throws IOException {
-    file = folder.resolve("applied");
+    file = directory.resolve("applied");
     mark = AppliedMark.open(file);
   }
 
@@ -56,7 +56,7 @@ class DurableIndexTest {
 
   /// Empty if the copy was made in the middle of a write.
   private Optional<Long> onDisk() throws IOException {
-    Path copy = Files.copy(file, folder.resolve("copy"), StandardCopyOption.REPLACE_EXISTING);
+    Path copy = Files.copy(file, directory.resolve("copy"), StandardCopyOption.REPLACE_EXISTING);
     try (AppliedMark read = AppliedMark.open(copy)) {
       return read.before().map(LogPosition::index);
     }

@@ -21,13 +21,13 @@ class EntryAttemptsTest {
 
   private static final LogPosition ENTRY = new LogPosition(3, 41);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private AttemptFile file;
 
   /// Starts a node that has applied the log up to `applied`, without a regular stop before.
   private EntryAttempts start(long applied) throws IOException {
     closeFile();
-    file = AttemptFile.open(folder.resolve("applying"));
+    file = AttemptFile.open(directory.resolve("applying"));
     return new EntryAttempts(file, applied, ENTRY.index());
   }
 
@@ -97,9 +97,9 @@ class EntryAttemptsTest {
   @Test
   void ignoresATornFile() throws IOException {
     startAndBegin();
-    byte[] octets = Files.readAllBytes(folder.resolve("applying"));
+    byte[] octets = Files.readAllBytes(directory.resolve("applying"));
     octets[0] ^= 1;
-    Files.write(folder.resolve("applying"), octets);
+    Files.write(directory.resolve("applying"), octets);
 
     assertThat(start(40).unfinished()).isEmpty();
   }

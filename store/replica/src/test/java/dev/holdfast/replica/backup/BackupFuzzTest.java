@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// backup whose state has the hash in the file.
 class BackupFuzzTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// Files without their digests, which the test adds.
   static Stream<byte[]> files() {
@@ -59,7 +59,7 @@ class BackupFuzzTest {
   }
 
   private Path file() {
-    return folder.resolve("a.backup");
+    return directory.resolve("a.backup");
   }
 
   private Optional<Backup> read(byte[] octets, byte[] digest) throws IOException {

@@ -25,12 +25,12 @@ class BackupTest {
   private static final Instant TAKEN = Instant.parse("2026-01-02T03:04:05.678901234Z");
 
   private final State state = Story.withSomeOfEverything();
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Path file;
 
   @BeforeEach
   void name() {
-    file = folder.resolve("a.backup");
+    file = directory.resolve("a.backup");
   }
 
   private BackupManifest manifest(int formatVersion, long revision) {

@@ -37,13 +37,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FlappingIT {
   private static final long MIB = 1 << 20;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// A real replica that takes its heap to be this large.
   private RatisReplica start(long heap) {
     RatisReplica node =
         RatisReplica.start(
-            Cluster.unstarted(folder, List.of("n1")).config("n1"),
+            Cluster.unstarted(directory, List.of("n1")).config("n1"),
             () -> new MemoryUse(0, heap),
             _ -> {});
     Leaders.among(List.of(node));

@@ -43,7 +43,7 @@ final class Fleet implements AutoCloseable {
     this.lab = lab;
   }
 
-  static Fleet start(NetworkLab lab, Path folder, Duration electionMin, Duration electionMax)
+  static Fleet start(NetworkLab lab, Path directory, Duration electionMin, Duration electionMax)
       throws IOException {
     Fleet fleet = new Fleet(lab);
     for (int number = 1; number <= SIZE; number++) {
@@ -51,10 +51,10 @@ final class Fleet implements AutoCloseable {
       command.add(Long.toString(fleet.epochNanos));
       command.add(Long.toString(electionMin.toMillis()));
       command.add(Long.toString(electionMax.toMillis()));
-      command.add(folder.resolve(id(number)).toString());
+      command.add(directory.resolve(id(number)).toString());
       command.add(id(number));
       IntStream.rangeClosed(1, SIZE).forEach(it -> command.add(id(it) + "=" + NetworkLab.host(it)));
-      fleet.follow(number, lab.start(number, command, folder.resolve(id(number) + ".log")));
+      fleet.follow(number, lab.start(number, command, directory.resolve(id(number) + ".log")));
     }
     fleet.orders.forEach(it -> it.println("begin"));
     return fleet;

@@ -34,7 +34,7 @@ class PartitionIT {
 
   private record Round(int node, long cutNanos) {}
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static void until(Callable<Boolean> condition) {
     await()
@@ -46,7 +46,7 @@ class PartitionIT {
 
   @Test
   void aLeaderThatIsCutOffAnswersNoStaleReads() throws Exception {
-    try (Fleet fleet = Fleet.start(NetworkLab.open(), folder, ELECTION_MIN, ELECTION_MAX)) {
+    try (Fleet fleet = Fleet.start(NetworkLab.open(), directory, ELECTION_MIN, ELECTION_MAX)) {
       List<Round> rounds = new ArrayList<>();
       long healedNanos = System.nanoTime();
       for (int i = 0; i < ROUNDS; i++) {

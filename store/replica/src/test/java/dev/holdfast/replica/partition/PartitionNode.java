@@ -37,7 +37,7 @@ final class PartitionNode {
   }
 
   /// @param args the nanosecond from which values count, election timeouts in milliseconds, a
-  ///   folder, this node's id, and `id=address` of all
+  ///   directory, this node's id, and `id=address` of all
   public static void main(String[] args) throws Exception {
     PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true);
     System.setOut(System.err);
@@ -47,7 +47,7 @@ final class PartitionNode {
     orders.readLine();
     Duration min = Duration.ofMillis(Long.parseLong(args[1]));
     Duration max = Duration.ofMillis(Long.parseLong(args[2]));
-    Path folder = Path.of(args[3]);
+    Path directory = Path.of(args[3]);
     String node = args[4];
     Map<String, String> hosts =
         Arrays.stream(args)
@@ -61,7 +61,7 @@ final class PartitionNode {
             hosts.entrySet().stream()
                 .collect(
                     Collectors.toMap(Map.Entry::getKey, it -> it.getValue() + ":" + STOCK_PORT)),
-            folder.resolve("stock"),
+            directory.resolve("stock"),
             min,
             max);
     Register holdfast =
@@ -76,7 +76,7 @@ final class PartitionNode {
                                 it ->
                                     InetSocketAddress.createUnresolved(
                                         it.getValue(), HOLDFAST_PORT))),
-                    folder.resolve("holdfast"))
+                    directory.resolve("holdfast"))
                 .mayInitialise(true)
                 .beyondLoopback(true)
                 .with(

@@ -45,7 +45,7 @@ final class StockRegister implements Register {
 
   /// @param addresses of all nodes by their ids
   static StockRegister start(
-      String node, Map<String, String> addresses, Path folder, Duration min, Duration max) {
+      String node, Map<String, String> addresses, Path directory, Duration min, Duration max) {
     List<RaftPeer> peers =
         addresses.entrySet().stream()
             .map(it -> RaftPeer.newBuilder().setId(it.getKey()).setAddress(it.getValue()).build())
@@ -54,7 +54,7 @@ final class StockRegister implements Register {
         RaftGroup.valueOf(
             RaftGroupId.valueOf(java.util.UUID.nameUUIDFromBytes(new byte[0])), peers);
     RaftProperties properties = new RaftProperties();
-    RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
+    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
     RaftServerConfigKeys.setStorageFreeSpaceMin(properties, SizeInBytes.valueOf("1MB"));
     RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(min));

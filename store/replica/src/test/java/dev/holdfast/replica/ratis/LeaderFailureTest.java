@@ -25,14 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class LeaderFailureTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
   private SeparateNode leader;
 
   /// Only n1 stands for election, so it becomes the leader.
   @BeforeEach
   void start() throws IOException {
-    cluster = Cluster.unstarted(folder, Cluster.NODES);
+    cluster = Cluster.unstarted(directory, Cluster.NODES);
     leader = SeparateNode.start(cluster.config("n1"));
     for (String node : List.of("n2", "n3")) {
       cluster.start(node, config -> config.with(Cluster.NO_ELECTION));

@@ -34,7 +34,7 @@ class LogSegmentFuzzTest {
 
   private static final SizeInBytes MAX = SizeInBytes.valueOf("1MB");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// The first octet of an input is the last entry that the node has applied.
   static Stream<byte[]> segments() {
@@ -58,8 +58,8 @@ class LogSegmentFuzzTest {
     }
     long applied = input[0] % 4 - 1L;
     byte[] octets = Arrays.copyOfRange(input, 1, input.length);
-    Path file = folder.resolve("log_inprogress_0");
-    Path copy = folder.resolve("torn-log_inprogress_0");
+    Path file = directory.resolve("log_inprogress_0");
+    Path copy = directory.resolve("torn-log_inprogress_0");
     Files.deleteIfExists(copy);
     Files.write(file, octets);
 
@@ -88,7 +88,7 @@ class LogSegmentFuzzTest {
 
   private Optional<LogCheck.Extent> run(long applied) {
     return LogCheck.run(
-        folder,
+        directory,
         applied < 0 ? Optional.empty() : Optional.of(new LogPosition(1, applied)),
         OptionalLong.of(-1));
   }

@@ -25,7 +25,7 @@ class ProposalTest {
 
   private static final Instant STAMP = Instant.parse("2026-01-02T03:04:05.678901234Z");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static void assertReadAs(Proposal proposal) {
     assertThat(LogEntry.decode(proposal.getContent().asReadOnlyByteBuffer()))
@@ -46,7 +46,7 @@ class ProposalTest {
   @Test
   void theLeaderAppliesTheRequestWithoutDecodingIt() {
     Command.PutRecordSets put = (Command.PutRecordSets) Story.put(Story.endpoint(1), 42);
-    try (Cluster cluster = Cluster.start(folder, Cluster.LARGE)) {
+    try (Cluster cluster = Cluster.start(directory, Cluster.LARGE)) {
       cluster.submit(Story.createZone(Story.ZONE));
       Committed committed = cluster.submit(put);
 

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 /// The port between nodes offers no calls that change the log or the membership.
 class RaftPortFilterTest {
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static Cluster cluster;
   private static ManagedChannel channel;
 
   @BeforeAll
   static void start() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.start(directory, Cluster.LARGE);
     channel =
         NettyChannelBuilder.forTarget(RaftSettings.text(cluster.config("n1").address()))
             .usePlaintext()

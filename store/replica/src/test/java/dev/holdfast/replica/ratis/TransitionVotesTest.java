@@ -40,13 +40,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class TransitionVotesTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Cluster cluster;
   private RaftServer.Division node;
 
   @BeforeEach
   void prepare() {
-    cluster = Cluster.unstarted(folder, List.of("a", "b", "c", "d"));
+    cluster = Cluster.unstarted(directory, List.of("a", "b", "c", "d"));
   }
 
   @AfterEach
@@ -55,7 +55,7 @@ class TransitionVotesTest {
     assertThat(cluster.halts).isEmpty();
   }
 
-  /// The node may be a voter that has lost its folder, and still has `join: true`.
+  /// The node may be a voter that has lost its directory, and still has `join: true`.
   @Test
   void neitherAnEmptyNodeNorALearnerVotes() throws IOException {
     startNewcomer();

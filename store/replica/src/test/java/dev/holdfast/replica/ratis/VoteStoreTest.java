@@ -31,7 +31,7 @@ class VoteStoreTest {
   private static final RaftPeerId OTHER = RaftPeerId.valueOf("n2");
   private static final int TERMS = 200;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private final List<IOException> failures = new ArrayList<>();
   private RaftStorage storage;
@@ -39,12 +39,12 @@ class VoteStoreTest {
   @BeforeEach
   void start() throws IOException {
     storage = open(RaftStorage.StartupOption.FORMAT);
-    VoteStore.guard(storage, VoteFile.in(folder.resolve("group/current")), _ -> {}, failures::add);
+    VoteStore.guard(storage, VoteFile.in(directory.resolve("group/current")), _ -> {}, failures::add);
   }
 
   private RaftStorage open(RaftStorage.StartupOption option) throws IOException {
     RaftProperties properties = new RaftProperties();
-    RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
+    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
     return StorageImplUtils.initRaftStorage("group", option, properties);
   }
 
@@ -107,11 +107,11 @@ class VoteStoreTest {
 
   @Test
   void aFailedWriteIsReported() throws IOException {
-    Files.createDirectories(folder.resolve("group/current/raft-meta.part/in-the-way"));
+    Files.createDirectories(directory.resolve("group/current/raft-meta.part/in-the-way"));
 
     assertThatThrownBy(() -> persist(1, SELF)).isInstanceOf(IOException.class);
     assertThat(failures).hasSize(1);
-    Files.delete(folder.resolve("group/current/raft-meta.part/in-the-way"));
-    Files.delete(folder.resolve("group/current/raft-meta.part"));
+    Files.delete(directory.resolve("group/current/raft-meta.part/in-the-way"));
+    Files.delete(directory.resolve("group/current/raft-meta.part"));
   }
 }

@@ -8,7 +8,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.port.NodeChannels;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.Snapshot;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.WritePace;
 import dev.holdfast.testing.TestTimeouts;
@@ -35,19 +35,19 @@ class SnapshotFetcherTest {
 
   private static final LogPosition AT = new LogPosition(1, 7);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /// The JDK's flight recorder reports each write and each sync with its path.
   @Test
   void syncsTheContentAndThenTheNameBeforeItReturns() throws IOException {
-    SnapshotFolder source = SnapshotFolder.open(folder.resolve("leader"), "test");
+    SnapshotDirectory source = SnapshotDirectory.open(directory.resolve("leader"), "test");
     Snapshot original =
         source.write(
             new SnapshotHeader(Formats.NEWEST, "test", AT, new TreeMap<>()),
             State.EMPTY,
             WritePace.hurried());
-    Path own = folder.resolve("follower");
-    SnapshotFolder target = SnapshotFolder.open(own, "test");
+    Path own = directory.resolve("follower");
+    SnapshotDirectory target = SnapshotDirectory.open(own, "test");
     var fetcher =
         new SnapshotFetcher("test", target, new NodeChannels(Optional.empty()), Runnable::run);
     Server leader =
@@ -85,7 +85,7 @@ class SnapshotFetcherTest {
   }
 
   private List<String> events(Recording disk, Path within) throws IOException {
-    Path recorded = folder.resolve("disk.jfr");
+    Path recorded = directory.resolve("disk.jfr");
     disk.dump(recorded);
     return RecordingFile.readAllEvents(recorded).stream()
         .filter(event -> event.hasField("path"))

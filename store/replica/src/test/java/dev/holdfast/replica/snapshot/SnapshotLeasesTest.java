@@ -26,11 +26,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class SnapshotLeasesTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void keepsASnapshotAndItsLogWhileTheyAreFetched() {
-    try (Cluster cluster = Cluster.start(folder, Cluster.SMALL)) {
+    try (Cluster cluster = Cluster.start(directory, Cluster.SMALL)) {
       cluster.submit(Story.createZone(Story.ZONE));
       writeUntilTaken(cluster, 1);
       ManagedChannel channel =

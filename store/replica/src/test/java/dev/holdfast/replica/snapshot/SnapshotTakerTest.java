@@ -7,7 +7,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.SnapshotCounts;
 import dev.holdfast.replica.storage.LogPosition;
-import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotDirectory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -23,12 +23,12 @@ class SnapshotTakerTest {
   private static final int DUE = 90;
   private static final int SMALL = 1;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
-  private SnapshotTaker taker(String node, SnapshotFolder snapshots) {
+  private SnapshotTaker taker(String node, SnapshotDirectory snapshots) {
     InetSocketAddress anywhere = new InetSocketAddress("127.0.0.1", 1);
     ReplicaConfig config =
-        ReplicaConfig.of("test", node, Map.of("a", anywhere, "b", anywhere, "c", anywhere), folder)
+        ReplicaConfig.of("test", node, Map.of("a", anywhere, "b", anywhere, "c", anywhere), directory)
             .with(new ReplicaConfig.Retention(DUE, 9 << 20, 3, 0, 4 << 10, 0));
     return new SnapshotTaker(
         config, snapshots, new SnapshotLeases(System::nanoTime), Optional.empty(), _ -> {});
@@ -36,7 +36,7 @@ class SnapshotTakerTest {
 
   /// The number of snapshots of a node that applies one entry for each count in `requests`.
   private long taken(String node, int entryOctets, int... requests) throws IOException {
-    SnapshotTaker taker = taker(node, SnapshotFolder.open(folder.resolve(node), "test"));
+    SnapshotTaker taker = taker(node, SnapshotDirectory.open(directory.resolve(node), "test"));
     for (int index = 0; index < requests.length; index++) {
       taker.applied(
           new LogPosition(1, index), State.EMPTY, requests[index], entryOctets, 0, Map.of());
@@ -70,13 +70,13 @@ class SnapshotTakerTest {
 
   @Test
   void aSnapshotThatMeetsTheStopIsAbandonedWithoutAFileOrAFailure() {
-    SnapshotTaker taker = taker("a", SnapshotFolder.open(folder, "test"));
+    SnapshotTaker taker = taker("a", SnapshotDirectory.open(directory, "test"));
     taker.applied(new LogPosition(1, 1), State.EMPTY, DUE, SMALL, 0, Map.of());
 
     taker.close();
     taker.look();
 
-    assertThat(folder).isEmptyDirectory();
+    assertThat(directory).isEmptyDirectory();
     assertThat(taker.announce()).isEmpty();
     assertThat(taker.tally()).isEqualTo(SnapshotCounts.NONE);
   }
@@ -85,13 +85,13 @@ class SnapshotTakerTest {
   /// newer format is in use when it is written.
   @Test
   void aSnapshotHasTheFormatOfItsState() throws IOException {
-    SnapshotFolder snapshots = SnapshotFolder.open(folder, "test");
+    SnapshotDirectory snapshots = SnapshotDirectory.open(directory, "test");
     try (SnapshotTaker taker = taker("a", snapshots)) {
       LogPosition at = new LogPosition(1, 1);
       taker.applied(at, State.begunIn(Formats.NEWEST - 1), DUE, SMALL, 0, Map.of());
       taker.look();
 
-      SnapshotFolder.Content content = snapshots.content(snapshots.newest().orElseThrow());
+      SnapshotDirectory.Content content = snapshots.content(snapshots.newest().orElseThrow());
       assertThat(content.header().formatVersion()).isEqualTo(Formats.NEWEST - 1);
       assertThat(content.state().rules().format()).isEqualTo(Formats.NEWEST - 1);
     }

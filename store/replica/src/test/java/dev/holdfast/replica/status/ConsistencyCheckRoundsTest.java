@@ -11,7 +11,7 @@ import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.clock.MemberClocks;
 import dev.holdfast.replica.heap.HeapBudget;
 import dev.holdfast.replica.storage.KnownNodeIds;
-import dev.holdfast.replica.storage.SeenFolderStates;
+import dev.holdfast.replica.storage.SeenDirectoryStates;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -33,21 +33,21 @@ class ConsistencyCheckRoundsTest {
   private static final ReplicaConfig.Safeguards OFTEN =
       new ReplicaConfig.Safeguards(Duration.ofMillis(1), Duration.ofMinutes(10), 0, Long.MAX_VALUE);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void countsTheStateOnlyAfterALeaderIsElected() throws IOException {
     AtomicBoolean led = new AtomicBoolean();
     AtomicInteger looks = new AtomicInteger();
     ReplicaConfig config =
-        ReplicaConfig.of("test", "a", Map.of("a", new InetSocketAddress("127.0.0.1", 1)), folder)
+        ReplicaConfig.of("test", "a", Map.of("a", new InetSocketAddress("127.0.0.1", 1)), directory)
             .with(OFTEN);
     try (StateSums sums = new StateSums("a", 7, State.EMPTY);
-        SeenFolderStates seen = SeenFolderStates.read(folder.resolve("seen-members"));
+        SeenDirectoryStates seen = SeenDirectoryStates.read(directory.resolve("seen-members"));
         MemberStatusClient caller =
             new MemberStatusClient(
                 config,
-                KnownNodeIds.read(folder.resolve("acquaintances")),
+                KnownNodeIds.read(directory.resolve("acquaintances")),
                 seen,
                 new MemberClocks(
                     "a", InstantSource.system(), System::nanoTime, () -> Set.of("a")));

@@ -19,31 +19,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Whichever step of writing a small file fails, on a full disk or in a power cut, the file has its
-/// old content or all of the new one, and the node's folder opens again.
+/// old content or all of the new one, and the node's directory opens again.
 class FailedWriteTest {
 
   private static final UUID GROUP = new UUID(1, 2);
-  private static final FolderOwner MEMBERSHIP =
-      new FolderOwner("c", "n1", new TreeMap<>(Map.of("n1", "127.0.0.1:1")));
+  private static final DirectoryOwner MEMBERSHIP =
+      new DirectoryOwner("c", "n1", new TreeMap<>(Map.of("n1", "127.0.0.1:1")));
 
   @TempDir Path temporary;
 
   /// Writes the `n`-th content of a file.
   @FunctionalInterface
   private interface Write {
-    void write(NodeFolder folder, int n) throws IOException;
+    void write(NodeDirectory directory, int n) throws IOException;
   }
 
   private static final Map<String, Write> WRITES =
       Map.of(
-          "raft-meta", (folder, n) -> folder.votes().write(new VoteFile.Vote(n, "n" + n)),
-          "start", (folder, _) -> folder.countStart(),
-          "members", (folder, n) -> folder.members().write(known(n)),
-          "acquaintances", (folder, n) -> folder.acquaintances().add(List.of("n" + n)),
+          "raft-meta", (directory, n) -> directory.votes().write(new VoteFile.Vote(n, "n" + n)),
+          "start", (directory, _) -> directory.countStart(),
+          "members", (directory, n) -> directory.members().write(known(n)),
+          "acquaintances", (directory, n) -> directory.acquaintances().add(List.of("n" + n)),
           "seen-members", FailedWriteTest::see);
 
-  private static void see(NodeFolder folder, int n) {
-    folder.seenMembers().note("n2", new FolderState(n, "id", n, n));
+  private static void see(NodeDirectory directory, int n) {
+    directory.seenMembers().note("n2", new DirectoryState(n, "id", n, n));
   }
 
   private static MembersFile.Known known(int n) {
@@ -60,8 +60,8 @@ class FailedWriteTest {
   void aFailedWriteLeavesASmallFileComplete(String name) throws IOException {
     Write write = WRITES.get(name);
     initialise();
-    try (NodeFolder folder = open()) {
-      write.write(folder, 1);
+    try (NodeDirectory directory = open()) {
+      write.write(directory, 1);
     }
     int n = 2;
     for (String step : FailingDisk.steps()) {
@@ -86,11 +86,11 @@ class FailedWriteTest {
 
   private void failedWrite(Write write, int n, String name, String step, boolean powerCut)
       throws IOException {
-    try (NodeFolder folder = open();
+    try (NodeDirectory directory = open();
         FailingDisk disk =
             powerCut ? FailingDisk.powerCutAt(step, name) : FailingDisk.fullAt(step, name)) {
       try {
-        write.write(folder, n);
+        write.write(directory, n);
       } catch (IOException | FailingDisk.PowerCut expected) {
         // The test checks the files that are left.
       }
@@ -101,17 +101,17 @@ class FailedWriteTest {
   /// These files only exist or not; their content is never replaced.
   @ParameterizedTest
   @MethodSource("notes")
-  void aFailedNoteLeavesTheFolderUnchanged(String name) throws IOException {
+  void aFailedNoteLeavesTheDirectoryUnchanged(String name) throws IOException {
     initialise();
     for (String step : FailingDisk.steps().subList(0, 4)) {
-      try (NodeFolder folder = open();
+      try (NodeDirectory directory = open();
           FailingDisk _ = FailingDisk.fullAt(step, name)) {
-        assertThatThrownBy(() -> note(folder, name)).hasMessage("No space left on device");
+        assertThatThrownBy(() -> note(directory, name)).hasMessage("No space left on device");
       }
       open().close();
     }
-    try (NodeFolder folder = open()) {
-      note(folder, name);
+    try (NodeDirectory directory = open()) {
+      note(directory, name);
     }
     assertThatThrownBy(this::open).isInstanceOf(StorageException.class);
   }
@@ -120,11 +120,11 @@ class FailedWriteTest {
     return Stream.of("removed", "out-of-service");
   }
 
-  private static void note(NodeFolder folder, String name) throws IOException {
+  private static void note(NodeDirectory directory, String name) throws IOException {
     if (name.equals("removed")) {
-      folder.markRemoved();
+      directory.markRemoved();
     } else {
-      folder.condemn("of a test");
+      directory.condemn("of a test");
     }
   }
 
@@ -135,13 +135,13 @@ class FailedWriteTest {
   }
 
   private void initialise() throws IOException {
-    try (NodeFolder folder = open()) {
-      folder.prepareVotes(Optional.empty());
-      folder.markInitialised();
+    try (NodeDirectory directory = open()) {
+      directory.prepareVotes(Optional.empty());
+      directory.markInitialised();
     }
   }
 
-  private NodeFolder open() {
-    return NodeFolder.open(temporary, GROUP, MEMBERSHIP, true);
+  private NodeDirectory open() {
+    return NodeDirectory.open(temporary, GROUP, MEMBERSHIP, true);
   }
 }

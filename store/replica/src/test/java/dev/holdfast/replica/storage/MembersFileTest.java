@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A node refuses to start with an invalid members file, and names the file.
 class MembersFileTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @ValueSource(
@@ -27,7 +27,7 @@ class MembersFileTest {
         "voter.n1=\\u00",
       })
   void refusesInvalidMembersFiles(String members) throws IOException {
-    Path file = folder.resolve("members");
+    Path file = directory.resolve("members");
     Files.writeString(file, "index=7\nversion=3\n" + members + "\n");
 
     assertThatThrownBy(() -> new MembersFile(new SmallFile(file)).read())

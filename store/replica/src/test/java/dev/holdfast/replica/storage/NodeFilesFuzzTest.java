@@ -19,17 +19,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Goal: the small files of a node's folder, with any octets in them, are read and survive a round
+/// Goal: the small files of a node's directory, with any octets in them, are read and survive a round
 /// trip, or are refused by name.
 class NodeFilesFuzzTest {
 
-  private static final FolderOwner MEMBERSHIP =
-      new FolderOwner("c", "n1", new TreeMap<>(Map.of("n1", "127.0.0.1:1")));
+  private static final DirectoryOwner MEMBERSHIP =
+      new DirectoryOwner("c", "n1", new TreeMap<>(Map.of("n1", "127.0.0.1:1")));
 
   private static final UUID GROUP = UUID.fromString("f4f4cc4f-6143-3ad9-8e84-d3e1efbffb1f");
   private static final Pattern PLAIN = Pattern.compile("[\\w.:\\[\\]-]*");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   static Stream<byte[]> files() {
     return Stream.of(
@@ -56,7 +56,7 @@ class NodeFilesFuzzTest {
   }
 
   private void membersAreReadOrRefused(byte[] octets) throws IOException {
-    Path path = folder.resolve("members");
+    Path path = directory.resolve("members");
     MembersFile file = new MembersFile(new SmallFile(path));
     Files.write(path, octets);
     MembersFile.Known known;
@@ -86,22 +86,22 @@ class NodeFilesFuzzTest {
   }
 
   private void markerIsThisNodesOrRefused(byte[] octets) throws IOException {
-    Path marker = folder.resolve("holdfast-node");
-    Files.createDirectories(folder.resolve("raft/" + GROUP + "/current"));
-    Files.write(folder.resolve("raft/" + GROUP + "/current/raft-meta"), new byte[0]);
+    Path marker = directory.resolve("holdfast-node");
+    Files.createDirectories(directory.resolve("raft/" + GROUP + "/current"));
+    Files.write(directory.resolve("raft/" + GROUP + "/current/raft-meta"), new byte[0]);
     Files.write(marker, octets);
-    try (NodeFolder opened = NodeFolder.open(folder, GROUP, MEMBERSHIP, true)) {
+    try (NodeDirectory opened = NodeDirectory.open(directory, GROUP, MEMBERSHIP, true)) {
       Properties properties = new Properties();
       properties.load(new StringReader(new String(octets, StandardCharsets.UTF_8)));
       assertThat(properties).containsEntry("node", "n1").containsEntry("cluster", "c");
       assertThat(opened.membership()).isEqualTo(MEMBERSHIP);
     } catch (StorageException refused) {
-      assertThat(refused.getMessage()).contains(folder.toString());
+      assertThat(refused.getMessage()).contains(directory.toString());
     }
   }
 
   private void appliedMarkIsReadOrForgotten(byte[] octets) throws IOException {
-    Path file = folder.resolve("applied");
+    Path file = directory.resolve("applied");
     Files.write(file, octets);
     try (AppliedMark mark = AppliedMark.open(file)) {
       Optional<LogPosition> before = mark.before();

@@ -33,11 +33,11 @@ class SnapshotFuzzTest {
 
   private static byte[] file(State state) {
     try {
-      Path folder = Files.createTempDirectory("holdfast-snapshots");
+      Path directory = Files.createTempDirectory("holdfast-snapshots");
       try {
-        return written(folder, new SnapshotFolder.Content(header(), state));
+        return written(directory, new SnapshotDirectory.Content(header(), state));
       } finally {
-        Files.delete(folder);
+        Files.delete(directory);
       }
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
@@ -49,8 +49,8 @@ class SnapshotFuzzTest {
   }
 
   /// The octets of a file with this content, without the digest.
-  private static byte[] written(Path folder, SnapshotFolder.Content content) throws IOException {
-    Path file = folder.resolve("written");
+  private static byte[] written(Path directory, SnapshotDirectory.Content content) throws IOException {
+    Path file = directory.resolve("written");
     SnapshotFile.write(file, content.header(), content.state(), WritePace.hurried());
     byte[] octets = Files.readAllBytes(file);
     Files.delete(file);
@@ -60,23 +60,23 @@ class SnapshotFuzzTest {
   @MethodSource("files")
   @FuzzTest
   void readsTheWrittenStateOrRejectsTheFile(byte[] octets) throws IOException {
-    SnapshotFolder folder = SnapshotFolder.open(temporary.resolve("snapshots"), "c");
+    SnapshotDirectory directory = SnapshotDirectory.open(temporary.resolve("snapshots"), "c");
     Snapshot snapshot = new Snapshot(temporary.resolve("snapshot-0000000000000000017-3"), AT);
     byte[] digest = Digest.ofContent(octets).toBytes();
 
     digest[octets.length % Digest.OCTETS] ^= 1;
     write(snapshot, octets, digest);
-    assertThat(refusal(folder, snapshot)).isInstanceOf(DamagedSnapshotException.class);
+    assertThat(refusal(directory, snapshot)).isInstanceOf(DamagedSnapshotException.class);
 
     digest[octets.length % Digest.OCTETS] ^= 1;
     write(snapshot, octets, digest);
-    if (refusal(folder, snapshot) == null) {
-      SnapshotFolder.Content content = folder.content(snapshot);
+    if (refusal(directory, snapshot) == null) {
+      SnapshotDirectory.Content content = directory.content(snapshot);
       write(
           snapshot,
           written(temporary, content),
           Digest.ofContent(written(temporary, content)).toBytes());
-      assertThat(folder.content(snapshot)).isEqualTo(content);
+      assertThat(directory.content(snapshot)).isEqualTo(content);
     }
   }
 
@@ -87,9 +87,9 @@ class SnapshotFuzzTest {
   }
 
   /// The reason of a refusal; null if the file is accepted.
-  private static StorageException refusal(SnapshotFolder folder, Snapshot snapshot) {
+  private static StorageException refusal(SnapshotDirectory directory, Snapshot snapshot) {
     try {
-      folder.content(snapshot);
+      directory.content(snapshot);
       return null;
     } catch (StorageException refused) {
       assertThat(refused.getMessage()).contains(snapshot.file().toString());

@@ -17,25 +17,25 @@ class VoteFileTest {
 
   private static final Optional<LogPosition> END = Optional.of(new LogPosition(7, 100));
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void repairKeepsAReadableVote() throws IOException {
-    VoteFile votes = VoteFile.in(folder);
+    VoteFile votes = VoteFile.in(directory);
     votes.write(new VoteFile.Vote(9, "n2"));
 
     votes.repair("n1", END);
 
-    assertThat(VoteFile.in(folder).read()).isEqualTo(new VoteFile.Vote(9, "n2"));
+    assertThat(VoteFile.in(directory).read()).isEqualTo(new VoteFile.Vote(9, "n2"));
   }
 
   @Test
   void readsFilesOfEarlierReleases() throws IOException {
     Files.writeString(file(), "#\n#Fri Nov 27 17:54:17 UTC 2026\nterm=9\nvotedFor=\n");
 
-    VoteFile.in(folder).repair("n1", END);
+    VoteFile.in(directory).repair("n1", END);
 
-    assertThat(VoteFile.in(folder).read()).isEqualTo(new VoteFile.Vote(9, ""));
+    assertThat(VoteFile.in(directory).read()).isEqualTo(new VoteFile.Vote(9, ""));
   }
 
   @ParameterizedTest
@@ -43,23 +43,23 @@ class VoteFileTest {
       strings = {"", "\0\0\0\0\0\0\0\0", "#\n#Fri Nov 27", "term=9\n", "term=9x\nvotedFor=n2\n"})
   void anEmptyOrTornFileIsReplacedByAVoteInALaterTerm(String torn) throws IOException {
     Files.writeString(file(), torn);
-    assertThatThrownBy(() -> VoteFile.in(folder).read()).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> VoteFile.in(directory).read()).isInstanceOf(IOException.class);
 
-    VoteFile.in(folder).repair("n1", END);
+    VoteFile.in(directory).repair("n1", END);
 
-    assertThat(VoteFile.in(folder).read()).isEqualTo(new VoteFile.Vote(1_000_000_007, "n1"));
+    assertThat(VoteFile.in(directory).read()).isEqualTo(new VoteFile.Vote(1_000_000_007, "n1"));
   }
 
   @Test
   void aTruncatedTermIsDetected() throws IOException {
-    VoteFile.in(folder).write(new VoteFile.Vote(12, "n2"));
+    VoteFile.in(directory).write(new VoteFile.Vote(12, "n2"));
     Files.writeString(file(), Files.readString(file()).replace("term=12", "term=1"));
 
-    assertThatThrownBy(() -> VoteFile.in(folder).read())
+    assertThatThrownBy(() -> VoteFile.in(directory).read())
         .hasMessage("its checksum does not match its content");
   }
 
   private Path file() {
-    return folder.resolve("raft-meta");
+    return directory.resolve("raft-meta");
   }
 }

@@ -20,14 +20,14 @@ class ConsensusTraceTest {
 
   private static final String NODE = "n1";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final AtomicReference<LogEnds> log = new AtomicReference<>(LogEnds.NONE);
 
   private ConsensusRecorder open(long maxOctets) {
     ConsensusRecorder recorder =
         ConsensusTrace.open(
-            NODE, Optional.of(new TraceOptions(folder.resolve("trace.jsonl"), maxOctets)));
+            NODE, Optional.of(new TraceOptions(directory.resolve("trace.jsonl"), maxOctets)));
     recorder.observe(() -> Optional.of(log.get()));
     recorder.found(
         new ConsensusRecorder.Found(
@@ -43,7 +43,7 @@ class ConsensusTraceTest {
   }
 
   private List<String> lines() throws IOException {
-    return Files.readAllLines(folder.resolve("trace.consensus.jsonl"));
+    return Files.readAllLines(directory.resolve("trace.consensus.jsonl"));
   }
 
   @Test
@@ -114,20 +114,20 @@ class ConsensusTraceTest {
       }
     }
 
-    assertThat(Files.size(folder.resolve("trace.consensus.jsonl")))
+    assertThat(Files.size(directory.resolve("trace.consensus.jsonl")))
         .isBetween(TraceOptions.MIN_OCTETS / 2, TraceOptions.MIN_OCTETS);
     assertThat(lines().getLast()).contains("\"reason\":\"full\"");
   }
 
   @Test
   void aNodeRunsWithoutAFileItCannotWrite() throws Exception {
-    Files.createDirectory(folder.resolve("trace.consensus.jsonl"));
+    Files.createDirectory(directory.resolve("trace.consensus.jsonl"));
 
     try (ConsensusRecorder recorder =
         ConsensusTrace.open(
             NODE,
             Optional.of(
-                new TraceOptions(folder.resolve("trace.jsonl"), TraceOptions.MIN_OCTETS)))) {
+                new TraceOptions(directory.resolve("trace.jsonl"), TraceOptions.MIN_OCTETS)))) {
       assertThat(recorder.isOn()).isFalse();
     }
   }

@@ -20,7 +20,7 @@ class TraceRecorderTest {
 
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private State state = State.EMPTY;
 
@@ -38,7 +38,7 @@ class TraceRecorderTest {
 
   @Test
   void writesOneLineForEachCommand() throws Exception {
-    Path file = folder.resolve("made/trace.jsonl");
+    Path file = directory.resolve("made/trace.jsonl");
     record(new TraceOptions(file, TraceOptions.MIN_OCTETS), 3);
 
     List<String> lines = Files.readAllLines(file);
@@ -51,7 +51,7 @@ class TraceRecorderTest {
 
   @Test
   void aFullFileStaysWithinItsLimitAndEndsWithTheReason() throws Exception {
-    Path file = folder.resolve("trace.jsonl");
+    Path file = directory.resolve("trace.jsonl");
     for (int run = 0; run < 3; run++) {
       state = State.EMPTY;
       record(new TraceOptions(file, TraceOptions.MIN_OCTETS), 1_000);
@@ -64,7 +64,7 @@ class TraceRecorderTest {
 
   @Test
   void removesAHalfWrittenLineAtTheNextStart() throws Exception {
-    Path file = folder.resolve("trace.jsonl");
+    Path file = directory.resolve("trace.jsonl");
     TraceOptions options = new TraceOptions(file, TraceOptions.MIN_OCTETS);
     record(options, 2);
     Files.writeString(file, "{\"record\":\"eve", StandardOpenOption.APPEND);
@@ -78,7 +78,7 @@ class TraceRecorderTest {
   @Test
   void aNodeRunsWithoutATraceItCannotWrite() {
     try (Recorder recorder =
-        TraceRecorder.open("n1", new TraceOptions(folder, TraceOptions.MIN_OCTETS))) {
+        TraceRecorder.open("n1", new TraceOptions(directory, TraceOptions.MIN_OCTETS))) {
       assertThat(recorder).isSameAs(Recorder.OFF);
     }
   }
@@ -92,7 +92,7 @@ class TraceRecorderTest {
 
   @Test
   void theStartRecordHoldsTheWholeState() throws Exception {
-    Path file = folder.resolve("trace.jsonl");
+    Path file = directory.resolve("trace.jsonl");
     state = Story.withSomeOfEverything();
     record(new TraceOptions(file, TraceOptions.MIN_OCTETS), 0);
 

@@ -88,11 +88,11 @@ public final class CertificateAuthority {
     }
   }
 
-  /// Reads the authority's files in `folder`.
+  /// Reads the authority's files in `directory`.
   ///
   /// @throws dev.holdfast.tls.UnusableTlsException if there are none
-  public static CertificateAuthority load(Path folder) {
-    return new CertificateAuthority(IssuedCertificate.read(folder, NAME));
+  public static CertificateAuthority load(Path directory) {
+    return new CertificateAuthority(IssuedCertificate.read(directory, NAME));
   }
 
   /// Whether this authority has signed `certificate`.
@@ -106,8 +106,8 @@ public final class CertificateAuthority {
   }
 
   /// Writes `ca.crt` and `ca.key`.
-  public void write(Path folder) throws IOException {
-    own.write(folder, NAME);
+  public void write(Path directory) throws IOException {
+    own.write(directory, NAME);
   }
 
   public X509Certificate certificate() {

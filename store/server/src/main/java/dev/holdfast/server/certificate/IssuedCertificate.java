@@ -15,31 +15,31 @@ public record IssuedCertificate(X509Certificate certificate, PrivateKey key) {
   public static final String CERTIFICATE = ".crt";
   public static final String KEY = ".key";
 
-  /// Reads `NAME.crt` and `NAME.key` in `folder`.
+  /// Reads `NAME.crt` and `NAME.key` in `directory`.
   ///
   /// @throws dev.holdfast.tls.UnusableTlsException if one of them is missing or unreadable
-  public static IssuedCertificate read(Path folder, String name) {
+  public static IssuedCertificate read(Path directory, String name) {
     return new IssuedCertificate(
-        Pem.certificates(folder.resolve(name + CERTIFICATE)).getFirst(),
-        Pem.privateKey(folder.resolve(name + KEY)));
+        Pem.certificates(directory.resolve(name + CERTIFICATE)).getFirst(),
+        Pem.privateKey(directory.resolve(name + KEY)));
   }
 
-  /// Replaces `NAME.crt` in `folder` atomically. The key file stays, so this certificate must be
+  /// Replaces `NAME.crt` in `directory` atomically. The key file stays, so this certificate must be
   /// for the same key.
-  public void replace(Path folder, String name) throws IOException {
-    Path file = folder.resolve(name + CERTIFICATE);
-    Path next = folder.resolve(name + CERTIFICATE + ".new");
+  public void replace(Path directory, String name) throws IOException {
+    Path file = directory.resolve(name + CERTIFICATE);
+    Path next = directory.resolve(name + CERTIFICATE + ".new");
     Files.deleteIfExists(next);
     writeCertificate(next);
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /// Writes both into `folder`, as `NAME.crt` and `NAME.key`.
+  /// Writes both into `directory`, as `NAME.crt` and `NAME.key`.
   ///
   /// @throws java.nio.file.FileAlreadyExistsException if one of them is there
-  public void write(Path folder, String name) throws IOException {
-    PemFiles.writeNew(folder.resolve(name + KEY), "PRIVATE KEY", key.getEncoded(), true);
-    writeCertificate(folder.resolve(name + CERTIFICATE));
+  public void write(Path directory, String name) throws IOException {
+    PemFiles.writeNew(directory.resolve(name + KEY), "PRIVATE KEY", key.getEncoded(), true);
+    writeCertificate(directory.resolve(name + CERTIFICATE));
   }
 
   private void writeCertificate(Path file) throws IOException {

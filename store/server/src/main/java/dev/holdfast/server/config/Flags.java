@@ -14,7 +14,7 @@ final class Flags {
 
   private Flags() {}
 
-  static List<RawValue> read(List<String> flags, Path folder, List<Problem> problems) {
+  static List<RawValue> read(List<String> flags, Path directory, List<Problem> problems) {
     List<RawValue> given = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (String flag : flags) {
@@ -29,7 +29,7 @@ final class Flags {
       } else if (!seen.add(path)) {
         problems.add(new Problem(origin, path, "is given twice"));
       } else {
-        given.add(new RawValue(key.get(), path, flag.substring(end + 1).strip(), origin, folder));
+        given.add(new RawValue(key.get(), path, flag.substring(end + 1).strip(), origin, directory));
       }
     }
     return given;

@@ -30,7 +30,7 @@ final class Keys {
       required(
           "data",
           ValueTypes.PATH,
-          "The folder for this node's log and snapshots. No other node may use it.");
+          "The directory for this node's log and snapshots. No other node may use it.");
   static final Key<Path> SECRET_FILE =
       optional(
           "secret_file",
@@ -43,7 +43,7 @@ final class Keys {
           "initialise",
           ValueTypes.FLAG,
           "false",
-          "Lets a node with an empty `data` folder start as a member of a new cluster."
+          "Lets a node with an empty `data` directory start as a member of a new cluster."
               + " Set it only for the first start. A node that has lost its data must not start"
               + " again under its old id, because it could vote twice in one election.");
   static final Key<Boolean> JOIN =
@@ -51,7 +51,7 @@ final class Keys {
           "join",
           ValueTypes.FLAG,
           "false",
-          "Lets a node with an empty `data` folder start and wait until it is added to an"
+          "Lets a node with an empty `data` directory start and wait until it is added to an"
               + " existing cluster. Like `initialise`, set it only for the first start.");
 
   static final Key<String> MEMBER_ID =

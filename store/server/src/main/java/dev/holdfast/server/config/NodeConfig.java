@@ -10,9 +10,9 @@ import java.util.Optional;
 ///
 /// @param cluster name of the cluster; nodes of different names never connect to each other
 /// @param node id of this node, one of `members`
-/// @param dataFolder where it keeps its log and its snapshots, alone
-/// @param mayInitialise whether an empty data folder may be made into a new member's
-/// @param join whether a node with an empty data folder waits to be added to an existing cluster
+/// @param dataDirectory where it keeps its log and its snapshots, alone
+/// @param mayInitialise whether an empty data directory may be made into a new member's
+/// @param join whether a node with an empty data directory waits to be added to an existing cluster
 /// @param members the nodes that form a new cluster, in order of id; afterwards only this node's
 ///   own addresses count, and the cluster stores the others
 /// @param trace where it records what it applies; absent where it does not
@@ -23,7 +23,7 @@ import java.util.Optional;
 public record NodeConfig(
     String cluster,
     String node,
-    Path dataFolder,
+    Path dataDirectory,
     boolean mayInitialise,
     boolean join,
     List<MemberConfig> members,

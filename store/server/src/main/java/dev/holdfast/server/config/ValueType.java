@@ -15,12 +15,12 @@ record ValueType<T>(String form, boolean several, Parser<T> parser) {
   /// Reads texts of one kind.
   interface Parser<T> {
 
-    /// @param folder to resolve relative paths in
+    /// @param directory to resolve relative paths in
     /// @throws IllegalArgumentException if `text` is not of this type; the message has the reason
-    T parse(String text, Path folder);
+    T parse(String text, Path directory);
   }
 
-  T parse(String text, Path folder) {
-    return parser.parse(text, folder);
+  T parse(String text, Path directory) {
+    return parser.parse(text, directory);
   }
 }

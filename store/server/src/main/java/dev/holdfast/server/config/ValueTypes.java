@@ -97,8 +97,8 @@ final class ValueTypes {
   static <T> ValueType<Optional<T>> orNone(String word, ValueType<T> kind) {
     return new ValueType<>(
         "%s, or `%s`".formatted(kind.form(), word),
-        (text, folder) ->
-            text.equals(word) ? Optional.empty() : Optional.of(kind.parse(text, folder)));
+        (text, directory) ->
+            text.equals(word) ? Optional.empty() : Optional.of(kind.parse(text, directory)));
   }
 
   /// One of an enumeration's constants, in lower case.
@@ -119,11 +119,11 @@ final class ValueTypes {
   static <T> ValueType<ForZone<T>> forZone(ValueType<T> kind) {
     return new ValueType<>(
         kind.form() + ", or for one zone `eu.example.=…`",
-        (text, folder) -> {
+        (text, directory) -> {
           int end = text.indexOf('=');
           return new ForZone<>(
               end < 0 ? Optional.empty() : Optional.of(zone(text.substring(0, end).strip())),
-              kind.parse(text.substring(end + 1).strip(), folder));
+              kind.parse(text.substring(end + 1).strip(), directory));
         });
   }
 
@@ -152,11 +152,11 @@ final class ValueTypes {
     return new ValueType<>(
         "list of " + kind.form(),
         true,
-        (text, folder) ->
+        (text, directory) ->
             Stream.of(text.split(","))
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())
-                .map(part -> kind.parse(part, folder))
+                .map(part -> kind.parse(part, directory))
                 .toList());
   }
 
@@ -209,10 +209,10 @@ final class ValueTypes {
             .formatted(text));
   }
 
-  private static Path path(String text, Path folder) {
+  private static Path path(String text, Path directory) {
     if (text.isBlank()) {
       throw new IllegalArgumentException("is empty; name a path");
     }
-    return folder.resolve(text).normalize();
+    return directory.resolve(text).normalize();
   }
 }

@@ -21,26 +21,26 @@ final class Values {
 
   private final Optional<YamlFile> file;
   private final List<Problem> problems;
-  private final Path folder;
+  private final Path directory;
   private final Map<String, RawValue> holding = new LinkedHashMap<>();
   private final TreeSet<Integer> members = new TreeSet<>();
 
   /// @param given overridden values first
   private Values(
-      Optional<YamlFile> file, List<RawValue> given, Path folder, List<Problem> problems) {
+      Optional<YamlFile> file, List<RawValue> given, Path directory, List<Problem> problems) {
     this.file = file;
-    this.folder = folder;
+    this.directory = directory;
     this.problems = problems;
     given.forEach(this::add);
   }
 
   static Values of(ConfigSources sources, List<Problem> problems) {
-    Path folder = Path.of("").toAbsolutePath();
+    Path directory = Path.of("").toAbsolutePath();
     YamlFile file = YamlFile.read(sources.file(), problems);
     List<RawValue> given = new ArrayList<>(file.given());
-    given.addAll(Variables.read(sources.environment(), folder, problems));
-    given.addAll(Flags.read(sources.flags(), folder, problems));
-    Values values = new Values(Optional.of(file), given, folder, problems);
+    given.addAll(Variables.read(sources.environment(), directory, problems));
+    given.addAll(Flags.read(sources.flags(), directory, problems));
+    Values values = new Values(Optional.of(file), given, directory, problems);
     if (values.complete()) {
       values.noteMissing();
     }
@@ -51,12 +51,12 @@ final class Values {
   ///
   /// @throws InvalidConfigException if one of them is wrong
   static Values ofEnvironment(Map<String, String> environment, String prefix) {
-    Path folder = Path.of("").toAbsolutePath();
+    Path directory = Path.of("").toAbsolutePath();
     List<Problem> problems = new ArrayList<>();
     Map<String, String> ours = new TreeMap<>(environment);
     ours.keySet().removeIf(name -> !name.startsWith(prefix));
-    List<RawValue> given = Variables.read(ours, folder, problems);
-    Values values = new Values(Optional.empty(), given, folder, problems);
+    List<RawValue> given = Variables.read(ours, directory, problems);
+    Values values = new Values(Optional.empty(), given, directory, problems);
     if (!problems.isEmpty()) {
       throw new InvalidConfigException(problems);
     }
@@ -79,7 +79,7 @@ final class Values {
     }
     holding.put(value.path(), value);
     try {
-      value.key().kind().parse(value.text(), value.folder());
+      value.key().kind().parse(value.text(), value.directory());
     } catch (IllegalArgumentException wrong) {
       problems.add(new Problem(value.origin(), value.path(), wrong.getMessage()));
     }
@@ -130,8 +130,8 @@ final class Values {
     RawValue given = holding.get(path);
     try {
       return given != null
-          ? Optional.of(key.kind().parse(given.text(), given.folder()))
-          : key.standard().map(text -> key.kind().parse(text, folder));
+          ? Optional.of(key.kind().parse(given.text(), given.directory()))
+          : key.standard().map(text -> key.kind().parse(text, directory));
     } catch (IllegalArgumentException notedBefore) {
       return Optional.empty();
     }
@@ -172,7 +172,7 @@ final class Values {
   }
 
   private static String shown(RawValue given) {
-    return given.key().kind().parse(given.text(), given.folder()) instanceof Path path
+    return given.key().kind().parse(given.text(), given.directory()) instanceof Path path
         ? path.toString()
         : given.text();
   }

@@ -42,7 +42,7 @@ final class Variables {
 
   private Variables() {}
 
-  static List<RawValue> read(Map<String, String> environment, Path folder, List<Problem> problems) {
+  static List<RawValue> read(Map<String, String> environment, Path directory, List<Problem> problems) {
     List<RawValue> given = new ArrayList<>();
     new TreeMap<>(environment)
         .tailMap(Key.PREFIX)
@@ -53,7 +53,7 @@ final class Variables {
           Origin origin = new Origin.Variable(name);
           Optional<Key<?>> key = find(name);
           if (key.isPresent()) {
-            given.add(new RawValue(key.get(), path(key.get(), name), text, origin, folder));
+            given.add(new RawValue(key.get(), path(key.get(), name), text, origin, directory));
           } else {
             unknown(name).ifPresent(reason -> problems.add(new Problem(origin, "", reason)));
           }

@@ -35,7 +35,7 @@ final class YamlFile {
   private static final int MAX_DEPTH = 8;
 
   private final Path file;
-  private final Path folder;
+  private final Path directory;
   private final List<Problem> problems;
   private final List<RawValue> given = new ArrayList<>();
   private final Map<String, Integer> sectionLines = new HashMap<>();
@@ -43,7 +43,7 @@ final class YamlFile {
 
   private YamlFile(Path file, List<Problem> problems) {
     this.file = file;
-    this.folder = file.toAbsolutePath().getParent();
+    this.directory = file.toAbsolutePath().getParent();
     this.problems = problems;
   }
 
@@ -152,7 +152,7 @@ final class YamlFile {
     Origin origin = new Origin.Line(file, lineOf(word));
     text(node, key.kind().several())
         .ifPresentOrElse(
-            text -> given.add(new RawValue(key, path, text, origin, folder)),
+            text -> given.add(new RawValue(key, path, text, origin, directory)),
             () -> problems.add(new Problem(origin, path, "must be a single value")));
   }
 

@@ -128,7 +128,7 @@ public final class AccessService extends AccessServiceGrpc.AccessServiceImplBase
       added =
           added.withWarnings(
               List.of(
-                  "Warning: the key is stored without encryption, so data folders and backups reveal it. Give all nodes the same secret_file, and then replace the key."));
+                  "Warning: the key is stored without encryption, so data directories and backups reveal it. Give all nodes the same secret_file, and then replace the key."));
     }
     AddTokenResponse.Builder response = AddTokenResponse.newBuilder().setHeader(added.header());
     added.outcome().expiresAt().ifPresent(end -> response.setExpiresAt(TimeMessages.message(end)));

@@ -134,7 +134,7 @@ public final class CommitProgress {
     return response;
   }
 
-  /// Several sources may be folders of one repository. One whose planner has not pulled yet does
+  /// Several sources may be directories of one repository. One whose planner has not pulled yet does
   /// not know the commit, but shares earlier commits with one that does.
   private List<String> sourcesAmong(SortedMap<String, List<Place>> candidates) {
     List<String> all = List.copyOf(candidates.keySet());

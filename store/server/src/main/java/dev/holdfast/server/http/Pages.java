@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers requests for single pages, and passes requests for a folder to its handler.
+/// Answers requests for single pages, and passes requests for a directory to its handler.
 ///
 /// @param refusal returns the response for a caller who may not see details, and otherwise empty
 /// @param pages by path; each gets the refusal for its caller, if any
-/// @param folders by path; each answers every request at and below its path
+/// @param directories by path; each answers every request at and below its path
 /// @param home the path to which `/` leads
 public record Pages(
     Function<HttpCaller, Optional<Page>> refusal,
     Map<String, Function<Optional<Page>, Page>> pages,
-    Map<String, HttpHandler> folders,
+    Map<String, HttpHandler> directories,
     String home)
     implements HttpHandler {
 
@@ -27,19 +27,19 @@ public record Pages(
 
   public Pages {
     pages = Map.copyOf(pages);
-    folders = Map.copyOf(folders);
+    directories = Map.copyOf(directories);
   }
 
   @Override
   public void handle(HttpExchange exchange) throws IOException {
     String path = Optional.ofNullable(exchange.request().uri().getPath()).orElse("");
-    Optional<HttpHandler> folder =
-        folders.entrySet().stream()
+    Optional<HttpHandler> directory =
+        directories.entrySet().stream()
             .filter(entry -> path.equals(entry.getKey()) || path.startsWith(entry.getKey() + "/"))
             .map(Map.Entry::getValue)
             .findFirst();
-    if (folder.isPresent()) {
-      folder.get().handle(exchange);
+    if (directory.isPresent()) {
+      directory.get().handle(exchange);
       return;
     }
     Page page = page(path, exchange);
@@ -55,7 +55,7 @@ public record Pages(
     Optional<Function<Optional<Page>, Page>> page = Optional.ofNullable(pages.get(path));
     if (page.isEmpty()) {
       List<String> paths =
-          Stream.concat(pages.keySet().stream(), folders.keySet().stream()).sorted().toList();
+          Stream.concat(pages.keySet().stream(), directories.keySet().stream()).sorted().toList();
       return Page.text(404, "There are only " + String.join(", ", paths));
     }
     if (!exchange.request().method().matches("GET|HEAD")) {

@@ -43,17 +43,17 @@ final class FileSearch {
   static ReadJournalResponse page(Journal journal, ReadJournalRequest request) {
     FileSearch search = new FileSearch(journal, request);
     if (request.getBeforeSequence() - 1 > request.getAfterSequence()) {
-      search.searchFolder(journal.folder(), new Position(request.getBeforeSequence() - 1, 0));
+      search.searchDirectory(journal.directory(), new Position(request.getBeforeSequence() - 1, 0));
     }
     return search.page.response();
   }
 
-  private void searchFolder(Path folder, Position end) {
+  private void searchDirectory(Path directory, Position end) {
     List<Segment> segments;
     try {
-      segments = Segment.allIn(folder);
+      segments = Segment.allIn(directory);
     } catch (IOException failed) {
-      unreadable(folder, Position.START.next(), end, failed);
+      unreadable(directory, Position.START.next(), end, failed);
       return;
     }
     List<Runnable> steps = new ArrayList<>();

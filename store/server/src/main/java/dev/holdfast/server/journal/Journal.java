@@ -52,7 +52,7 @@ public final class Journal implements AutoCloseable {
   /// @param spareBytes returns the free disk space that the store does not need, which may be
   ///   negative
   public record Options(
-      Path folder,
+      Path directory,
       Duration maxAge,
       long maxBytes,
       long queueBytes,
@@ -65,11 +65,11 @@ public final class Journal implements AutoCloseable {
     public static Options of(NodeConfig config) {
       long needed = config.replication().freeSpaceAlarm() / 4 * 5;
       return new Options(
-          config.dataFolder().resolve("journal"),
+          config.dataDirectory().resolve("journal"),
           config.journal().maxAge(),
           config.journal().maxBytes(),
           Runtime.getRuntime().maxMemory() / PART_OF_HEAP,
-          () -> config.dataFolder().toFile().getUsableSpace() - needed,
+          () -> config.dataDirectory().toFile().getUsableSpace() - needed,
           InstantSource.system());
     }
   }
@@ -111,7 +111,7 @@ public final class Journal implements AutoCloseable {
   private volatile boolean isClosed;
   private volatile boolean isIdle;
 
-  /// Touches no file before the first step or [#begin], when the node has locked its data folder.
+  /// Touches no file before the first step or [#begin], when the node has locked its data directory.
   public Journal(Options options) {
     this.options = options;
     this.thread = new DaemonThreads("journal").newThread(this::run);
@@ -247,8 +247,8 @@ public final class Journal implements AutoCloseable {
   /// A known sequence with a later time shows that the files belong to a store whose data was
   /// deleted.
   private void putAside() throws IOException {
-    Path aside = options.folder().resolveSibling("journal-until-" + recovered.millis());
-    Files.move(options.folder(), aside);
+    Path aside = options.directory().resolveSibling("journal-until-" + recovered.millis());
+    Files.move(options.directory(), aside);
     LOG.warn(
         "The journal belongs to an earlier store, and was moved to {}. Delete it when you no longer need it",
         aside);
@@ -289,7 +289,7 @@ public final class Journal implements AutoCloseable {
     if (!hasSpace) {
       fail(
           "the journal has given up its files, because the store needs the free disk space; free some space in "
-              + options.folder().getParent(),
+              + options.directory().getParent(),
           Optional.empty());
       return;
     }
@@ -314,8 +314,8 @@ public final class Journal implements AutoCloseable {
       work.run();
     } catch (IOException | RuntimeException | OutOfMemoryError failed) {
       fail(
-          "the journal cannot be written (%s); check the disk and the folder %s"
-              .formatted(failed, options.folder()),
+          "the journal cannot be written (%s); check the disk and the directory %s"
+              .formatted(failed, options.directory()),
           Optional.of(failed));
     }
   }
@@ -356,8 +356,8 @@ public final class Journal implements AutoCloseable {
     return options.maxBytes() == 0;
   }
 
-  Path folder() {
-    return options.folder();
+  Path directory() {
+    return options.directory();
   }
 
   /// Why the journal loses entries, or has lost some in the last minutes.

@@ -46,10 +46,10 @@ final class JournalWriter {
   /// Repairs the end of the journal, and continues there.
   JournalWriter(Journal.Options options) throws IOException {
     this.options = options;
-    if (!Files.isDirectory(options.folder())) {
-      Files.createDirectory(options.folder());
+    if (!Files.isDirectory(options.directory())) {
+      Files.createDirectory(options.directory());
     }
-    segments = new ArrayDeque<>(Segment.allIn(options.folder()));
+    segments = new ArrayDeque<>(Segment.allIn(options.directory()));
     while (!segments.isEmpty() && last.equals(Position.START)) {
       segments.getLast().repair().ifPresentOrElse(end -> last = end, segments::removeLast);
     }
@@ -142,7 +142,7 @@ final class JournalWriter {
       lines.moveTo(out);
     }
     if (segments.isEmpty() || (!isWithinEntry && isFinished(segments.getLast()))) {
-      segments.add(new Segment(options.folder(), firstInBlock));
+      segments.add(new Segment(options.directory(), firstInBlock));
     }
     Segment segment = segments.getLast();
     Block block =

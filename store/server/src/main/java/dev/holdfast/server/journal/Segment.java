@@ -27,22 +27,22 @@ import java.util.zip.ZipException;
 /// [Block], which `zcat` reads as one text. Lines count only once the index has their block.
 ///
 /// @param first is in the names of both files, so that a search need not open them all
-record Segment(Path folder, Position first) {
+record Segment(Path directory, Position first) {
   private static final Pattern NAME = Pattern.compile("([0-9]{18})-([0-9]{1,15})\\.jsonl\\.gz");
 
-  /// The segments in `folder`, oldest first.
-  static List<Segment> allIn(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
+  /// The segments in `directory`, oldest first.
+  static List<Segment> allIn(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .sorted()
           .map(file -> NAME.matcher(file.getFileName().toString()))
           .filter(Matcher::matches)
           .map(name ->
               new Segment(
-                  folder,
+                  directory,
                   new Position(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)))))
           .toList();
     }
@@ -57,7 +57,7 @@ record Segment(Path folder, Position first) {
   }
 
   private Path file(String ending) {
-    return folder.resolve(
+    return directory.resolve(
         String.format(Locale.ROOT, "%018d-%d.%s", first.sequence(), first.millis(), ending));
   }
 

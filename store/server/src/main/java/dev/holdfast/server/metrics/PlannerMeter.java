@@ -39,7 +39,7 @@ public final class PlannerMeter {
     meter.gauge(
         "holdfast.planner.trouble",
         "1 if the planner reports a problem that affects all its zones, such as a"
-            + " missing folder. Otherwise 0",
+            + " missing directory. Otherwise 0",
         (status, _, _) -> status.summary().trouble().isEmpty() ? 0 : 1);
     meter.gauge(
         "holdfast.planner.zones",

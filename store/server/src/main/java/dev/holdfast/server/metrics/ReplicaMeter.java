@@ -163,7 +163,7 @@ public final class ReplicaMeter {
     }
     gauge(
         "holdfast.disk.free.octets",
-        "Free space on the disk of the data folder, in bytes",
+        "Free space on the disk of the data directory, in bytes",
         replica,
         r -> r.checkup().freeOctets(),
         registry);

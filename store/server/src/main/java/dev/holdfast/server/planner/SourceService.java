@@ -119,7 +119,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
             ? SourceTransitions.find(
                 state,
                 new FilesSample(
-                    files.folder(),
+                    files.directory(),
                     files.location(),
                     files.names().stream().filter(isReadable).toList(),
                     files.total()),

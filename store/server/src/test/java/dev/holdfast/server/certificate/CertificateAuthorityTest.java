@@ -22,11 +22,11 @@ class CertificateAuthorityTest {
 
   private static final Duration DAY = Duration.ofDays(1);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private String openssl(String... arguments) throws Exception {
     List<String> command = Stream.concat(Stream.of("openssl"), Arrays.stream(arguments)).toList();
-    return Program.of(command).in(folder).output();
+    return Program.of(command).in(directory).output();
   }
 
   private String verified(String certificate, String purpose) throws Exception {
@@ -36,11 +36,11 @@ class CertificateAuthorityTest {
   @Test
   void openSslAcceptsItsCertificates() throws Exception {
     CertificateAuthority authority = CertificateAuthority.create("main", Duration.ofDays(20_000));
-    authority.write(folder);
+    authority.write(directory);
     authority
         .node("main", "n1", List.of("ns1.example.net", "192.0.2.1", "2001:db8::1"), DAY)
-        .write(folder, "n1");
-    authority.caller("ada", DAY).write(folder, "ada");
+        .write(directory, "n1");
+    authority.caller("ada", DAY).write(directory, "ada");
 
     assertThat(verified("n1.crt", "sslserver")).contains("n1.crt: OK");
     assertThat(verified("ada.crt", "sslclient")).contains("ada.crt: OK");
@@ -52,14 +52,14 @@ class CertificateAuthorityTest {
 
   @Test
   void itsKeysContainThePublicKey() throws Exception {
-    CertificateAuthority.create("main", DAY).caller("ada", DAY).write(folder, "ada");
+    CertificateAuthority.create("main", DAY).caller("ada", DAY).write(directory, "ada");
 
     assertThat(openssl("pkey", "-in", "ada.key", "-noout", "-check")).contains("Key is valid");
     assertThat(openssl("pkey", "-in", "ada.key", "-pubout"))
         .isEqualTo(openssl("x509", "-in", "ada.crt", "-noout", "-pubkey"));
-    byte[] key = Pem.privateKey(folder.resolve("ada.key")).getEncoded();
+    byte[] key = Pem.privateKey(directory.resolve("ada.key")).getEncoded();
     byte[] inCertificate =
-        Pem.certificates(folder.resolve("ada.crt")).getFirst().getPublicKey().getEncoded();
+        Pem.certificates(directory.resolve("ada.crt")).getFirst().getPublicKey().getEncoded();
     assertThat(key)
         .endsWith(
             Arrays.copyOfRange(inCertificate, inCertificate.length - 65, inCertificate.length));
@@ -93,7 +93,7 @@ class CertificateAuthorityTest {
         "-out",
         "ca.crt");
 
-    CertificateAuthority.load(folder).caller("ada", DAY).write(folder, "ada");
+    CertificateAuthority.load(directory).caller("ada", DAY).write(directory, "ada");
 
     assertThat(verified("ada.crt", "sslclient")).contains("ada.crt: OK");
   }

@@ -21,18 +21,18 @@ class KeyAndCertificateTest {
 
   private static final Duration DAY = Duration.ofDays(1);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @BeforeEach
   void issue() throws Exception {
     CertificateAuthority authority = CertificateAuthority.create("main", DAY);
-    authority.write(folder);
+    authority.write(directory);
     IssuedCertificate ada = authority.caller("ada", DAY);
-    ada.write(folder, "ada");
-    new IssuedCertificate(ada.certificate(), withoutPublicKey(ada.key())).write(folder, "short");
+    ada.write(directory, "ada");
+    new IssuedCertificate(ada.certificate(), withoutPublicKey(ada.key())).write(directory, "short");
     IssuedCertificate ben = authority.caller("ben", DAY);
-    ben.write(folder, "ben");
-    new IssuedCertificate(ben.certificate(), withoutPublicKey(ben.key())).write(folder, "other");
+    ben.write(directory, "ben");
+    new IssuedCertificate(ben.certificate(), withoutPublicKey(ben.key())).write(directory, "other");
   }
 
   /// As Java writes keys.
@@ -44,9 +44,9 @@ class KeyAndCertificateTest {
 
   private TlsFiles files(String certificate, String key) {
     return TlsFiles.of(
-        folder.resolve("ca.crt"),
-        folder.resolve(certificate + ".crt"),
-        folder.resolve(key + ".key"));
+        directory.resolve("ca.crt"),
+        directory.resolve(certificate + ".crt"),
+        directory.resolve(key + ".key"));
   }
 
   @Test

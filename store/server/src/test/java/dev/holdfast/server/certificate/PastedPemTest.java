@@ -13,16 +13,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// PEM files as terminals and editors leave them.
 class PastedPemTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void blanksAndAByteOrderMarkChangeNothing(boolean hasMark) throws Exception {
     CertificateAuthority.create("main", Duration.ofDays(1))
         .caller("ada", Duration.ofDays(1))
-        .write(folder, "ada");
-    Path key = folder.resolve("ada.key");
-    Path certificate = folder.resolve("ada.crt");
+        .write(directory, "ada");
+    Path key = directory.resolve("ada.key");
+    Path certificate = directory.resolve("ada.crt");
 
     assertThat(Pem.privateKey(pasted(key, hasMark))).isEqualTo(Pem.privateKey(key));
     assertThat(Pem.certificates(pasted(certificate, hasMark)))
@@ -32,6 +32,6 @@ class PastedPemTest {
   private Path pasted(Path file, boolean hasMark) throws Exception {
     String text = Files.readString(file);
     return Files.writeString(
-        folder.resolve("pasted"), hasMark ? "\ufeff" + text : text.replace("\n", "  \r\n"));
+        directory.resolve("pasted"), hasMark ? "\ufeff" + text : text.replace("\n", "  \r\n"));
   }
 }

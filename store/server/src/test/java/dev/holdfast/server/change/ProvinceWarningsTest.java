@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProvinceWarningsTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private List<String> warnings(String inFile, String inRule) throws IOException {
-    Path file = GeoIpDatabaseFile.write(folder.resolve("places"), 1, Map.of("10.0.0.0/8", inFile));
+    Path file = GeoIpDatabaseFile.write(directory.resolve("places"), 1, Map.of("10.0.0.0/8", inFile));
     RecordSet plain = RecordSet.of(RecordType.A, 60, Rdata.of(new byte[] {10, 0, 0, 1}));
     RecordSet set =
         RecordSet.joined(

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Goal: any octets are a configuration with its node among the members, or a list of problems.
 class ConfigFileFuzzTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   static Stream<byte[]> files() {
     return Stream.of(
@@ -35,7 +35,7 @@ class ConfigFileFuzzTest {
   @MethodSource("files")
   @FuzzTest
   void readsConfigurationOrListsProblems(byte[] octets) throws IOException {
-    Path file = Files.write(folder.resolve("node.yaml"), octets);
+    Path file = Files.write(directory.resolve("node.yaml"), octets);
     try {
       NodeConfig config = NodeConfig.load(file);
       assertThat(config.self().id()).isEqualTo(config.node());

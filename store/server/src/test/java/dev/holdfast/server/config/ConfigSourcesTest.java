@@ -28,11 +28,11 @@ class ConfigSourcesTest {
         calls: 10
       """;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private EffectiveConfig load(Map<String, String> environment, String... flags) {
     try {
-      Path file = Files.writeString(folder.resolve("n1.yaml"), FILE);
+      Path file = Files.writeString(directory.resolve("n1.yaml"), FILE);
       return EffectiveConfig.load(new ConfigSources(file, environment, List.of(flags)));
     } catch (IOException failed) {
       throw new AssertionError(failed);
@@ -40,7 +40,7 @@ class ConfigSourcesTest {
   }
 
   private void assertProblems(Map<String, String> environment, String[] flags, String... problems) {
-    String file = folder.resolve("n1.yaml").toString();
+    String file = directory.resolve("n1.yaml").toString();
     assertThatThrownBy(() -> load(environment, flags))
         .isInstanceOf(InvalidConfigException.class)
         .satisfies(thrown ->
@@ -70,7 +70,7 @@ class ConfigSourcesTest {
     assertThat(config.config().dns().threads()).isEqualTo(3);
     assertThat(from(config, "limits.calls")).isEqualTo("30 from --set limits.calls=30");
     assertThat(from(config, "dns.threads")).isEqualTo("3 from HOLDFAST_DNS_THREADS");
-    assertThat(from(config, "node")).isEqualTo("n1 from %s/n1.yaml:2".formatted(folder));
+    assertThat(from(config, "node")).isEqualTo("n1 from %s/n1.yaml:2".formatted(directory));
     assertThat(from(config, "limits.streams")).isEqualTo("12000 from default");
     assertThat(from(config, "trace.file")).isEqualTo("nothing");
   }
@@ -105,10 +105,10 @@ class ConfigSourcesTest {
   @Test
   void resolvesRelativePathsByTheirSource() {
     Path here = Path.of("").toAbsolutePath();
-    assertThat(load(Map.of()).config().dataFolder()).isEqualTo(folder.resolve("data"));
-    assertThat(load(Map.of("HOLDFAST_DATA", "d")).config().dataFolder())
+    assertThat(load(Map.of()).config().dataDirectory()).isEqualTo(directory.resolve("data"));
+    assertThat(load(Map.of("HOLDFAST_DATA", "d")).config().dataDirectory())
         .isEqualTo(here.resolve("d"));
-    assertThat(load(Map.of(), "data=../d").config().dataFolder())
+    assertThat(load(Map.of(), "data=../d").config().dataDirectory())
         .isEqualTo(here.getParent().resolve("d"));
   }
 

@@ -21,11 +21,11 @@ class DnsClientsTest {
           .with(
               "dns.private_zones",
               "Corp.Example = 10.0.0.0/8  fd00::/8, corp.example.=127.0.0.2/32");
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void joinsTheEntriesOfOneZone() {
-    assertThat(file.load(folder).dns().clients().privateZones().networks())
+    assertThat(file.load(directory).dns().clients().privateZones().networks())
         .hasToString("{corp.example.=[10.0.0.0/8, fd00::/8, 127.0.0.2/32]}");
   }
 
@@ -42,7 +42,7 @@ class DnsClientsTest {
         "dns.proxies | ::/0 | lets every sender claim any address"
       })
   void reportsAMistakeWithItsKey(String key, String value, String cause) {
-    assertThatThrownBy(() -> file.with(key, value).load(folder))
+    assertThatThrownBy(() -> file.with(key, value).load(directory))
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContainingAll(key, cause);
   }
@@ -50,7 +50,7 @@ class DnsClientsTest {
   @Test
   void notifiesOnlyTheSecondariesWithinTheNetworks() {
     var secondaries =
-        Secondaries.addresses(file.with("dns.notify", "127.0.0.2:53, 127.0.0.3:53").load(folder));
+        Secondaries.addresses(file.with("dns.notify", "127.0.0.2:53, 127.0.0.3:53").load(directory));
 
     assertThat(secondaries.apply(CORP)).containsExactly(new InetSocketAddress("127.0.0.2", 53));
     assertThat(secondaries.apply(DomainName.of("example."))).hasSize(2);

@@ -32,18 +32,18 @@ class NodeConfigTest {
       """;
   private static final String SHORT = "cluster: demo\nnode: n1\ndata: data/n1\n" + MEMBERS;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private NodeConfig load(String text) {
     try {
-      return NodeConfig.load(Files.writeString(folder.resolve("holdfast.yaml"), text));
+      return NodeConfig.load(Files.writeString(directory.resolve("holdfast.yaml"), text));
     } catch (IOException failed) {
       throw new AssertionError(failed);
     }
   }
 
   private void assertProblems(String text, String... problems) {
-    String file = folder.resolve("holdfast.yaml").toString();
+    String file = directory.resolve("holdfast.yaml").toString();
     assertThatThrownBy(() -> load(text))
         .isInstanceOf(InvalidConfigException.class)
         .satisfies(thrown ->
@@ -56,7 +56,7 @@ class NodeConfigTest {
     NodeConfig config = load(SHORT);
 
     assertThat(config.cluster()).isEqualTo("demo");
-    assertThat(config.dataFolder()).isEqualTo(folder.resolve("data/n1"));
+    assertThat(config.dataDirectory()).isEqualTo(directory.resolve("data/n1"));
     assertThat(config.mayInitialise()).isFalse();
     assertThat(config.members()).extracting(MemberConfig::id).containsExactly("n1", "n2");
     assertThat(config.self().raft()).isEqualTo(new HostPort("::1", 7101));
@@ -136,7 +136,7 @@ class NodeConfigTest {
     assertThat(config.limits())
         .isEqualTo(new NodeConfig.Limits(1, 2, 2 << 20, 3, 4, 5, Optional.empty(), 4096));
     assertThat(config.trace())
-        .contains(new NodeConfig.Trace(folder.resolve("trace.jsonl"), 1 << 20));
+        .contains(new NodeConfig.Trace(directory.resolve("trace.jsonl"), 1 << 20));
     assertThat(config.log())
         .isEqualTo(
             new LogConfig(
@@ -183,7 +183,7 @@ class NodeConfigTest {
   void readsTheCookieSecretFromItsFile() throws IOException {
     String text = SHORT + "dns: {cookie_secret_file: secret}\n";
     String at = "file:%d: dns.cookie_secret_file: ".formatted(SHORT.lines().count() + 1);
-    Path secret = folder.resolve("secret");
+    Path secret = directory.resolve("secret");
 
     assertProblems(text, at + "cannot read '%s'".formatted(secret));
     Files.writeString(secret, "0123");
@@ -329,7 +329,7 @@ class NodeConfigTest {
         "file:1: members: must list every node of the cluster, this one included",
         "file:1: node: is missing");
     assertThatThrownBy(() -> load("cluster: [")).hasMessageContaining(": is not valid YAML: ");
-    assertThatThrownBy(() -> NodeConfig.load(folder.resolve("none.yaml")))
+    assertThatThrownBy(() -> NodeConfig.load(directory.resolve("none.yaml")))
         .hasMessageEndingWith("none.yaml: cannot be read: there is no such file");
   }
 }

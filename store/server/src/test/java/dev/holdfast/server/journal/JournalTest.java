@@ -330,8 +330,8 @@ class JournalTest {
   @Test
   void aFailingWriteIsReportedAndBecomesAGap() throws IOException {
     assertThat(lines()).hasSize(1);
-    Path away = Files.move(journal.folder(), data.resolve("away"));
-    Files.createSymbolicLink(journal.folder(), data.resolve("back"));
+    Path away = Files.move(journal.directory(), data.resolve("away"));
+    Files.createSymbolicLink(journal.directory(), data.resolve("back"));
     put("a", 1);
     journal.awaitWritten(2);
     assertThat(journal.warning())
@@ -409,13 +409,13 @@ class JournalTest {
         request -> new JournalReader(other, List::of).page(steps.getLast().after(), request));
   }
 
-  private Journal open(String folder) {
-    return new Journal(options(folder));
+  private Journal open(String directory) {
+    return new Journal(options(directory));
   }
 
-  private Journal.Options options(String folder) {
+  private Journal.Options options(String directory) {
     return new Journal.Options(
-        data.resolve(folder),
+        data.resolve(directory),
         Duration.ofDays(90),
         maxBytes,
         queueBytes,
@@ -521,7 +521,7 @@ class JournalTest {
   }
 
   private List<Segment> segments() throws IOException {
-    return Segment.allIn(journal.folder());
+    return Segment.allIn(journal.directory());
   }
 
   /// The files as `zcat` reads them.

@@ -116,32 +116,32 @@ public final class SecondaryServer implements AutoCloseable {
   }
 
   private final Kind kind;
-  private final Path folder;
+  private final Path directory;
   private final InetSocketAddress address;
   private ChildProcess process;
 
-  private SecondaryServer(Kind kind, Path folder, InetSocketAddress address) {
+  private SecondaryServer(Kind kind, Path directory, InetSocketAddress address) {
     this.kind = kind;
-    this.folder = folder;
+    this.directory = directory;
     this.address = address;
   }
 
-  /// @param folder for all files of the server
+  /// @param directory for all files of the server
   /// @param port free, so that the primaries can know it before
   public static SecondaryServer start(
-      Kind kind, Path folder, int port, String apex, List<InetSocketAddress> primaries)
+      Kind kind, Path directory, int port, String apex, List<InetSocketAddress> primaries)
       throws IOException {
-    return start(kind, folder, port, kind.zone(apex, primaries));
+    return start(kind, directory, port, kind.zone(apex, primaries));
   }
 
   /// @param zones the rest of the configuration, in the server's format
-  public static SecondaryServer start(Kind kind, Path folder, int port, String zones)
+  public static SecondaryServer start(Kind kind, Path directory, int port, String zones)
       throws IOException {
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     Files.writeString(
-        folder.resolve("config"), kind.configuration().formatted(folder, port) + zones);
+        directory.resolve("config"), kind.configuration().formatted(directory, port) + zones);
     SecondaryServer server =
-        new SecondaryServer(kind, folder, new InetSocketAddress("127.0.0.1", port));
+        new SecondaryServer(kind, directory, new InetSocketAddress("127.0.0.1", port));
     server.start();
     return server;
   }
@@ -149,8 +149,8 @@ public final class SecondaryServer implements AutoCloseable {
   /// Starts the process, with the data that it had.
   public void start() throws IOException {
     List<String> command = new ArrayList<>(kind.command);
-    command.add(folder.resolve("config").toString());
-    process = Program.of(command).logTo(folder.resolve("log")).start();
+    command.add(directory.resolve("config").toString());
+    process = Program.of(command).logTo(directory.resolve("log")).start();
   }
 
   public Kind kind() {

@@ -71,19 +71,19 @@ public final class Unbound implements AutoCloseable {
   }
 
   /// @param anchor a file with the DNSKEY record that is trusted
-  public static Unbound before(InetSocketAddress server, String zone, Path anchor, Path folder)
+  public static Unbound before(InetSocketAddress server, String zone, Path anchor, Path directory)
       throws IOException {
-    return before(server, server, zone, anchor, folder);
+    return before(server, server, zone, anchor, directory);
   }
 
   /// @param parent is asked for the zone one label above, and for all other names
   public static Unbound before(
-      InetSocketAddress parent, InetSocketAddress server, String zone, Path anchor, Path folder)
+      InetSocketAddress parent, InetSocketAddress server, String zone, Path anchor, Path directory)
       throws IOException {
     String above = zone.substring(zone.indexOf('.') + 1);
     return start(
         anchor,
-        folder,
+        directory,
         SERVER.formatted(".", parent.getPort())
             + (above.isEmpty() ? "" : SERVER.formatted(above, parent.getPort()))
             + SERVER.formatted(zone, server.getPort()));
@@ -91,24 +91,24 @@ public final class Unbound implements AutoCloseable {
 
   /// A resolver that validates each answer only once, with the keys that it has cached. It asks
   /// `server` for the zone `test.` and all other names, until [#useServers] names other servers.
-  public static Unbound strict(InetSocketAddress server, Path anchor, Path folder)
+  public static Unbound strict(InetSocketAddress server, Path anchor, Path directory)
       throws IOException {
     return start(
         anchor,
-        folder,
-        STRICT.formatted(folder.resolve("control"))
+        directory,
+        STRICT.formatted(directory.resolve("control"))
             + SERVER.formatted(".", server.getPort())
             + SERVER.formatted("test.", server.getPort()));
   }
 
-  private static Unbound start(Path anchor, Path folder, String rest) throws IOException {
-    Files.createDirectories(folder);
+  private static Unbound start(Path anchor, Path directory, String rest) throws IOException {
+    Files.createDirectories(directory);
     int port = FreePorts.next();
     Path file =
         Files.writeString(
-            folder.resolve("unbound.conf"), CONFIGURATION.formatted(port, folder, anchor) + rest);
+            directory.resolve("unbound.conf"), CONFIGURATION.formatted(port, directory, anchor) + rest);
     ChildProcess process =
-        Program.of("unbound", "-d", "-c", file.toString()).logTo(folder.resolve("log")).start();
+        Program.of("unbound", "-d", "-c", file.toString()).logTo(directory.resolve("log")).start();
     return new Unbound(
         process, new InetSocketAddress(InetAddress.getLoopbackAddress(), port), file);
   }

@@ -23,18 +23,18 @@ public final class ChangedClasses {
 
   private ChangedClasses() {}
 
-  /// @param folder an empty one, for the changed sources and their classes
+  /// @param directory an empty one, for the changed sources and their classes
   /// @param classPath of all that the sources need
   /// @return where the classes are
   /// @throws IllegalStateException if a change does not fit its source or does not compile
-  public static Path of(List<Edit> edits, Path folder, String classPath) throws IOException {
+  public static Path of(List<Edit> edits, Path directory, String classPath) throws IOException {
     List<Path> sources = new ArrayList<>();
     for (Map.Entry<Path, String> source : sources(edits).entrySet()) {
-      Path changed = Files.createDirectory(folder.resolve("source-" + sources.size()));
+      Path changed = Files.createDirectory(directory.resolve("source-" + sources.size()));
       sources.add(
           Files.writeString(changed.resolve(source.getKey().getFileName()), source.getValue()));
     }
-    Path classes = Files.createDirectory(folder.resolve("classes"));
+    Path classes = Files.createDirectory(directory.resolve("classes"));
     if (!sources.isEmpty()) {
       compile(sources, classes, classPath);
     }

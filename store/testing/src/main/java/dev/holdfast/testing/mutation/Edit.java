@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /// One change of a source.
 ///
-/// @param file as seen from the module's folder
+/// @param file as seen from the module's directory
 /// @param original found once in the file
 public record Edit(Path file, String original, String replacement) {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ChangedClassesTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Path source;
 
@@ -22,12 +22,12 @@ class ChangedClassesTest {
   void writeSource() throws IOException {
     source =
         Files.writeString(
-            folder.resolve("Sum.java"),
+            directory.resolve("Sum.java"),
             "public class Sum { public static int of(int a, int b) { return a + b; } }");
   }
 
   private Path changed(String original, String replacement) throws IOException {
-    Path empty = Files.createDirectory(folder.resolve("changed"));
+    Path empty = Files.createDirectory(directory.resolve("changed"));
     return ChangedClasses.of(List.of(new Edit(source, original, replacement)), empty, "");
   }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planfile.check;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.AliasTargets;
 import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
@@ -34,10 +34,10 @@ public record PlanCheck(
 
   public static PlanCheck of(PlanSource source) throws IOException {
     Map<DomainName, Map<DomainName, FilePosition>> places = new HashMap<>();
-    PlanFolder folder;
+    PlanDirectory directory;
     try {
-      folder =
-          new PlanFolder(
+      directory =
+          new PlanDirectory(
               source,
               (zone, owner, place) ->
                   places.computeIfAbsent(zone, _ -> new HashMap<>()).putIfAbsent(owner, place));
@@ -47,18 +47,18 @@ public record PlanCheck(
     List<PlanProblem> errors = new ArrayList<>();
     long unlisted = 0;
     try {
-      var _ = folder.read();
+      var _ = directory.read();
     } catch (InvalidPlanException invalid) {
       errors.addAll(invalid.all());
       unlisted = invalid.total() - errors.size();
     }
     Optional<Path> number =
-        NumberFile.find(source, folder.layout()).filter(_ -> source.number().isEmpty());
+        NumberFile.find(source, directory.layout()).filter(_ -> source.number().isEmpty());
     if (number.isPresent()
         && (!Files.isRegularFile(number.get()) || NumberFile.read(number.get()).isEmpty())) {
       errors.add(new PlanProblem(number.get().toString(), 0, "", NumberFile.INVALID));
     }
-    PlannedContents files = folder.readSoFar();
+    PlannedContents files = directory.readSoFar();
     for (DomainName owner : files.pools().keySet()) {
       if (new AliasTargets(files).isLoop(owner)) {
         FilePosition place = places.get(Delegation.zoneOf(owner, files).orElseThrow()).get(owner);
@@ -70,31 +70,31 @@ public record PlanCheck(
       errors.add(new PlanProblem(source.path().toString(), 0, "", "it names no endpoint"));
     }
     List<PlanProblem> warnings =
-        Stream.concat(onFiles(folder, files).stream(), onRecords(folder, files, places).stream())
+        Stream.concat(onFiles(directory, files).stream(), onRecords(directory, files, places).stream())
             .toList();
     return new PlanCheck(errors, errors.size() + unlisted, warnings, files);
   }
 
-  private static List<PlanProblem> onFiles(PlanFolder folder, PlannedContents files) {
-    Set<Path> read = new HashSet<>(folder.opened());
-    read.add(folder.source().path());
-    read.addAll(folder.layout().included());
-    return UnreadFiles.addedTo(files.remarks(), folder.layout(), read);
+  private static List<PlanProblem> onFiles(PlanDirectory directory, PlannedContents files) {
+    Set<Path> read = new HashSet<>(directory.opened());
+    read.add(directory.source().path());
+    read.addAll(directory.layout().included());
+    return UnreadFiles.addedTo(files.remarks(), directory.layout(), read);
   }
 
   private static List<PlanProblem> onRecords(
-      PlanFolder folder, PlannedContents files, Map<DomainName, Map<DomainName, FilePosition>> places) {
-    StatedNames names = new StatedNames(files, folder.zones());
+      PlanDirectory directory, PlannedContents files, Map<DomainName, Map<DomainName, FilePosition>> places) {
+    StatedNames names = new StatedNames(files, directory.zones());
     Map<DomainName, DomainName> loops = names.cnameLoops();
     List<PlanProblem> warnings = new ArrayList<>();
     for (DomainName zone : files.zones().stream().sorted().toList()) {
       warnings.addAll(
-          new ZoneCheck(zone, folder.contentsOf(zone), places.getOrDefault(zone, Map.of()), names)
-              .run(loops, folder.hasYaml(zone)));
+          new ZoneCheck(zone, directory.contentsOf(zone), places.getOrDefault(zone, Map.of()), names)
+              .run(loops, directory.hasYaml(zone)));
       if (!files.isEmpty() && !files.mentions(zone) && !files.hasNamesBelow(zone)) {
         warnings.add(
             new PlanProblem(
-                folder.source().path().toString(),
+                directory.source().path().toString(),
                 0,
                 "",
                 "the files of zone %s are empty".formatted(zone)));

@@ -19,14 +19,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds the files that seem to have records, but are not read because of their name or folder.
+/// Finds the files that seem to have records, but are not read because of their name or directory.
 /// Reading them instead would publish drafts and old copies that lie beside the plan files.
 final class UnreadFiles {
 
   private static final int DEPTH = 4;
   private static final int BYTES_READ = 16 << 10;
 
-  /// The names that are usual with BIND, and those of zone files in the wrong folder.
+  /// The names that are usual with BIND, and those of zone files in the wrong directory.
   private static final Pattern ZONE_NAME =
       Pattern.compile("(?i)db\\..+\\..+|.+\\..+\\.db|.+\\.zone");
 
@@ -43,9 +43,9 @@ final class UnreadFiles {
 
   private final PlanLayout layout;
   private final Set<Path> read = new HashSet<>();
-  private final Set<Path> foldersInUse = new HashSet<>();
+  private final Set<Path> directoriesInUse = new HashSet<>();
 
-  /// The files and folders that have a remark already.
+  /// The files and directories that have a remark already.
   private final Set<String> remarked = new HashSet<>();
 
   private final List<PlanProblem> warnings = new ArrayList<>();
@@ -59,11 +59,11 @@ final class UnreadFiles {
       List<PlanProblem> remarks, PlanLayout layout, Collection<Path> read) {
     UnreadFiles search = new UnreadFiles(layout);
     read.forEach(it -> search.read.add(real(it)));
-    search.read.forEach(it -> search.foldersInUse.add(it.getParent()));
+    search.read.forEach(it -> search.directoriesInUse.add(it.getParent()));
     remarks.forEach(it -> search.remarked.add(it.file()));
     for (Path top : layout.tops()) {
       if (Files.isDirectory(top)) {
-        // The other folders of an octoDNS repository may belong to other configurations.
+        // The other directories of an octoDNS repository may belong to other configurations.
         search.list(top, layout.isConfigured() ? 1 : DEPTH);
       }
     }
@@ -81,19 +81,19 @@ final class UnreadFiles {
     }
   }
 
-  private void list(Path folder, int depth) {
+  private void list(Path directory, int depth) {
     List<Path> entries;
     try {
-      entries = SplitZone.sorted(folder);
+      entries = SplitZone.sorted(directory);
     } catch (IOException _) {
-      // A folder that only others may read, such as lost+found, is not meant for plans.
+      // A directory that only others may read, such as lost+found, is not meant for plans.
       return;
     }
     for (Path entry : entries) {
       String name = entry.getFileName().toString();
       Path real = real(entry);
-      if (foldersInUse.contains(real)) {
-        // The reading takes a folder of included files for a split zone with a wrong name.
+      if (directoriesInUse.contains(real)) {
+        // The reading takes a directory of included files for a split zone with a wrong name.
         remarked.remove(entry.toString());
       }
       if (COPY.matcher(name).matches()
@@ -113,7 +113,7 @@ final class UnreadFiles {
                 "the file is not read, so its records are neither checked nor published; "
                     + (layout.isConfigured()
                         ? "only the YAML files of the zones in the configuration are read"
-                        : "name it ZONE.zone or ZONE.yaml after its zone, and put it directly into the folder of plan files")));
+                        : "name it ZONE.zone or ZONE.yaml after its zone, and put it directly into the directory of plan files")));
       }
     }
   }

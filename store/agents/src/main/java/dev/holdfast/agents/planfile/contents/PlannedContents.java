@@ -38,8 +38,8 @@ import java.util.stream.Stream;
 /// @param zones the zones that the files describe
 /// @param files the plan files that were read
 /// @param included the files that were read because a zone file includes them, or because they are
-///   in the folder of a split zone
-/// @param ignored the files in the same folder that are not plan files
+///   in the directory of a split zone
+/// @param ignored the files in the same directory that are not plan files
 /// @param remarks what was left out of the files, or looks wrong in them
 public record PlannedContents(
     SortedTable<DomainName, RecordSets> endpoints,

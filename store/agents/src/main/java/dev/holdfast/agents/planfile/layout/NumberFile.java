@@ -31,7 +31,7 @@ public final class NumberFile {
     return file.endsWith(NAME);
   }
 
-  /// Finds the file beside the path that the user has named, or else in a folder of its
+  /// Finds the file beside the path that the user has named, or else in a directory of its
   /// configuration.
   public static Optional<Path> find(PlanSource source, PlanLayout layout) {
     return Stream.concat(Stream.of(source.path()), layout.tops().stream())

@@ -56,12 +56,12 @@ public record OctodnsConfiguration(
 
   /// A `YamlProvider`.
   ///
-  /// @param splitExtension follows the zone's name in the name of a split zone's folder
+  /// @param splitExtension follows the zone's name in the name of a split zone's directory
   /// @param readsZoneFiles whether files such as `eu.example.yaml` are read
   /// @param sharedFile has records for every zone
   /// @param mayLackZones whether a listed zone needs no file
   record Provider(
-      Path folder,
+      Path directory,
       Optional<String> splitExtension,
       boolean readsZoneFiles,
       Optional<Path> sharedFile,
@@ -100,7 +100,7 @@ public record OctodnsConfiguration(
           name.length() > extension.length()
               && name.endsWith(extension)
               && !name.startsWith(".")
-              && folder.resolve(name).equals(entry);
+              && directory.resolve(name).equals(entry);
       return matches
           ? Optional.of(name.substring(0, name.length() - extension.length()))
           : Optional.empty();
@@ -143,7 +143,7 @@ public record OctodnsConfiguration(
     remarks.add(
         root.line(),
         "",
-        "this is octoDNS's configuration, not a zone; it is ignored unless you name it in place of the folder");
+        "this is octoDNS's configuration, not a zone; it is ignored unless you name it in place of the directory");
     for (YamlTree.Mapping provider : providers(root)) {
       if (provider.entries().get("default_ttl") instanceof YamlTree.Text(int line, String seconds)
           && !seconds.equals(String.valueOf(options.defaultTtlSeconds()))) {

@@ -217,8 +217,8 @@ final class OctodnsConfigurationReader {
                 file,
                 entry.mapping().line(),
                 entry.key(),
-                "%s has no file of this zone; add the file, or 'ignore_missing_zones: true' to its provider. If this is the wrong folder, add --octodns-root"
-                    .formatted(provider.folder().toAbsolutePath())));
+                "%s has no file of this zone; add the file, or 'ignore_missing_zones: true' to its provider. If this is the wrong directory, add --octodns-root"
+                    .formatted(provider.directory().toAbsolutePath())));
       }
     }
     return problems;
@@ -242,16 +242,16 @@ final class OctodnsConfigurationReader {
     Fields provider = withEnvironment(providers.child(name).without(KEYS_WITHOUT_EFFECT));
     provider.allowOnly(PROVIDER_KEYS, "a YamlProvider");
     provider.required("directory");
-    Path folder =
+    Path directory =
         path(source.octodnsRoot(), provider, "directory")
-            .orElseThrow(() -> provider.problem("directory", "it is empty; write a folder"));
+            .orElseThrow(() -> provider.problem("directory", "it is empty; write a directory"));
     return new Provider(
-        folder,
+        directory,
         isSplit
             ? setting(provider, "extension").or(() -> Optional.of("."))
             : setting(provider, "split_extension"),
         !isSplit && !provider.flag("disable_zonefile"),
-        path(folder, provider, "shared_filename"),
+        path(directory, provider, "shared_filename"),
         provider.flag("ignore_missing_zones"),
         new YamlOptions(
             provider.number("default_ttl").orElse(source.options().defaultTtlSeconds()),

@@ -41,7 +41,7 @@ final class OctodnsLayout extends PlanLayout {
 
   @Override
   public List<Path> tops() {
-    return providers.stream().map(Provider::folder).distinct().toList();
+    return providers.stream().map(Provider::directory).distinct().toList();
   }
 
   @Override

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /// Decides which files belong to which zones, and how they are read. A *place* is a plan file or
-/// the folder of a split zone. A layout finds places by their names, without access to the disk.
-public abstract sealed class PlanLayout permits FolderLayout, OctodnsLayout {
+/// the directory of a split zone. A layout finds places by their names, without access to the disk.
+public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
 
-  /// The layout of a plan file, or of a folder that has no configuration.
-  public static PlanLayout ofFolder(PlanSource source) {
-    return new FolderLayout(source);
+  /// The layout of a plan file, or of a directory that has no configuration.
+  public static PlanLayout ofDirectory(PlanSource source) {
+    return new DirectoryLayout(source);
   }
 
   /// Whether `path` is a configuration file of octoDNS.
@@ -35,7 +35,7 @@ public abstract sealed class PlanLayout permits FolderLayout, OctodnsLayout {
     return this instanceof OctodnsLayout;
   }
 
-  /// The folders whose entries may be places. Without a configuration, the only path in the list
+  /// The directories whose entries may be places. Without a configuration, the only path in the list
   /// may itself be a place.
   public abstract List<Path> tops();
 
@@ -48,7 +48,7 @@ public abstract sealed class PlanLayout permits FolderLayout, OctodnsLayout {
 
   public abstract boolean isNamedAsSplitZone(Path entry);
 
-  /// Whether the path is a single plan file, a split zone or a configuration, and no folder of
+  /// Whether the path is a single plan file, a split zone or a configuration, and no directory of
   /// zones. This accesses the disk.
   public boolean isSingle(Path path) {
     return !Files.isDirectory(path) || isNamedAsSplitZone(path);

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 /// @param skipsInvalid whether an entry with an error is left out with a remark
 /// @param replaces whether the file's record sets replace those of the zone's earlier files
 /// @param keepsNameServers whether the NS records of an apex are left out, also in zone files
-/// @param root the folder within which files may be included
+/// @param root the directory within which files may be included
 public record YamlOptions(
     int defaultTtlSeconds,
     boolean isLenient,

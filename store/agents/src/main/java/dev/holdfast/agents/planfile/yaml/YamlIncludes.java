@@ -78,12 +78,12 @@ public record YamlIncludes(
               .formatted(MAX_CHAIN));
     }
     Path real = file.toRealPath();
-    // A service runs in the root folder, which is no repository.
+    // A service runs in the root directory, which is no repository.
     boolean isInRoot = root.toRealPath().getParent() != null && real.startsWith(root.toRealPath());
     if (!Files.isRegularFile(real)
         || !isInRoot && !real.startsWith(chain.getFirst().getParent().toRealPath())) {
       throw new YamlProblem(
-          0, "", "it is no file within the folder of the plan files; move it there");
+          0, "", "it is no file within the directory of the plan files; move it there");
     }
     listener.accept(file);
     List<Path> longer = Stream.concat(chain.stream(), Stream.of(file)).toList();

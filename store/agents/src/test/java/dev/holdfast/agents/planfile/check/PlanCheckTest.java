@@ -3,8 +3,8 @@ package dev.holdfast.agents.planfile.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.folder.WatchedFolder;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.directory.WatchedDirectory;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.record.DomainName;
@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// What the check of plan files finds without a store.
 class PlanCheckTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private void write(String name, String text) throws IOException {
-    Files.writeString(folder.resolve(name), text);
+    Files.writeString(directory.resolve(name), text);
   }
 
   private static List<String> places(List<PlanProblem> problems) {
@@ -48,7 +48,7 @@ class PlanCheckTest {
         "us.example.zone",
         "$TTL 60\nok CNAME f.eu.example.\nwww CNAME gone\n@ NS ns1.example.net.\n");
 
-    PlanCheck check = PlanCheck.of(PlanSource.of(folder));
+    PlanCheck check = PlanCheck.of(PlanSource.of(directory));
 
     assertThat(check.errors()).isEmpty();
     assertThat(places(check.warnings()))
@@ -65,19 +65,19 @@ class PlanCheckTest {
                 .mapToObj("n%d: {type: A, tll: 5, value: 192.0.2.1}\n"::formatted)
                 .collect(Collectors.joining()));
 
-    PlanCheck check = PlanCheck.of(PlanSource.of(folder));
+    PlanCheck check = PlanCheck.of(PlanSource.of(directory));
 
     assertThat(places(check.errors())).hasSize(900).endsWith("eu.example.yaml:901");
     assertThat(places(check.warnings())).containsExactly("eu.example.yaml:1");
   }
 
   @Test
-  void includesNeitherItselfNorFilesOutsideTheFolder(@TempDir Path outside) throws IOException {
+  void includesNeitherItselfNorFilesOutsideTheDirectory(@TempDir Path outside) throws IOException {
     Path secret = Files.writeString(outside.resolve("secret"), "text");
-    Files.createSymbolicLink(folder.resolve("link"), secret);
+    Files.createSymbolicLink(directory.resolve("link"), secret);
     for (String name : List.of(secret.toString(), "link", "eu.example.yaml")) {
       write("eu.example.yaml", "a: {type: TXT, value: !include '%s'}".formatted(name));
-      assertThat(PlanCheck.of(PlanSource.of(folder)).errors())
+      assertThat(PlanCheck.of(PlanSource.of(directory)).errors())
           .singleElement()
           .asString()
           .contains("in the included file");
@@ -88,7 +88,7 @@ class PlanCheckTest {
   void aReadingKnowsWhetherItsFilesHaveChanged() throws IOException {
     write("value", "192.0.2.1");
     write("eu.example.yaml", "a: {type: A, value: !include value}");
-    PlanFolder reading = PlanFolder.of(PlanSource.of(folder));
+    PlanDirectory reading = PlanDirectory.of(PlanSource.of(directory));
     var _ = reading.read();
     assertThat(reading.isUnchanged()).isTrue();
 
@@ -101,10 +101,10 @@ class PlanCheckTest {
 
   @Test
   void aPlannerReportsAYmlFileOfASplitZoneAndUsesTheOtherFiles() throws Exception {
-    Files.createDirectory(folder.resolve("eu.example."));
+    Files.createDirectory(directory.resolve("eu.example."));
     write("eu.example./mail.yaml", "mail: {type: A, value: 192.0.2.1}");
     write("eu.example./web.yml", "web: {type: A, value: 192.0.2.1}");
-    try (WatchedFolder watched = new WatchedFolder(PlanSource.of(folder), Duration.ZERO)) {
+    try (WatchedDirectory watched = new WatchedDirectory(PlanSource.of(directory), Duration.ZERO)) {
       await().atMost(Duration.ofMinutes(1)).until(() -> !watched.look().contents().isEmpty());
       assertThat(watched.look().zones().get(DomainName.of("eu.example.")).problem())
           .get()

@@ -2,7 +2,7 @@ package dev.holdfast.agents.planfile.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.record.DomainName;
@@ -24,15 +24,15 @@ class PlanWarningsTest {
   private static final String POOL =
       "www: {type: CNAME, value: a.test., dynamic: {pools: {main: {values: [{value: a.test.}], fallback: spare}, spare: {values: [{value: %s}]}}, rules: [{pool: main}]}, octodns: {healthcheck: {%s}}}";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private void write(String name, String text) throws IOException {
-    Files.createDirectories(folder.resolve(name).getParent());
-    Files.writeString(folder.resolve(name), text);
+    Files.createDirectories(directory.resolve(name).getParent());
+    Files.writeString(directory.resolve(name), text);
   }
 
   private List<String> warnings() throws IOException {
-    PlanCheck check = PlanCheck.of(PlanSource.of(folder));
+    PlanCheck check = PlanCheck.of(PlanSource.of(directory));
     assertThat(check.errors()).isEmpty();
     return check.warnings().stream().map(PlanProblem::toString).toList();
   }
@@ -42,7 +42,7 @@ class PlanWarningsTest {
     String lines = records.replace(", ", "\n") + "\n";
     write("eu.test.yaml", lines.replaceAll("(\\S+) (\\S+) (.*)", "'$1': {type: $2, value: '$3'}"));
     List<String> ofYaml = warnings();
-    Files.delete(folder.resolve("eu.test.yaml"));
+    Files.delete(directory.resolve("eu.test.yaml"));
     write("eu.test.zone", "$TTL 60\n@ NS ns.test.\n" + lines);
     return List.of(ofYaml, warnings());
   }
@@ -176,7 +176,7 @@ class PlanWarningsTest {
   void doesNotAdviseAFinalDotForAUrl() throws IOException {
     write("eu.test.yaml", "www: {type: CNAME, value: 'https://shop.test'}");
 
-    assertThat(PlanCheck.of(PlanSource.of(folder)).errors())
+    assertThat(PlanCheck.of(PlanSource.of(directory)).errors())
         .singleElement()
         .asString()
         .contains("a URL")
@@ -191,7 +191,7 @@ class PlanWarningsTest {
     for (String name : unread) {
       write(name, name.endsWith("yam") ? "www:\n  type: A\n" : records);
     }
-    assertThat(PlanCheck.of(PlanSource.of(folder)).warnings()).hasSameSizeAs(unread);
+    assertThat(PlanCheck.of(PlanSource.of(directory)).warnings()).hasSameSizeAs(unread);
 
     write("eu.test.yaml", "<<: !include parts/common.yaml");
     write("parts/common.yaml", "www: {type: A, value: 192.0.2.1}");
@@ -205,7 +205,7 @@ class PlanWarningsTest {
         .zipSatisfy(
             unread,
             (warning, name) -> assertThat(warning).contains(name + ": the file is not read"));
-    assertThat(PlanFolder.read(folder).zones()).hasSize(2);
+    assertThat(PlanDirectory.read(directory).zones()).hasSize(2);
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.holdfast.agents.planfile.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
@@ -176,7 +176,7 @@ class OctodnsConfigurationTest {
   void aZoneMayBeNamedLikeAKeyOfTheConfiguration() throws IOException {
     Path file = write("eu.example.yaml", "providers: {type: A, value: 192.0.2.1}");
 
-    assertThat(records(PlanFolder.read(new PlanSource(file, root, OptionalInt.of(7), false))))
+    assertThat(records(PlanDirectory.read(new PlanSource(file, root, OptionalInt.of(7), false))))
         .containsExactly("providers.eu.example. 7 A 192.0.2.1");
   }
 
@@ -186,7 +186,7 @@ class OctodnsConfigurationTest {
     write("eu.example./b.yaml", "a: {type: TXT, value: text}");
 
     PlannedContents contents =
-        PlanFolder.read(new PlanSource(root, root, OptionalInt.empty(), true));
+        PlanDirectory.read(new PlanSource(root, root, OptionalInt.empty(), true));
 
     assertThat(records(contents)).containsExactly("www.eu.example. 3600 A 192.0.2.1");
     assertThat(contents.mentions(DomainName.of("b.eu.example."))).isTrue();
@@ -252,7 +252,7 @@ class OctodnsConfigurationTest {
   /// @param configuration has `%s` for the class of a provider of YAML files
   private PlannedContents read(String configuration) throws IOException {
     Path file = write("config/main.yaml", configuration.formatted(YAML));
-    return PlanFolder.read(new PlanSource(file, root, OptionalInt.empty(), false));
+    return PlanDirectory.read(new PlanSource(file, root, OptionalInt.empty(), false));
   }
 
   private Path write(String name, String text) throws IOException {

@@ -3,7 +3,7 @@ package dev.holdfast.agents.planfile.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The problems of plan files, and their messages.
 class PlanProblemTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @CsvSource(
@@ -176,7 +176,7 @@ class PlanProblemTest {
 
   @Test
   void refusesOctetsThatAreNotUtf8() throws IOException {
-    Path file = folder.resolve("eu.example.yaml");
+    Path file = directory.resolve("eu.example.yaml");
     Files.write(file, new byte[] {'a', ':', ' ', (byte) 0xff, (byte) 0xfe, '\n'});
     assertThat(problems(file)).hasSize(1);
   }
@@ -196,7 +196,7 @@ class PlanProblemTest {
                 """));
     assertThat(problems).extracting(PlanProblem::line).containsExactly(2, 5);
     assertThat(problems.getFirst().toString())
-        .startsWith(folder.resolve("eu.example.yaml") + ":2: bad.value: A value 'x'");
+        .startsWith(directory.resolve("eu.example.yaml") + ":2: bad.value: A value 'x'");
   }
 
   @Test
@@ -239,10 +239,10 @@ class PlanProblemTest {
   }
 
   private Path file(String name, String text) throws IOException {
-    return Files.writeString(folder.resolve(name), text);
+    return Files.writeString(directory.resolve(name), text);
   }
 
   private static List<PlanProblem> problems(Path file) {
-    return catchThrowableOfType(InvalidPlanException.class, () -> PlanFolder.read(file)).problems();
+    return catchThrowableOfType(InvalidPlanException.class, () -> PlanDirectory.read(file)).problems();
   }
 }

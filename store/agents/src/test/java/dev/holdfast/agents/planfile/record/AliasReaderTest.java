@@ -3,7 +3,7 @@ package dev.holdfast.agents.planfile.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
@@ -23,7 +23,7 @@ class AliasReaderTest {
 
   private static final DomainName APEX = DomainName.of("eu.example.");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void looksUpBothFamiliesAndKeepsTheNameServersOfTheApex() throws IOException {
@@ -87,6 +87,6 @@ class AliasReaderTest {
   }
 
   private PlannedContents read(String records) throws IOException {
-    return PlanFolder.read(Files.writeString(folder.resolve("eu.example.yaml"), "'': " + records));
+    return PlanDirectory.read(Files.writeString(directory.resolve("eu.example.yaml"), "'': " + records));
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A definition that the nodes would refuse is an error of its file, and so stops only its zone.
 class DefinitionLimitsTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /// The keys of a record at a limit, what exceeds that limit in place of `#`, and the error.
   static Stream<Arguments> limits() {
@@ -68,6 +68,6 @@ class DefinitionLimitsTest {
 
   private PlannedContents read(String keys) throws IOException {
     String entry = "www: {type: A, ttl: 30, value: 192.0.2.1, " + keys + "}";
-    return PlanFolder.read(Files.writeString(folder.resolve("eu.example.yaml"), entry));
+    return PlanDirectory.read(Files.writeString(directory.resolve("eu.example.yaml"), entry));
   }
 }

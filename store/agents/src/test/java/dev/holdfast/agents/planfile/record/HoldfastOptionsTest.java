@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.health.TestPools;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
@@ -41,7 +41,7 @@ class HoldfastOptionsTest {
       "dynamic: {pools: {a: {values: [{value: 192.0.2.1}, {value: 192.0.2.2}]}}, rules: [{pool:"
           + " a}]}";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void readsOptionsThatOctodnsLacks() throws IOException {
@@ -151,9 +151,9 @@ class HoldfastOptionsTest {
   }
 
   private PlannedContents readFile(String yaml) throws IOException {
-    Path file = folder.resolve("eu.example.yaml");
+    Path file = directory.resolve("eu.example.yaml");
     Files.writeString(file, yaml);
-    return PlanFolder.read(file);
+    return PlanDirectory.read(file);
   }
 
   private static PooledSet pooled(PlannedContents contents) {

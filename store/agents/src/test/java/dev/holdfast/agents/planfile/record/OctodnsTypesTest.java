@@ -2,7 +2,7 @@ package dev.holdfast.agents.planfile.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.dns.text.TypeText;
 import java.io.IOException;
@@ -15,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// Every record type of octoDNS comes out as the octets that octoDNS 1.22 makes of it.
 class OctodnsTypesTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void readsEveryTypeAsOctodnsDoes() throws IOException {
-    Path file = Files.write(folder.resolve("types.example.yaml"), resource("types.example.yaml"));
-    PlannedContents contents = PlanFolder.read(file);
+    Path file = Files.write(directory.resolve("types.example.yaml"), resource("types.example.yaml"));
+    PlannedContents contents = PlanDirectory.read(file);
     List<String> values =
         contents.endpoints().entrySet().stream()
             .flatMap(endpoint ->

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.health.TestPools;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
@@ -49,7 +49,7 @@ class PoolReaderTest {
           octodns: {healthcheck: {protocol: HTTP, host: app.example, path: /up, port: 8080}}
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void readsPoolsAndChecks() throws IOException {
@@ -249,9 +249,9 @@ class PoolReaderTest {
   }
 
   private PlannedContents read(String yaml) throws IOException {
-    Path file = folder.resolve("eu.example.yaml");
+    Path file = directory.resolve("eu.example.yaml");
     Files.writeString(file, yaml);
-    return PlanFolder.read(file);
+    return PlanDirectory.read(file);
   }
 
   private static String record(String pools, String rules) {

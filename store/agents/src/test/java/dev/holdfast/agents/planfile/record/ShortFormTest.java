@@ -3,7 +3,7 @@ package dev.holdfast.agents.planfile.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
@@ -22,7 +22,7 @@ class ShortFormTest {
 
   private static final DomainName OWNER = DomainName.of("www.eu.example.");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @CsvSource(
@@ -194,6 +194,6 @@ class ShortFormTest {
   }
 
   private PlannedContents readEntry(String entry) throws IOException {
-    return PlanFolder.read(Files.writeString(folder.resolve("eu.example.yaml"), "www: " + entry));
+    return PlanDirectory.read(Files.writeString(directory.resolve("eu.example.yaml"), "www: " + entry));
   }
 }

@@ -3,7 +3,7 @@ package dev.holdfast.agents.planfile.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.contents.PlannedViews;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
@@ -30,7 +30,7 @@ class FileEncodingTest {
       """;
   private static final Charset CODE_PAGE = Charset.forName("windows-1252");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @CsvSource({
@@ -60,8 +60,8 @@ class FileEncodingTest {
   }
 
   private void assertSame(byte[] octets, String name) throws IOException {
-    Path file = Files.write(folder.resolve(name), octets);
-    PlannedContents contents = PlanFolder.read(file);
+    Path file = Files.write(directory.resolve(name), octets);
+    PlannedContents contents = PlanDirectory.read(file);
     assertThat(contents.endpoints().keySet())
         .containsExactly(DomainName.of("10.eu.example."), DomainName.of("no.eu.example."));
     assertThat(PlannedViews.messages(contents).iterator().next().getRecordSets(0).getValuesList())
@@ -72,9 +72,9 @@ class FileEncodingTest {
   void refusesValuesInAnUnknownCodePage() throws IOException {
     Path file =
         Files.write(
-            folder.resolve("eu.example.yaml"),
+            directory.resolve("eu.example.yaml"),
             "a: {type: A, value: 192.0.2.1}\nb: {type: TXT, value: Müller}".getBytes(CODE_PAGE));
-    assertThatThrownBy(() -> PlanFolder.read(file))
+    assertThatThrownBy(() -> PlanDirectory.read(file))
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContainingAll(
             "eu.example.yaml:2: ", "'Müller' is not UTF-8", "save the file as");
@@ -84,8 +84,8 @@ class FileEncodingTest {
   void reportsBlanksThatAreNotPlainSpaces() throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("eu.example.yaml"), "www:\n  type:\u00a0A\n  value: 192.0.2.1\n");
-    assertThatThrownBy(() -> PlanFolder.read(file))
+            directory.resolve("eu.example.yaml"), "www:\n  type:\u00a0A\n  value: 192.0.2.1\n");
+    assertThatThrownBy(() -> PlanDirectory.read(file))
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContaining("an invisible character (U+00A0)");
   }

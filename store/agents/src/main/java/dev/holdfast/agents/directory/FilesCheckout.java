@@ -1,0 +1,90 @@
+package dev.holdfast.agents.directory;
+
+import dev.holdfast.agents.planfile.PlanDirectory;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.Commit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The commit or number of plan files that were read once, and their history. It keeps their
+/// repository open.
+public final class FilesCheckout implements FilesHistory, AutoCloseable {
+  private final CheckoutFinder finder;
+  private final SortedTable<DomainName, DirectoryContents.Zone> zones;
+
+  private FilesCheckout(CheckoutFinder finder, SortedTable<DomainName, DirectoryContents.Zone> zones) {
+    this.finder = finder;
+    this.zones = zones;
+  }
+
+  /// @param directory after its [PlanDirectory#read()] has succeeded
+  public static FilesCheckout of(PlanDirectory directory) throws IOException {
+    Map<DomainName, ZoneSnapshot> readings = new HashMap<>();
+    directory
+        .inputs()
+        .forEach((zone, files) -> readings.put(zone, ZoneSnapshot.ofPresent(directory.layout(), files)));
+    // This comes after the stamps, and shows that they belong to the bytes that were read.
+    boolean isUnchanged = directory.hasSameBytes();
+    CheckoutFinder finder =
+        new CheckoutFinder(directory.source(), Duration.ZERO, InstantSource.system());
+    CheckoutFinder.Found found = finder.find(directory.layout(), readings, Set.of(), Optional.empty());
+    SortedTable<DomainName, DirectoryContents.Zone> zones = SortedTable.empty();
+    for (DomainName zone : readings.keySet()) {
+      CheckoutResult finding = isUnchanged ? found.zones().get(zone) : new CheckoutResult.Changing();
+      zones =
+          zones.plus(
+              zone,
+              describe(found.isUnordered() ? CheckoutResult.UNORDERED : finding, directory.source().path()));
+    }
+    return new FilesCheckout(finder, zones);
+  }
+
+  private static DirectoryContents.Zone describe(CheckoutResult finding, Path path) {
+    return switch (finding) {
+      case CheckoutResult.Known(Checkout checkout, boolean isEdited) ->
+          new DirectoryContents.Zone(true, Optional.empty(), Optional.of(checkout), isEdited);
+      case CheckoutResult.Changing _ ->
+          unknown(path + ": the files changed while they were read; run the command again");
+      case CheckoutResult.Unfinished(String reason) -> unknown(reason);
+      case CheckoutResult.Unreadable(String reason) -> unknown(reason);
+    };
+  }
+
+  private static DirectoryContents.Zone unknown(String reason) {
+    return new DirectoryContents.Zone(true, Optional.of(reason), Optional.empty(), false);
+  }
+
+  /// Each zone has either a checkout or a problem.
+  public SortedTable<DomainName, DirectoryContents.Zone> zones() {
+    return zones;
+  }
+
+  @Override
+  public Checkout.Ancestry ancestry(Commit own, Commit head) {
+    return finder.repository().ancestry(own.id(), head.id());
+  }
+
+  @Override
+  public List<String> ancestors(Commit own) {
+    return finder.repository().ancestors(own.id());
+  }
+
+  @Override
+  public String location() {
+    return finder.location();
+  }
+
+  @Override
+  public void close() {
+    finder.close();
+  }
+}

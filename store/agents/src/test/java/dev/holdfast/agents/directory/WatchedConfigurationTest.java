@@ -1,0 +1,121 @@
+package dev.holdfast.agents.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.testing.TestTimeouts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+/// A planner follows a configuration file of octoDNS, and the files that it names.
+class WatchedConfigurationTest extends DirectoryFixture {
+
+  private static final String CONFIGURATION =
+      """
+      providers:
+        files:
+          class: octodns.provider.yaml.YamlProvider
+          directory: zones
+          split_extension: .d
+          shared_filename: all.yaml
+          default_ttl: %d
+        unshared: {class: octodns.provider.yaml.YamlProvider, directory: zones}
+      processors: {mine: {class: my.Filter}}
+      zones: {%s}
+      """;
+
+  private static final String ALL = "'*': {sources: [files]}";
+  private static final String EU = "eu.example.: {sources: [files]}";
+
+  @Test
+  void followsTheFilesAndTheConfiguration() throws Exception {
+    startWithAllZones();
+    assertThat(names(look()))
+        .containsExactly(
+            "all.eu.example.", "www.eu.example.", "all.us.example.", "www.us.example.");
+
+    rename("zones/us.example.d/www.yaml", entry("www", 2));
+    assertThat(ttl(lookUntil("www.us.example.", 2), "www.us.example.")).isEqualTo(60);
+    rename("zones/all.yaml", entry("all", 3));
+    lookUntil("all.us.example.", 3);
+    lookUntil("all.eu.example.", 3);
+
+    rename("main.yaml", CONFIGURATION.formatted(30, EU));
+    DirectoryContents read =
+        lookUntil(it -> it.zones().size() == 1 && ttl(it, "www.eu.example.") == 30);
+    assertThat(names(read)).containsExactly("all.eu.example.", "www.eu.example.");
+  }
+
+  @Test
+  void aZoneStillFollowsTheSharedFileAfterAnEditOfItsOnlyFile() throws Exception {
+    startWithAllZones();
+    // A file that was written within the last tick is read twice, and the whole zone with it.
+    FileStamp newest = FileStamp.of(directory.resolve("main.yaml"));
+    await().atMost(TestTimeouts.WAIT).until(() -> !newest.isRecentAt(Instant.now()));
+    look();
+    rename("zones/eu.example.yaml", entry("www", 2));
+    lookUntil("www.eu.example.", 2);
+
+    rename("zones/all.yaml", entry("all", 3));
+
+    lookUntil("all.eu.example.", 3);
+  }
+
+  @Test
+  void anErrorInTheEntryOfAZoneStopsOnlyThatZone() throws Exception {
+    startWithAllZones();
+    look();
+
+    rename(
+        "main.yaml",
+        CONFIGURATION.formatted(
+            30,
+            EU
+                + ", us.example.: {sources: [files], processors: [mine]}, no.example.: {sources: [unshared]}, parked.example.: {sources: [files]}"));
+    DirectoryContents read =
+        lookUntil(it ->
+            zone(it, "us.example.").problem().isPresent() && ttl(it, "www.eu.example.") == 30);
+
+    assertThat(zone(read, "us.example.").problem().orElseThrow()).contains("'mine'");
+    assertThat(ttl(read, "www.us.example.")).isEqualTo(60);
+    assertThat(logged("zones.no.example.")).hasSize(1);
+    lookUntil("all.parked.example.", 1);
+  }
+
+  @Test
+  void anEmptiedOrMissingConfigurationLeavesTheContents() throws Exception {
+    Path file = startWithAllZones();
+    DirectoryContents first = look();
+
+    rename("main.yaml", "");
+    assertThat(lookUntil(it -> it.problem().isPresent()).contents()).isSameAs(first.contents());
+    Files.delete(file);
+    lookUntil(it -> it.problem().orElseThrow().contains("does not exist"));
+
+    rename("main.yaml", CONFIGURATION.formatted(60, ALL));
+    assertThat(lookUntil(it -> it.problem().isEmpty()).contents()).isSameAs(first.contents());
+  }
+
+  private Path startWithAllZones() throws IOException {
+    write("zones/eu.example.yaml", entry("www", 1));
+    write("zones/us.example.d/www.yaml", entry("www", 1));
+    write("zones/all.yaml", entry("all", 1));
+    Path file = write("main.yaml", CONFIGURATION.formatted(60, ALL));
+    start(
+        new PlanSource(file, directory, OptionalInt.empty(), false),
+        Duration.ZERO,
+        FileEvents.ofSystem());
+    return file;
+  }
+
+  private static int ttl(DirectoryContents read, String name) {
+    return read.contents().endpoints().get(DomainName.of(name)).asList().getFirst().ttlSeconds();
+  }
+}
