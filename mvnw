@@ -30,9 +30,9 @@ if [ ! -x "$maven/bin/mvn" ]; then
 fi
 
 # Maven's own libraries use native code and Unsafe; the first two options keep the JVM from warning about it at every start.
-# The third halves the processor time of a build: Maven ends before the optimising compiler has repaid its own time.
+# The third halves the CPU time of a build: Maven ends before the optimising compiler has repaid its own time.
 MAVEN_OPTS="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}"
-# The simplest collector takes the least processor time, if the space for classes and compiled code does not fill up.
+# The simplest collector takes the least CPU time, if the space for classes and compiled code does not fill up.
 case "$MAVEN_OPTS ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
   *-XX:+Use*GC*) ;;
   *) MAVEN_OPTS="-XX:+UseSerialGC -XX:MaxTenuringThreshold=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m $MAVEN_OPTS" ;;

@@ -58,7 +58,7 @@
     <optimising.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500</optimising.compiler>
     <integration.compiler>${optimising.compiler}</integration.compiler>
     <background.compiler>${optimising.compiler}</background.compiler>
-    <!-- The class cache for the nodes that integration tests start. They inherit these options. -->
+    <!-- The AOT cache for the nodes that integration tests start. They inherit these options. -->
     <integration.cache>-XX:AOTCache=${project.build.directory}/nodes.aot -Xlog:aot*=off -Xlog:cds*=off</integration.cache>
     <!-- Integration tests that only compute, and have no timeouts of their own. The profile "background" runs them at a low
          priority. -->
@@ -562,7 +562,7 @@
           <executions>
             <execution>
               <!-- A module whose integration tests start many nodes gives this execution a phase. -->
-              <id>node-class-cache</id>
+              <id>node-aot-cache</id>
               <goals>
                 <goal>exec</goal>
               </goals>

@@ -345,7 +345,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket}
             exp_annotations:
-              summary: 'The newest plan files of a zone are not wholly live'
+              summary: 'The newest plan files of a zone are not fully applied'
               runbook: runbook.md#HoldfastFilesNotLive
       - {eval_time: 23h, alertname: HoldfastPlannerOfEarlierRelease, exp_alerts: []}
       - eval_time: 25h
@@ -437,7 +437,7 @@ tests:
               summary: 'n1 fails to let answers follow health checks and drains'
               runbook: runbook.md#HoldfastRefreshFails
 
-  - name: roll-outs need an operator
+  - name: rollouts need an operator
     interval: 1m
     input_series:
       - {series: 'holdfast_rollout_aborted{instance="n1", zone="eu.example."}', values: '1x10'}
@@ -450,14 +450,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, zone: eu.example.}
             exp_annotations:
-              summary: 'A roll-out of eu.example. was aborted, and the zone holds its plans'
+              summary: 'A rollout of eu.example. was aborted, and the zone holds its plans'
               runbook: runbook.md#HoldfastRollOutAborted
       - eval_time: 5m
         alertname: HoldfastGateSilent
         exp_alerts:
           - exp_labels: {severity: page, zone: eu.example.}
             exp_annotations:
-              summary: 'The gate of eu.example. gives no verdict, so its roll-out stands still'
+              summary: 'The gate of eu.example. gives no verdict, so its rollout stands still'
               runbook: runbook.md#HoldfastGateSilent
       - eval_time: 5m
         alertname: HoldfastStageAwaitsApproval
@@ -467,7 +467,7 @@ tests:
               summary: 'A stage of eu.example. has waited for its approval for over an hour'
               runbook: runbook.md#HoldfastStageAwaitsApproval
 
-  - name: a change by hand has stayed for a day
+  - name: a manual change has stayed for a day
     interval: 1m
     input_series:
       - {series: 'holdfast_drift_age_seconds{instance="n1", cause="changed-by-hand"}', values: '86400+60x10'}

@@ -151,7 +151,7 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>node-class-cache</id>
+                <id>node-aot-cache</id>
                 <phase>pre-integration-test</phase>
               </execution>
             </executions>

@@ -45,7 +45,7 @@ groups:
         expr: holdfast_alarm > 0
         labels: {severity: page}
         annotations:
-          summary: 'Alarm {{ $labels.rule }}: changes that add data are refused, unless the member is a learner. Fail-over goes on'
+          summary: 'Alarm {{ $labels.rule }}: changes that add data are refused, unless the member is a learner. Failover goes on'
           runbook: runbook.md#HoldfastAlarm
 
       - alert: HoldfastCopyDiffers
@@ -214,14 +214,14 @@ groups:
         expr: min by (job, zone) (holdfast_rollout_aborted) > 0
         labels: {severity: page}
         annotations:
-          summary: 'A roll-out of {{ $labels.zone }} was aborted, and the zone holds its plans'
+          summary: 'A rollout of {{ $labels.zone }} was aborted, and the zone holds its plans'
           runbook: runbook.md#HoldfastRollOutAborted
 
       - alert: HoldfastGateSilent
         expr: min by (job, zone) (holdfast_rollout_gate_overdue_seconds) > 120
         labels: {severity: page}
         annotations:
-          summary: 'The gate of {{ $labels.zone }} gives no verdict, so its roll-out stands still'
+          summary: 'The gate of {{ $labels.zone }} gives no verdict, so its rollout stands still'
           runbook: runbook.md#HoldfastGateSilent
 
       - alert: HoldfastStageAwaitsApproval
@@ -251,7 +251,7 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: 'The newest plan files of a zone are not wholly live'
+          summary: 'The newest plan files of a zone are not fully applied'
           runbook: runbook.md#HoldfastFilesNotLive
 
       - alert: HoldfastPlannerOfEarlierRelease
@@ -298,7 +298,7 @@ groups:
         for: 1d
         labels: {severity: ticket}
         annotations:
-          summary: 'A whole {{ $labels.scope }} has been frozen for a day, so its names get no changes and no fail-over'
+          summary: 'A whole {{ $labels.scope }} has been frozen for a day, so its names get no changes and no failover'
           runbook: runbook.md#HoldfastFrozen
 
       - alert: HoldfastPlannersDisagree

@@ -16,7 +16,7 @@
 
   <properties>
     <integration.compiler>-XX:TieredStopAtLevel=1 ${integration.cache}</integration.compiler>
-    <!-- For how long a load trains the class cache of a package. -->
+    <!-- For how long a load trains the AOT cache of a package. -->
     <package.load>60s</package.load>
     <!-- ./holdfast builds the product first, and the additions when a command needs them. See src/main/distribution. -->
     <product.skip>false</product.skip>
@@ -260,7 +260,7 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>node-class-cache</id>
+                <id>node-aot-cache</id>
                 <phase>pre-integration-test</phase>
               </execution>
               <execution>

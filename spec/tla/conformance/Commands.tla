@@ -11,8 +11,8 @@
 EXTENDS Refusals
 
 CONSTANTS
-    Keeps,          \* the clean-up policies in use: how many of the newest plans to keep
-    Targets,        \* the outside targets
+    Keeps,          \* the cleanup policies in use: how many of the newest plans to keep
+    Targets,        \* the external providers
     MaxOverrides    \* how many overrides a run may grant
 
 (* A chunk gives each of its endpoints either the addresses of the plan or *)
@@ -128,7 +128,7 @@ DeleteAll(es, override) ==
 Transact(e, g, es) ==
     IF HasLive(e, g) THEN PutAll(es) ELSE DeleteAll(es, FALSE)
 
-(* A clean-up that also forgets all deleted names that nothing needs.      *)
+(* A cleanup that also forgets all deleted names that nothing needs.       *)
 CleanUpDeleted(keep) ==
     LET cleaned == Deletable(keep, 0) IN
     /\ cleaned # {} \/ RunOut # {} \/ Forgettable(cleaned) # {}

@@ -105,7 +105,7 @@ Previous == 0    \* as a destination: what was live before
 Places(e, to) ==
     {i \in DOMAIN Kept(e) : IF to = Previous THEN i = 2 ELSE Kept(e)[i].generation = to}
 
-(* The content a roll-back of e to `to` would bring back.                  *)
+(* The content a rollback of e to `to` would bring back.                   *)
 Before(e, to) == Recall(Kept(e)[CHOOSE i \in Places(e, to) : TRUE], e)
 
 WhyNotBack(e, to, lifted) ==
@@ -113,7 +113,7 @@ WhyNotBack(e, to, lifted) ==
     ELSE IF Holds(e, Before(e, to)) THEN {}
     ELSE WhyNotGuarded(e, Before(e, to), lifted) \ BecauseAt("min-addresses", e)
 
-(* Those of es at which a roll-back to `to` would change something.        *)
+(* Those of es at which a rollback to `to` would change something.         *)
 Changing(es, to) == {e \in es : ~Holds(e, Before(e, to))}
 
 (* Whether a later plan has brought the content of plan g to e while g     *)
@@ -139,7 +139,7 @@ Unreached(g) ==
 IsAdded(e) ==
     IF endpoints[e].history = <<>> THEN historyLimit > 0 ELSE endpoints[e].history[1].content = NoAddress
 
-(* The endpoints that the roll-back of plan g restores.  The names that    *)
+(* The endpoints that the rollback of plan g restores.  The names that     *)
 (* the plan has added stay, because never-empty would refuse the whole     *)
 (* command for them.                                                       *)
 Restored(g, to) == {e \in LiveFrom(g) : ~(AddedNamesStay /\ to = Previous /\ IsAdded(e))}
@@ -187,7 +187,7 @@ WhyNotTransact(e, g, es) ==
 WhyNotDeleteRecordSets(e) == WhyNotDeleteAll({e}, TRUE)
 
 -----------------------------------------------------------------------------
-(* Outside targets *)
+(* External providers *)
 
 WhyNotClaimEnactment(t, g) == WrongStatus(g, "sealed")
 

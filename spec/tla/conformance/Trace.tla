@@ -332,8 +332,8 @@ RestAsLogged(row) ==
           ELSE overrides[o]]
     /\ UNCHANGED <<plans, zone, rejections, limitVars, lastOverride, outerVars>>
 
-(* Only a roll-back, an abort and a direct write pass the freeze of a      *)
-(* roll-back.                                                              *)
+(* Only a rollback, an abort and a direct write pass the freeze of a       *)
+(* rollback.                                                               *)
 IsStopped(e, row) == IF row.repairs THEN IsFrozenForAll(e) ELSE IsFrozen(e)
 
 AsLogged(row) ==

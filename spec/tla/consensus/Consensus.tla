@@ -156,7 +156,7 @@ Supports(n, candidate, itsLog) ==
 
 (* Ratis alone does not count the vote of a node without entries if the    *)
 (* candidate knows of a committed entry, because that node might have lost *)
-(* its data directory.  Holdfast counts the vote, and checks directories at the   *)
+(* its data directory.  Holdfast counts the vote, and checks directories at the *)
 (* start instead.                                                          *)
 IsCounted(n, candidate) == NewNodesCount \/ log[n] # <<>> \/ commit[candidate] = -1
 
@@ -460,7 +460,7 @@ RepairVote(n, t) ==
     /\ asked' = (<<t, n>> :> log[n]) @@ asked
     /\ UNCHANGED <<log, synced, durable, commit, votes, sent, announced, acked, members, acknowledged>>
 
-(* The data directory of n is lost or replaced by an old copy, so n has       *)
+(* The data directory of n is lost or replaced by an old copy, so n has    *)
 (* forgotten votes and entries.  The other members have recorded that n    *)
 (* had more, so n refuses to start, as does a node that was removed.  A    *)
 (* new member with another id takes its place.                             *)
@@ -552,7 +552,7 @@ IsQuiet ==
 
 Has(part) == part \in Parts /\ IsQuiet
 
-(* In a "calm" model, only leaders restart.  With "directories", a minority    *)
+(* In a "calm" model, only leaders restart.  With "directories", a minority *)
 (* also falls silent for ever, but the last term keeps its leader.  A node *)
 (* stands for election only if the others would vote for it, and a leader  *)
 (* leaves space in the log for the entries of later leaders.               *)
@@ -633,7 +633,7 @@ NewMembers(n)  == /\ Has("members") /\ MayAppend(n) /\ role[n] = "leader"
                               acked[term[n]][m] >= ConfigurationIndex(log[n])
                         /\ ChangeMembers(n, LastIndex(log[n]) + 1, c)
 
-(* A node loses its data directory, or gets an old copy of it.                *)
+(* A node loses its data directory, or gets an old copy of it.             *)
 LostDirectory(n)  == /\ Has("directories")
                   /\ IsCalm => /\ \A m \in Nodes : IsMajority(Remaining \ {n}, Members(m))
                                /\ role[n] = "leader" => term[n] < Terms

@@ -7,7 +7,7 @@
 (* or not, and takes one step.  If Inductive is always true after that     *)
 (* step, no number of steps can break it.  There are too many of these     *)
 (* states to visit all, so TLC draws a random sample.  Changes of the      *)
-(* members, lost directories and snapshots are left out.                       *)
+(* members, lost directories and snapshots are left out.                   *)
 (***************************************************************************)
 EXTENDS Consensus, Randomization
 LOCAL INSTANCE Sequences

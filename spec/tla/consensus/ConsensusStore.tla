@@ -21,7 +21,7 @@ Copies      == Nodes \cup {Callers}
 clusterVars == <<vars, commands, applied, store>>
 
 (* The store begins with the sealed plans 1 and 2, so that two entries are *)
-(* enough for a late enactor, or for a clean-up before or after an         *)
+(* enough for a late enactor, or for a cleanup before or after an          *)
 (* enactment.                                                              *)
 Plans       == {1, 2}
 Generations == 1 .. Cardinality(Plans) + Entries
@@ -50,7 +50,7 @@ At(copy) == INSTANCE Commands WITH
     Without        <- {}
 
 (* A copy in which generation `live` is live, or none if it is 0, and in   *)
-(* which clean-up has deleted the plans `cleaned`.                         *)
+(* which cleanup has deleted the plans `cleaned`.                          *)
 Copy(last, live, cleaned) ==
     [lastGeneration |-> last,
      endpoints |-> IF live = 0 THEN <<>>
@@ -80,7 +80,7 @@ CarryOut(n, command, reach) ==
 
 -----------------------------------------------------------------------------
 (* A node applies its next committed entry, which is a put, an enactment   *)
-(* or a clean-up.  A command that the store refuses leaves the node's copy *)
+(* or a cleanup.  A command that the store refuses leaves the node's copy  *)
 (* as it is.  Nothing depends on the content of an entry before it is      *)
 (* applied, so the model chooses the content at that moment.               *)
 Apply(n) ==
@@ -130,7 +130,7 @@ NoneIsLate ==
     ~ /\ commands = (<<1, 0>> :> <<"enact", 2>>) @@ (<<2, 1>> :> <<"enact", 1>>)
       /\ store[Callers] = Copy(2, 2, {})
 
-(* One leader has enacted a plan, and clean-up has deleted that plan under *)
+(* One leader has enacted a plan, and cleanup has deleted that plan under  *)
 (* the next leader.                                                        *)
 NoneOutlivesItsPlan == ~(<<2, 1>> \in DOMAIN commands /\ store[Callers] = Copy(2, 2, Plans))
 =============================================================================

@@ -1,10 +1,10 @@
 -------------------------------- MODULE Core --------------------------------
 (***************************************************************************)
-(* Holdfast's protocol, reduced to planners, enactors and clean-up.  The   *)
+(* Holdfast's protocol, reduced to planners, enactors and cleanup.  The    *)
 (* names are those of Incident, and the comments mark the four changes.    *)
 (*                                                                         *)
 (* A planner may be wrong.  An enactor may be delayed for any time, which  *)
-(* it shows by taking no step.  Clean-up may delete any plan.              *)
+(* it shows by taking no step.  Cleanup may delete any plan.               *)
 (***************************************************************************)
 EXTENDS Integers, TLC
 
@@ -66,7 +66,7 @@ Crash(n) ==
     /\ enactors' = [enactors EXCEPT ![n] = Idle]
     /\ UNCHANGED <<newest, plans, active, records, highest, answered>>
 
-(* Clean-up deletes some plans.  They may even be active.                  *)
+(* Cleanup deletes some plans.  They may even be active.                   *)
 DeletePlan(doomed) ==
     /\ plans' = plans \ doomed
     /\ UNCHANGED <<newest, active, records, enactors, highest, answered>>

@@ -9,7 +9,7 @@
 (* steps can be inserted before any command, and therefore exclude no run  *)
 (* of the store.                                                           *)
 (*                                                                         *)
-(* The commands here are those of plans, puts, roll-backs and clean-up.    *)
+(* The commands here are those of plans, puts, rollbacks and cleanup.      *)
 (* Core has no overrides, so the commands that empty a name on purpose are *)
 (* left out.  AnyCaller_answers checks those against Answers.              *)
 (***************************************************************************)
@@ -17,15 +17,15 @@ EXTENDS AnyCaller
 
 VARIABLES
     carried,    \* the generation that the caller of the next write holds, or 0
-    direct      \* the generations of puts and roll-backs, which are plans in Core
+    direct      \* the generations of puts and rollbacks, which are plans in Core
 
 added == <<carried, direct>>
 
-(* Whether a put or a roll-back has been announced, and has not happened   *)
+(* Whether a put or a rollback has been announced, and has not happened    *)
 (* yet.                                                                    *)
 IsAnnounced == lastGeneration + 1 \in direct
 
-(* A caller announces a put or a roll-back.  In Core, a plan is proposed.  *)
+(* A caller announces a put or a rollback.  In Core, a plan is proposed.   *)
 Announce ==
     /\ Store!CanDraw /\ ~IsAnnounced
     /\ direct' = direct \cup {lastGeneration + 1}
@@ -45,7 +45,7 @@ Drop == carried # 0 /\ carried' = 0 /\ UNCHANGED <<vars, direct>>
 (* The store enacts a plan.  In Core, the plan is installed.               *)
 Enact(es, mode) == ~IsAnnounced /\ EnactPlan(carried, es, mode) /\ UNCHANGED added
 
-(* The store carries out a put or a roll-back.  In Core, its plan is       *)
+(* The store carries out a put or a rollback.  In Core, its plan is        *)
 (* installed.                                                              *)
 Write(e) ==
     /\ carried = lastGeneration + 1

@@ -19,7 +19,7 @@ CONSTANTS
     Enactors,
     Endpoints,
     MaxPlan,           \* how many plans the planner proposes
-    ManyGenerations,   \* how much older than the applied plan clean-up deletes
+    ManyGenerations,   \* how much older than the applied plan cleanup deletes
     Compares,          \* "at pass start" or "in the write"
     CleanUpSpares,     \* "nothing", "live in one step" or "live in two steps"
     RollbackRecord     \* whether an install needs the plan active before

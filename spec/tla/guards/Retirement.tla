@@ -28,7 +28,7 @@ VARIABLES
     old,         \* planner -> those of them that have been there for the delay
     disputed,    \* planner -> those of them that a departed planner still had
     retired,     \* the names that reports have deleted
-    restored     \* those of them that a roll-back has brought back
+    restored     \* those of them that a rollback has brought back
 
 lists == <<orphans, old, disputed>>
 vars  == <<permission, live, spent, present, lists, retired, restored>>
@@ -152,7 +152,7 @@ DepartureDeletesNothing == [][\A q \in present : JustRetired \cap disputed[q] = 
 DepartureHurriesNothing ==
     [][\A p \in present \ present', q \in present' : old'[q] \cap orphans[p] \subseteq old[p]]_vars
 
-(* A name that a roll-back has brought back must not be retired again.     *)
+(* A name that a rollback has brought back must not be retired again.      *)
 RestoredStays == restored \subseteq live
 
 -----------------------------------------------------------------------------

@@ -123,7 +123,7 @@ Spec == Init /\ [][Next]_vars
 NoDrainEmptiesAName == \A n \in Names : live[n].addresses # {}
 
 (* The start of a drain must not fence out a sealed plan.  That plan may   *)
-(* be a fail-over, or one that the guard of its zone has refused, of which *)
+(* be a failover, or one that the guard of its zone has refused, of which  *)
 (* a smaller rest could pass.                                              *)
 DrainOvertakesNoPlan ==
     [][lastDrain' > lastDrain =>

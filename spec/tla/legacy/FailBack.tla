@@ -1,11 +1,11 @@
 ------------------------------ MODULE FailBack -------------------------------
 (***************************************************************************)
-(* The guard velocity for the fail-overs that planners of earlier releases *)
+(* The guard velocity for the failovers that planners of earlier releases  *)
 (* plan, at a name with pools or at a CNAME to that name.  Selection.tla   *)
 (* has the rule for names with definitions.                                *)
 (* A name fails over from its primary addresses to spare ones, and returns *)
 (* later.  The guard must not hold up that return, and must not count the  *)
-(* first failure against a second one.  So in a fail-over, giving up a     *)
+(* first failure against a second one.  So in a failover, giving up a      *)
 (* spare for a primary is no removal, and each primary that returns takes  *)
 (* back one of the latest removals.                                        *)
 (***************************************************************************)
@@ -23,7 +23,7 @@ VARIABLES
     addresses,    \* what the name answers with
     removals,     \* what the store remembers for each tick of the window, newest first
     lost,         \* the same for all removals since an address was last added: a witness
-    onlyFailures  \* whether the name has only lost and regained primaries, by fail-overs:
+    onlyFailures  \* whether the name has only lost and regained primaries, by failovers:
                   \* a witness
 
 vars == <<addresses, removals, lost, onlyFailures>>
@@ -85,7 +85,7 @@ Write(next, isFailOver) ==
 (* A planner moves the name among the addresses of its pools.              *)
 FailOver(next) == IsWithinBounds(next, TRUE) /\ Write(next, TRUE)
 
-(* A caller puts other addresses.  This is no fail-over, so every removal  *)
+(* A caller puts other addresses.  This is no failover, so every removal   *)
 (* counts.                                                                 *)
 Put(next) == IsWithinBounds(next, FALSE) /\ Write(next, FALSE)
 

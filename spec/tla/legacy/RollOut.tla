@@ -1,15 +1,15 @@
 ------------------------------- MODULE RollOut -------------------------------
 (***************************************************************************)
-(* Staged roll-outs in one zone.  Stage 2 has room for one change more     *)
+(* Staged rollouts in one zone.  Stage 2 has room for one change more      *)
 (* than stage 1, and the last stage has room for any number.               *)
 (*                                                                         *)
 (* Version v of the plan files gives every name a pool of two addresses,   *)
 (* 10v + 1 and 10v + 2.  Version 1 is live, and version 2 has just been    *)
 (* written.  Enactors write any plan at any time, and deliver a verdict    *)
-(* late and repeatedly.  Edits, fail-overs, changes by hand, aborts and    *)
+(* late and repeatedly.  Edits, failovers, manual changes, aborts and      *)
 (* new gates are the disturbances, of which a model has a limited number.  *)
 (*                                                                         *)
-(* The names here have pools but no definitions, and a fail-over is a      *)
+(* The names here have pools but no definitions, and a failover is a       *)
 (* plan, as with planners of earlier releases.  Wanted.tla has the stages  *)
 (* for names with definitions, but no late verdicts.                       *)
 (***************************************************************************)
@@ -26,11 +26,11 @@ VARIABLES
     lastGeneration,
     live,            \* name -> [generation, address, pool]; a pool is a version
     plans,           \* generation -> the version that it gives all names
-    newest,          \* version -> its newest plan; 0 if that is a fail-over
+    newest,          \* version -> its newest plan; 0 if that is a failover
     gate,            \* "url" or "approval"
     phase,           \* "idle", "running" or "aborted"
     stage,           \* [index, source, mixed, changed, opened, step, waited]
-    copies,          \* name -> [address, pool] from before the roll-out
+    copies,          \* name -> [address, pool] from before the rollout
     files,           \* the newest version
     asked,           \* [step, waited], as an enactor read them before it asked the gate
     disturbances,
@@ -85,7 +85,7 @@ HasRoom(v) ==
     /\ StageLimits => ChangedFor(v) < Room(IndexFor(v))
 
 (* A plan from version v goes live at n.  The check and the write are one  *)
-(* step.  The first staged change begins a roll-out.                       *)
+(* step.  The first staged change begins a rollout.                        *)
 Write(n, g, v, address, pool, isHealth) ==
     /\ g > live[n].generation
     /\ live' = [live EXCEPT ![n] = [generation |-> g, address |-> address, pool |-> pool]]
@@ -127,8 +127,8 @@ FailOver(n, fromFiles) ==
 Except(f, n) == [m \in DOMAIN f \ {n} |-> f[m]]
 
 (* An operator changes a name by hand.  No abort undoes that.  If the put  *)
-(* replaces a change of the roll-out, the gate no longer sees that change, *)
-(* so the roll-out returns to its first stage.                             *)
+(* replaces a change of the rollout, the gate no longer sees that change,  *)
+(* so the rollout returns to its first stage.                              *)
 Put(n) ==
     /\ Disturb /\ live[n].address # ByHand
     /\ lastGeneration' = lastGeneration + 1
@@ -147,7 +147,7 @@ TimePasses ==
     /\ UNCHANGED <<gate, lastGeneration, live, plans, newest, phase, copies, files, asked, disturbances,
                    witnessVars>>
 
-(* The stage after the end of a roll-out.  Only its step matters.          *)
+(* The stage after the end of a rollout.  Only its step matters.           *)
 Ended == [index |-> 1, source |-> 0, mixed |-> FALSE, changed |-> 0, opened |-> 0,
           step |-> stage.step, waited |-> FALSE]
 
@@ -157,7 +157,7 @@ Forget == copies' = <<>> /\ before' = <<>> /\ sinceGate' = Zeros /\ proven' = Ze
 HasMore(v) ==
     \E n \in Names : newest[v] > live[n].generation /\ IsStaged(n, Primary(v), v, FALSE)
 
-(* A stage passes.  That opens the next one, or ends the roll-out if the   *)
+(* A stage passes.  That opens the next one, or ends the rollout if the    *)
 (* stage is the last or is not full.                                       *)
 Pass ==
     /\ phase = "running" /\ asked # Never
@@ -180,7 +180,7 @@ Pass ==
             /\ UNCHANGED <<phase, copies, before>>
     /\ UNCHANGED <<gate, lastGeneration, live, plans, newest, files, asked, disturbances>>
 
-(* An operator aborts the roll-out.  The store restores the copies under a *)
+(* An operator aborts the rollout.  The store restores the copies under a  *)
 (* new generation, and holds all plans.                                    *)
 AbortRollOut ==
     /\ Disturb
@@ -203,7 +203,7 @@ ReportGate(passed) ==
 (* An operator approves the step that was read last.                       *)
 ApproveStage == gate = "approval" /\ Pass
 
-(* An administrator replaces the gate.  The roll-out goes on at the first  *)
+(* An administrator replaces the gate.  The rollout goes on at the first   *)
 (* stage, where the verdicts of the earlier gate are late.                 *)
 SetRollOutPolicy ==
     /\ Disturb /\ phase = "running"
@@ -221,7 +221,7 @@ ResumeRollOut ==
 -----------------------------------------------------------------------------
 (* The planner and the enactors *)
 
-(* An enactor reads the roll-out, and then asks the gate.                  *)
+(* An enactor reads the rollout, and then asks the gate.                   *)
 Ask ==
     /\ phase = "running"
     /\ asked' = [step |-> stage.step, waited |-> stage.waited]
@@ -238,7 +238,7 @@ HasFiles(n) == live[n].pool = files /\ live[n].address \in Pool(files)
 IsComing(n) == \E g \in DOMAIN plans : plans[g] = files /\ g > live[n].generation
 
 (* The planner seals a plan, because some name neither has the newest      *)
-(* files nor waits for them.  A fail-over or an abort may have fenced the  *)
+(* files nor waits for them.  A failover or an abort may have fenced the   *)
 (* earlier plan out.                                                       *)
 Plan ==
     /\ \E n \in Names : ~HasFiles(n) /\ ~IsComing(n)
@@ -306,16 +306,16 @@ GetsNewContents(n) ==
 (* Between an abort and the resume, no plan brings new contents.           *)
 AbortedZoneIsHeld == [][phase = "aborted" => \A n \in Names : ~GetsNewContents(n)]_vars
 
-(* A name gets new contents only as a part of a stage.  So no fail-over    *)
+(* A name gets new contents only as a part of a stage.  So no failover     *)
 (* carries them to a name that still waits.                                *)
 NewContentsAreStaged ==
     [][\A n \in Names : GetsNewContents(n) => phase' = "aborted" \/ sinceGate' # sinceGate]_vars
 
-(* Neither a full stage nor an abort holds up a fail-over.                 *)
+(* Neither a full stage nor an abort holds up a failover.                  *)
 FailOversNeverWait ==
     disturbances < MaxDisturbances => \A n \in Names : ENABLED FailOver(n, FALSE)
 
-(* An abort restores every name that the roll-out has changed and nobody   *)
+(* An abort restores every name that the rollout has changed and nobody    *)
 (* has changed by hand since.  It leaves all other names alone.            *)
 AbortRestores ==
     [][phase = "running" /\ phase' = "aborted" =>

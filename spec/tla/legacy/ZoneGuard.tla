@@ -9,7 +9,7 @@
 (* would still change.                                                     *)
 (*                                                                         *)
 (* The names here have no definitions, as with planners of earlier         *)
-(* releases, for which a fail-over is a plan.  Such a plan is exempt, but  *)
+(* releases, for which a failover is a plan.  Such a plan is exempt, but   *)
 (* the store does not trust it: it stores the pool of each name, and       *)
 (* checks that the name stays within that pool.  A plan that adds to a     *)
 (* pool therefore changes the name.  Wanted.tla has the guard for names    *)
@@ -25,7 +25,7 @@ CONSTANTS
     Elsewhere,       \* the names of a zone without guards
     Covers,          \* the sets of names that a plan may have
     Wishes,          \* what plans may bring; see Wish
-    Puts,            \* the sets of names that a put or a roll-back may have
+    Puts,            \* the sets of names that a put or a rollback may have
     Freezable,       \* the names that an operator may freeze
     Overrides,       \* whether an enactment may bring an override
     MaxGeneration,
@@ -132,7 +132,7 @@ IsOverBudget(g, slice) ==
 
 IsHeld(g, slice) == IsTooBroad(g, slice) \/ IsOverBudget(g, slice)
 
-(* The names at which a roll-back has rejected the address of plan g.      *)
+(* The names at which a rollback has rejected the address of plan g.       *)
 (* Undo.tla has the reasons.                                               *)
 Rejecting(g) ==
     LET w == Wish(plans[g].wish) IN {n \in Names : w.from = "files" /\ w.address \in live[n].rejected}
@@ -150,7 +150,7 @@ Accepted(g, slice, override) ==
 (* The commands *)
 
 (* `tick` is the place in `spent` of the name's last change, or 0 if a     *)
-(* roll-back refunds nothing for it.  `planned` is whether the files have  *)
+(* rollback refunds nothing for it.  `planned` is whether the files have   *)
 (* brought the address.                                                    *)
 Written(n, g, address, pool, tick, from) ==
     [generation |-> g,
@@ -160,7 +160,7 @@ Written(n, g, address, pool, tick, from) ==
      tick       |-> IF address = live[n].address THEN live[n].tick ELSE tick,
      planned    |-> IF address = live[n].address THEN live[n].planned ELSE from = "files",
      rejected   |-> CASE from = "files" -> {}
-                      [] from = "roll-back" /\ live[n].planned ->
+                      [] from = "rollback" /\ live[n].planned ->
                              (live[n].rejected \cup {live[n].address}) \ {address}
                       [] OTHER -> live[n].rejected \ {address}]
 
@@ -172,7 +172,7 @@ Alters(w, n) ==
     /\ w.address # live[n].address \/ Widens(w, n)
 
 (* A verdict describes the zone as it was when the plan was sealed.  It    *)
-(* lasts until another writer changes the zone, except by a fail-over.     *)
+(* lasts until another writer changes the zone, except by a failover.      *)
 VerdictsExcept(g) == [h \in DOMAIN verdict |-> IF h = g THEN verdict[h] ELSE "unknown"]
 
 (* A planner seals a plan.                                                 *)
@@ -247,11 +247,11 @@ Refunded(ticks, names) ==
         IN  IF undone < ticks[tick] THEN ticks[tick] - undone ELSE 0]
 
 (* An operator rolls some names back.  The guard does not judge a          *)
-(* roll-back, and the budget gets the undone changes back.                 *)
+(* rollback, and the budget gets the undone changes back.                  *)
 RollBack(names) ==
     /\ HaveAPast(names)
     /\ RollBackIsFree \/ Fits(Cardinality(names \cap Guarded), Share(Answering))
-    /\ WriteDirectly(names, LAMBDA n : live[n].before, 0, "roll-back")
+    /\ WriteDirectly(names, LAMBDA n : live[n].before, 0, "rollback")
     /\ spent'  = Refunded(spent, names)
     /\ recent' = Refunded(recent, names)
 
@@ -326,7 +326,7 @@ PlanKeepsItsShare ==
           => Cardinality(plans'[g].changed) <= Share(Answering - plans[g].added)]_vars
 
 (* Each plan or put may bring the wrong address to one share of the        *)
-(* existing names at most, even if a plan claims to be a fail-over.        *)
+(* existing names at most, even if a plan claims to be a failover.         *)
 WrongAddressSpreadsSlowly ==
     Cardinality({n \in Existing : live[n].address = Wrong})
         <= lastGeneration * LargestShare
@@ -354,7 +354,7 @@ RollBackPasses ==
         CanDraw /\ HaveAPast(names) /\ names \cap frozen = {} => ENABLED RollBack(names)
 
 (* This property is not promised.  A name that was rolled back must not    *)
-(* get the wrong address again from a fail-over.                           *)
+(* get the wrong address again from a failover.                            *)
 RolledBackStays ==
     [][\A n \in Names :
           /\ live[n].before = Wrong
@@ -367,7 +367,7 @@ RolledBackStays ==
 (* purpose, so that its counterexample shows that the model reaches the    *)
 (* state which its comment describes.                                      *)
 
-(* A fail-over has overtaken a refused plan, and the rest of that plan     *)
+(* A failover has overtaken a refused plan, and the rest of that plan      *)
 (* alone would be within the share.                                        *)
 NoneCutByFailOver ==
     \A g \in DOMAIN plans :

@@ -393,7 +393,7 @@ Resume(p) ==
        ELSE TakeIn(p, Version(p), {}, NoneEntered)
 
 (* A planner restarts.  Without a state file, it keeps only its name.  Its *)
-(* directory may still have old files.                                        *)
+(* directory may still have old files.                                     *)
 Restart(p, isCurrent) ==
     /\ \/ ~isCurrent /\ Resume(p)
        \/ Disturb("restart") /\ TakeIn(p, IF isCurrent THEN files ELSE Version(p), {}, NoneEntered)

@@ -73,13 +73,13 @@ Sign   == SignZone(IF PastTtlsCount THEN ttl.longest ELSE ttl.now) /\ ByOperator
 (* The operator cancels the unsigning of the zone.                         *)
 Resume == SetSigning(ttl.longest) /\ ByOperator
 
-(* The operator starts the roll-over of a key.                             *)
+(* The operator starts the rollover of a key.                              *)
 Roll   == \E ksk \in BOOLEAN : RollKey(ksk) /\ ByOperator
 
 (* The operator starts to unsign the zone.                                 *)
 Unsign == UnsignZone /\ ByOperator
 
-(* The operator shortens the roll-over of a compromised key.               *)
+(* The operator shortens the rollover of a compromised key.                *)
 Compromised == Hurry(ttl.longest) /\ ByOperator
 
 (* The operator starts to replace all keys.                                *)
@@ -88,7 +88,7 @@ ChangeAlgorithm == \E oneKey \in BOOLEAN : RollAlgorithm(oneKey) /\ ByOperator
 (* The operator changes the validity of signatures, and with it the TTLs.  *)
 ChangeValidity == SetValidity /\ ByOperator
 
-(* The operator turns a roll-over back.                                    *)
+(* The operator turns a rollover back.                                     *)
 Cancel == \E ksk \in BOOLEAN : CancelRollover(ksk) /\ ByOperator
 
 (* The operator confirms what the parent's servers have.                   *)

@@ -39,7 +39,7 @@ Role(key) == [key |-> key, next |-> 0, switched |-> FALSE, age |-> -1, ttl |-> 0
 Active(role) == IF role.switched THEN role.next ELSE role.key
 KeysOf(role) == {role.key, role.next} \ {0}
 
-\* The second set of keys in a roll-over of the algorithm, which is 1 or 2.
+\* The second set of keys in a rollover of the algorithm, which is 1 or 2.
 Second(phase, ksk, zsk) == [phase |-> phase, ksk |-> ksk, zsk |-> zsk, age |-> -1]
 NoSecond == Second("none", 0, 0)
 IsPublished(second) == second.phase \in {"published", "replaced"}
@@ -89,7 +89,7 @@ SetValidity ==
     /\ zone' = [zone EXCEPT !.validity = 3 - @, !.longestValidity = 2]
     /\ UNCHANGED made
 
-(* The operator starts the roll-over of a key.                             *)
+(* The operator starts the rollover of a key.                              *)
 RollKey(ksk) ==
     LET rollsZsk == OneKey \/ ~ksk
         Rolled(role, whether) == IF whether THEN [role EXCEPT !.next = made + 1] ELSE role
@@ -102,7 +102,7 @@ RollKey(ksk) ==
         /\ made' = made + 1
         /\ zone' = [zone EXCEPT !.ksk = Rolled(@, ksk), !.zsk = Rolled(@, rollsZsk)]
 
-(* The operator shortens the roll-over of a compromised key that signs the *)
+(* The operator shortens the rollover of a compromised key that signs the  *)
 (* records.                                                                *)
 Hurry(ttl) ==
     /\ "compromised" \in Commands
@@ -132,7 +132,7 @@ BackTo(role, old) ==
 
 Fits(z) == z.seen = {} \/ z.seen \cap KeySigners(z) # {}
 
-(* The operator turns a roll-over back.                                    *)
+(* The operator turns a rollover back.                                     *)
 CancelRollover(ksk) ==
     LET rolled == IF ksk \/ OneKey THEN zone.ksk ELSE zone.zsk
         Back(role, whether) == IF whether THEN BackTo(role, rolled.key) ELSE role

@@ -7,7 +7,7 @@
 (* The fence orders plans, and the head orders what goes into them. A plan *)
 (* lists only differences, so it moves the head by compare-and-set. The    *)
 (* same step marks the names that have left the files, and the store       *)
-(* retires them only while the head is wholly live.                        *)
+(* retires them only while the head is fully applied.                      *)
 (*                                                                         *)
 (* The commits form one line here. Versions.tla has forced pushes and      *)
 (* files without an order, and Retirement.tla has the permission to retire *)
@@ -154,7 +154,7 @@ Move(w, senders) ==
 (* Planners. They remember nothing, so `plan submit --source` takes the    *)
 (* same steps. A planner may omit names, as when it splits a large plan.   *)
 
-(* A roll-back stays until the files want something else than it has       *)
+(* A rollback stays until the files want something else than it has        *)
 (* undone.                                                                 *)
 Planned(n) ==
     IF Waiting(n) # {} THEN Newest(1, Waiting(n)).edits[n]
@@ -292,7 +292,7 @@ RollBack(n) ==
     /\ Write({n}, live[n].before, Zone[n])
     /\ DoubtIf(TRUE)
 
-(* An operator gives a name back to the files after a roll-back.           *)
+(* An operator gives a name back to the files after a rollback.            *)
 GiveBack(n) ==
     /\ n \in RolledBack
     /\ live' = [live EXCEPT ![n].undone = Absent]
@@ -343,8 +343,8 @@ Init ==
     /\ live = [n \in Names |->
               [entry  |-> repo[1][n],
                fence  |-> 0,
-               before |-> Absent,    \* the entry that a roll-back would restore
-               undone |-> Absent]]   \* the entry that a roll-back has replaced
+               before |-> Absent,    \* the entry that a rollback would restore
+               undone |-> Absent]]   \* the entry that a rollback has replaced
     /\ work = [p \in Planners |-> Idle] /\ theirs = [n \in Names |-> "no"]
     /\ generation = 0 /\ plans = {} /\ disturbed = 0 /\ asOf = [n \in Names |-> 1]
 
@@ -387,7 +387,7 @@ AsNewestOrListed ==
 
 IsHeadInZone == \A n \in Named(repo[head.commit]) : Zone[n] = repo[head.commit][n]
 
-(* If the store takes the head for wholly live, each name of that commit   *)
+(* If the store takes the head for fully applied, each name of that commit *)
 (* must be as the commit says. Retirement and `drift --wait` rely on that. *)
 WhollyLiveIsTrue == IsWhollyLive => IsHeadInZone
 

@@ -16,7 +16,7 @@ VARIABLES
     entry,       \* of the name in the head
     live,
     before,      \* what was live before the last edit
-    lastEdit,    \* "edit", "return" or "roll-back"
+    lastEdit,    \* "edit", "return" or "rollback"
     planned,     \* differs from `live` while the name is marked as changed by hand
     isGivenBack  \* whether no plan has written the name since a give-back
 
@@ -47,7 +47,7 @@ Put(e) == e # live /\ Edit(e, "edit") /\ UNCHANGED <<entry, planned, isGivenBack
 (* An operator undoes the last edit.                                       *)
 RollBack ==
     /\ before # live /\ lastEdit = "edit"
-    /\ Edit(before, "roll-back") /\ UNCHANGED <<entry, planned, isGivenBack>>
+    /\ Edit(before, "rollback") /\ UNCHANGED <<entry, planned, isGivenBack>>
 
 (* An operator gives the name back to the files.                           *)
 GiveBack ==
@@ -67,7 +67,7 @@ IsFree == live' # live /\ lastEdit' = "return"
 (* Only a newer version that changes the name's entry may be a return.     *)
 OnlyNewerReturns == [][IsFree => entry' # entry]_vars
 
-(* What a roll-back or a return has undone must not come back for free.    *)
+(* What a rollback or a return has undone must not come back for free.     *)
 UndoneIsGuarded == [][IsFree => lastEdit = "edit"]_vars
 
 -----------------------------------------------------------------------------

@@ -10,7 +10,7 @@ ASSUME Without \subseteq
       "opening counts", "empty version moves", "plan marks", "mark waits",
       "waiting plan holds", "partly planned holds", "abandoning doubts",
       "overtaking doubts", "overtaken mark doubts", "overtaken open doubts",
-      "doubt outlasts offer", "roll-back holds", "giving back doubts",
+      "doubt outlasts offer", "rollback holds", "giving back doubts",
       "return unmarks", "retirement moves", "host is kept",
       "other source keeps", "first source decides", "files keep name",
       "forgetting marks nothing", "way back exists", "way back needs all",
@@ -39,10 +39,10 @@ PlanMarks == "plan marks" \notin Without
 \* A marked name is retired only after the delay.
 MarkWaits == "mark waits" \notin Without
 
-\* A head is not wholly live while a plan waits at one of its names.
+\* A head is not fully applied while a plan waits at one of its names.
 WaitingPlanHolds == "waiting plan holds" \notin Without
 
-\* A head is not wholly live while a difference is in no plan.
+\* A head is not fully applied while a difference is in no plan.
 PartlyPlannedHolds == "partly planned holds" \notin Without
 
 \* Abandoning a waiting plan puts the head in doubt.
@@ -60,8 +60,8 @@ OvertakenOpenDoubts == "overtaken open doubts" \notin Without
 \* Only a comparison from after a doubt ends that doubt.
 DoubtOutlastsOffer == "doubt outlasts offer" \notin Without
 
-\* A head is not wholly live while one of its names is rolled back.
-RollBackHolds == "roll-back holds" \notin Without
+\* A head is not fully applied while one of its names is rolled back.
+RollBackHolds == "rollback holds" \notin Without
 
 \* Giving a rolled-back name back puts the head in doubt.
 GivingBackDoubts == "giving back doubts" \notin Without

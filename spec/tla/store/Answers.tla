@@ -1,7 +1,7 @@
 ------------------------------- MODULE Answers -------------------------------
 (***************************************************************************)
 (* What DNS answers, without plans, programs or requests.  Seen from       *)
-(* outside, the store and every outside target must behave like this       *)
+(* outside, the store and every external provider must behave like this    *)
 (* module.                                                                 *)
 (*                                                                         *)
 (* Their modules define which answers each of their states gives, and TLC  *)

@@ -8,8 +8,8 @@
 EXTENDS Promises
 
 CONSTANTS
-    Keeps,          \* the clean-up policies in use: how many of the newest plans to keep
-    Targets,        \* the outside targets
+    Keeps,          \* the cleanup policies in use: how many of the newest plans to keep
+    Targets,        \* the external providers
     MaxOverrides    \* how many overrides a run may grant
 
 Store == INSTANCE Store
@@ -100,7 +100,7 @@ Next == Planning \/ Enacting \/ Deleting \/ CleaningUp \/ Zoning
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* Further specifications add outside targets, freezes, guard settings or  *)
+(* Further specifications add external providers, freezes, guard settings or *)
 (* granted overrides.  Each adds only one of these, to keep its models     *)
 (* small.                                                                  *)
 
@@ -150,7 +150,7 @@ Overriding ==
 (* name.                                                                   *)
 OverridesSpec == Init /\ [][Planning \/ Enacting \/ CreateZone \/ Overriding]_vars
 
-(* A roll-back needs three generations.  This specification has no plans,  *)
+(* A rollback needs three generations.  This specification has no plans,   *)
 (* so its model can afford four.                                           *)
 Repairing(e) ==
     \/ PutRecordSets(e) \/ DeleteRecordSets(e)
@@ -169,7 +169,7 @@ Granting ==
 
 EnactorOverridesSpec == Init /\ [][Planning \/ Granting]_vars
 
-(* A clean-up deletes plans, and removes their entries from the histories  *)
+(* A cleanup deletes plans, and removes their entries from the histories   *)
 (* too.  The store does not do this.                                       *)
 CleanUpWithHistory(keep) ==
     LET doomed == Store!Deletable(keep, 0) IN
@@ -206,11 +206,11 @@ AtomicIsWhole ==
     [][\A g \in Generations, es \in SUBSET Endpoints :
           EnactPlan(g, es, "atomic") => \A e \in es : LiveGeneration(e)' = g]_storeVars
 
-(* Promise 3 for outside targets is that clean-up keeps every plan that an *)
+(* Promise 3 for external providers is that cleanup keeps every plan that an *)
 (* enactor has claimed.                                                    *)
 ClaimedStay == Claimed \subseteq Sealed
 
-(* Clean-up must keep every plan that a target is reported to hold.        *)
+(* Cleanup must keep every plan that a target is reported to hold.         *)
 HeldStay == HeldSomewhere \subseteq Sealed
 
 (* The generation that the store records for a target must never go back,  *)
@@ -220,15 +220,15 @@ ReportsForward ==
           HeldBy(t, e)' >= HeldBy(t, e)]_storeVars
 
 (* An endpoint that an operator has frozen must not change, whoever sends  *)
-(* the command and whichever override it names.  If a roll-back has frozen *)
-(* it, only a roll-back or a direct write may change it.                   *)
+(* the command and whichever override it names.  If a rollback has frozen  *)
+(* it, only a rollback or a direct write may change it.                    *)
 FrozenStay ==
     [][\A e \in DOMAIN endpoints : IsFrozen(e) =>
           /\ e \in DOMAIN endpoints'
           /\ \/ endpoints'[e] = endpoints[e]
              \/ ~IsFrozenForAll(e) /\ LiveGeneration(e)' = Store!Drawn]_storeVars
 
-(* A roll-back with a freeze must leave the endpoint frozen, so that the   *)
+(* A rollback with a freeze must leave the endpoint frozen, so that the    *)
 (* next plan cannot undo it.                                               *)
 RollBackHolds ==
     [][\A e \in Endpoints, to \in Generations :
@@ -237,7 +237,7 @@ RollBackHolds ==
 (* A new content must have as many addresses as the endpoint's setting     *)
 (* requires, or else the zone's setting.  The exceptions are an endpoint   *)
 (* that is retired on purpose, one that had too few addresses before and   *)
-(* loses none, and a roll-back.                                            *)
+(* loses none, and a rollback.                                             *)
 EnoughAddresses ==
     [][\A e \in DOMAIN endpoints' :
           (/\ e \in owed'
@@ -275,7 +275,7 @@ HistoryWithinLimit ==
           (e \in DOMAIN endpoints => endpoints'[e].history # endpoints[e].history) =>
           Len(endpoints'[e].history) <= historyLimit]_storeVars
 
-(* The store must not forget a name while an outside target is known to    *)
+(* The store must not forget a name while an external provider is known to *)
 (* hold an older generation of it.                                         *)
 TargetsGetDeletions ==
     \A t \in DOMAIN held, e \in Endpoints \ DOMAIN endpoints :

@@ -25,7 +25,7 @@ EXTENDS Promises
 
 CONSTANTS
     MaxRequests,    \* how many requests a run may send late
-    Keeps           \* the clean-up policies in use: how many of the newest plans to keep
+    Keeps           \* the cleanup policies in use: how many of the newest plans to keep
 
 VARIABLES
     requests,       \* all requests ever sent this way; the index is the id
@@ -109,7 +109,7 @@ SendPutRecordSets(e, conditional) ==
     /\ Sent([does |-> "PutRecordSets", endpoint |-> e,
              onlyAt |-> IF conditional THEN {LiveGeneration(e)} ELSE Generations])
 
-(* An operator sends a roll-back.                                          *)
+(* An operator sends a rollback.                                           *)
 SendRollBack(e, to) ==
     /\ e \in DOMAIN endpoints
     /\ \E i \in DOMAIN endpoints[e].history : endpoints[e].history[i].generation = to
@@ -128,7 +128,7 @@ LatePutRecordSets(id) ==
     /\ Store!PutRecordSets(requests[id].endpoint)
     /\ Witness({})
 
-(* A copy of a roll-back arrives, and is carried out.                      *)
+(* A copy of a rollback arrives, and is carried out.                       *)
 LateRollBack(id) ==
     /\ Arrives(id, "RollBack")
     /\ Store!RollBack(requests[id].endpoint, requests[id].to)
@@ -167,7 +167,7 @@ Symmetry == Permutations(Endpoints)
 
 -----------------------------------------------------------------------------
 (* Even if copies do not state their age, an enactment and a conditional   *)
-(* put must take effect only once.  A roll-back and a put without a        *)
+(* put must take effect only once.  A rollback and a put without a         *)
 (* condition do not have this property, because they get a new generation  *)
 (* each time.                                                              *)
 OnceEvenIfForgotten ==

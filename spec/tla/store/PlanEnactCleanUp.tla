@@ -1,7 +1,7 @@
 --------------------------- MODULE PlanEnactCleanUp ---------------------------
 (***************************************************************************)
 (* The store with the programs around it: planners that write plans,       *)
-(* enactors that make them live, clean-up that deletes old plans, and an   *)
+(* enactors that make them live, cleanup that deletes old plans, and an    *)
 (* operator.  Each program may be slow, may run beside others of its kind, *)
 (* and may crash.                                                          *)
 (***************************************************************************)
@@ -12,7 +12,7 @@ CONSTANTS
     MaxOpen,      \* how many plans are written at once: the planners at work
     Chunks,       \* what a planner may stage at once: sets of endpoints
     WrongPlans,   \* the generations whose planners may leave an endpoint without addresses
-    Keeps         \* the clean-up policies in use: how many of the newest plans to keep
+    Keeps         \* the cleanup policies in use: how many of the newest plans to keep
 
 VARIABLES
     enactors      \* enactor -> what it is doing, which a crash erases
@@ -102,7 +102,7 @@ WriteUnasked(n) ==
     /\ WalksOn(n, {enactors[n].endpoint})
     /\ Witness({})
 
-(* An enactor decides to request a clean-up.  The request carries only the *)
+(* An enactor decides to request a cleanup.  The request carries only the  *)
 (* policy, and the store chooses the plans when the request arrives.       *)
 (* Without the rule "decide in store", it carries a list of plans.         *)
 DecideCleanUp(n, keep) ==
@@ -112,7 +112,7 @@ DecideCleanUp(n, keep) ==
                 ELSE CleaningList(Store!Deletable(keep, 0)))
     /\ OnlyTheEnactors
 
-(* The request for a clean-up arrives, and the store deletes plans.        *)
+(* The request for a cleanup arrives, and the store deletes plans.         *)
 CleanUp(n) ==
     /\ enactors[n].doing \in {"cleaning by policy", "cleaning by list"}
     /\ LET doomed == IF DecideInStore THEN Store!Deletable(enactors[n].keep, 0)
@@ -189,7 +189,7 @@ Symmetry == Permutations(Enactors) \cup Permutations(Endpoints)
 -----------------------------------------------------------------------------
 (* Liveness assumes that each program continues when it can, and that an   *)
 (* enactor which crashes again and again still makes progress now and      *)
-(* then.  It does not assume that anyone opens a plan, starts a clean-up,  *)
+(* then.  It does not assume that anyone opens a plan, starts a cleanup,   *)
 (* or repairs anything by hand.  Its models have no wrong plans, because   *)
 (* the guard never-empty rightly keeps such a plan from going live.        *)
 FairSpec ==
@@ -224,7 +224,7 @@ NoneIsLate ==
     \A n \in Enactors : enactors[n].doing = "enacting" =>
         \A e \in enactors[n].left : enactors[n].plan > LiveGeneration(e)
 
-(* An enactor is about to write a plan that clean-up has deleted.          *)
+(* An enactor is about to write a plan that cleanup has deleted.           *)
 NoneHoldsACleanedPlan ==
     \A n \in Enactors : enactors[n].doing = "enacting" =>
         enactors[n].plan \in Sealed

@@ -1,6 +1,6 @@
 ----------------------------- MODULE PlanRollBack -----------------------------
 (***************************************************************************)
-(* The roll-back of a plan restores exactly what the plan changed.         *)
+(* The rollback of a plan restores exactly what the plan changed.          *)
 (*                                                                         *)
 (* Plans in this module name every endpoint, as those of `plan submit` do, *)
 (* and restate the endpoints that they do not change.  So the live         *)
@@ -73,20 +73,20 @@ EarlySpec == Init /\ [][EarlyStep]_vars
 Authored(g) ==
     {e \in Endpoints : author[e] = g /\ Places(e, Previous) # {} /\ Before(e, Previous) # NoAddress}
 
-(* The roll-back of a plan must restore and freeze exactly the endpoints   *)
+(* The rollback of a plan must restore and freeze exactly the endpoints    *)
 (* whose addresses that plan has replaced.                                 *)
 RestoresWhatChanged ==
     [][\A g \in Generations : Undo(g) =>
           /\ {e \in Endpoints : Answer(e)' # Answer(e)} = Authored(g)
           /\ frozen' = frozen \cup Authored(g)]_vars
 
-(* After its roll-back, no enactor may change an endpoint with the rest of *)
+(* After its rollback, no enactor may change an endpoint with the rest of  *)
 (* a plan.                                                                 *)
 RestStaysOut ==
     [][\A g \in Sealed : UndoEarly(g) => \A e \in Covers(g) : (Accepts(g, e) => Holds(e, plans[g].content[e]))']_vars
 
-(* Neither later plans, nor clean-up, nor the names that a plan has added  *)
-(* may prevent the roll-back of its changes that are still live.           *)
+(* Neither later plans, nor cleanup, nor the names that a plan has added   *)
+(* may prevent the rollback of its changes that are still live.            *)
 CanBeRolledBack ==
     \A g \in DOMAIN plans :
         (/\ CanDraw /\ Settled

@@ -50,7 +50,7 @@ NeverEmpty == \A e \in owed : Answer(e) # NoAddress
 
 (* While a plan exists, the content that is live under its generation must *)
 (* be the content of that plan, and the plan must be sealed.  Any other    *)
-(* live content (from a deleted plan, a put, a roll-back or a retirement)  *)
+(* live content (from a deleted plan, a put, a rollback or a retirement)   *)
 (* must not be newer than its generation.                                  *)
 LiveEqualsPlan ==
     \A e \in DOMAIN endpoints :
@@ -61,7 +61,7 @@ LiveEqualsPlan ==
              /\ live.content = plans[live.generation].content[e]
         ELSE live.content <= live.generation
 
-(* What a roll-back of e can restore: the generation and the content of    *)
+(* What a rollback of e can restore: the generation and the content of     *)
 (* its live entry and of each entry of its history.                        *)
 Restorable(e) ==
     IF e \notin DOMAIN endpoints THEN <<>>
@@ -69,8 +69,8 @@ Restorable(e) ==
          IN  [i \in DOMAIN all |-> <<all[i].generation, Recall(all[i], e)>>]
 
 (* Promise 3 is that a step which deletes plans changes no answer, and     *)
-(* nothing that a roll-back can restore.  It also leaves every plan that   *)
-(* an outside target holds or is getting.                                  *)
+(* nothing that a rollback can restore.  It also leaves every plan that    *)
+(* an external provider holds or is getting.                               *)
 CleanUpIsSafe ==
     [][(\E g \in DOMAIN plans : plans'[g].status = "cleaned" /\ plans[g].status # "cleaned") =>
           /\ \A e \in Endpoints : Answer(e)' = Answer(e) /\ Restorable(e)' = Restorable(e)

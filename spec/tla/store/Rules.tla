@@ -12,14 +12,14 @@ CONSTANT Without    \* the rules switched off; {} is the store as it is
 ASSUME Without \subseteq
     { "fence", "one step", "sealed only", "seal is final", "draw first",
       "live by value", "never empty", "no predecessor", "whole plans",
-      "roll-back draws", "retired stay", "zone floor", "request table",
+      "rollback draws", "retired stay", "zone floor", "request table",
       "forgotten told",
       "retiring needs permission", "apex is kept", "target is kept",
       "retiring has budget", "retiring waits", "all planners agree",
       "whole list counts", "departure disputes", "restored is kept",
       "decide in store", "needed only", "spare wanted",
       "spare claimed", "spare held", "report forward", "only changes",
-      "frozen in write", "frozen in deletion", "roll-back freezes",
+      "frozen in write", "frozen in deletion", "rollback freezes",
       "override consumed", "override uses", "override expires", "override scope",
       "only needed uses",
       "enactments bring", "only marked", "one use a plan",
@@ -32,8 +32,8 @@ ASSUME Without \subseteq
       "zone planners", "one vote", "done is reported" }
     \cup
     { "whole effect", "frozen count", "overtaken count", "steady whole",
-      "refusal is local", "roll-back is free", "budget adds up", "puts spend",
-      "fail-over is free", "pools verified", "widening counts",
+      "refusal is local", "rollback is free", "budget adds up", "puts spend",
+      "failover is free", "pools verified", "widening counts",
       "alias remembers", "spares go freely", "returns take back" }
     \cup
     { "challenges are free", "challenges are texts", "leases are free",
@@ -44,7 +44,7 @@ ASSUME Without \subseteq
     { "writes select", "previews select", "refresh is free",
       "refresh keeps fence", "fresh generation", "definitions count",
       "unchecked waits", "waiting plans checked", "undo by record set",
-      "roll-back outlives refresh", "kept in write", "version is one plan",
+      "rollback outlives refresh", "kept in write", "version is one plan",
       "overtaken names replanned", "return is free", "undo refunds",
       "second pool leaves", "departure keeps delay",
       "give-back ends mark", "replacement is free", "drain spares working",
@@ -68,7 +68,7 @@ ASSUME Without \subseteq
       "permission lasts", "permission covers zone", "permission ends at zone",
       "permission is restored", "only refresh closes",
       "edit withdraws nothing", "old permission serves", "healthy name stays",
-      "closed name stays", "one fail-over stays", "aliases in slices",
+      "closed name stays", "one failover stays", "aliases in slices",
       "index finds aliases", "new leader goes on", "live is defined",
       "undefined is listed", "values are stored", "defining keeps fence",
       "check is tried" }
@@ -82,7 +82,7 @@ ASSUME Without \subseteq
     \cup
     { "stage limits", "others start again", "count is kept",
       "pass names step", "pass after wait", "failure names stage",
-      "abort holds", "fail-overs stay in pools", "fail-overs skip stages",
+      "abort holds", "failovers stay in pools", "failovers skip stages",
       "first copy stays", "hand edits drop copies", "abort draws",
       "abort leaves others", "mixed stage repeats" }
     \cup
@@ -135,8 +135,8 @@ NoPredecessor == "no predecessor" \notin Without
 \* An atomic plan goes live at all the endpoints asked for, or at none.
 WholePlans == "whole plans" \notin Without
 
-\* A roll-back makes old content live under a new generation.
-RollBackDraws == "roll-back draws" \notin Without
+\* A rollback makes old content live under a new generation.
+RollBackDraws == "rollback draws" \notin Without
 
 \* A retired endpoint keeps its generation.
 RetiredStay == "retired stay" \notin Without
@@ -151,10 +151,10 @@ RequestTable == "request table" \notin Without
 \* The store refuses a request that it may have answered and forgotten.
 ForgottenTold == "forgotten told" \notin Without
 
-\* Clean-up gets a policy, and chooses the plans in the step that deletes them.
+\* Cleanup gets a policy, and chooses the plans in the step that deletes them.
 DecideInStore == "decide in store" \notin Without
 
-\* Clean-up spares plans that are wanted, and plans that an outside target
+\* Cleanup spares plans that are wanted, and plans that an external provider
 \* claims, or is known to hold.
 SpareWanted  == "spare wanted"  \notin Without
 SpareClaimed == "spare claimed" \notin Without
@@ -175,13 +175,13 @@ ReportForward == "report forward" \notin Without
 FrozenInWrite    == "frozen in write"    \notin Without
 FrozenInDeletion == "frozen in deletion" \notin Without
 
-\* A roll-back that is to freeze what it touched does so in the same step.
-RollBackFreezes == "roll-back freezes" \notin Without
+\* A rollback that is to freeze what it touched does so in the same step.
+RollBackFreezes == "rollback freezes" \notin Without
 
 \* A plan that follows no files is refused where it has a rejected content.
 RejectedIsRefused == "rejected is refused" \notin Without
 
-\* The roll-back of a plan leaves alone what the plan only restated, and restores
+\* The rollback of a plan leaves alone what the plan only restated, and restores
 \* what it changed even if a later plan has restated that.
 RestatedStay            == "restated stay"             \notin Without
 ChangeOutlivesRestating == "change outlives restating" \notin Without
@@ -219,7 +219,7 @@ HistoryLimited == "history limit" \notin Without
 SealedPlansRemember == "sealed plans remember" \notin Without
 OpenPlansRemember   == "open plans remember"   \notin Without
 
-\* The store keeps a deleted name while an outside target holds an older generation of it.
+\* The store keeps a deleted name while an external provider holds an older generation of it.
 TargetsRemember == "targets remember" \notin Without
 
 -----------------------------------------------------------------------------
@@ -300,7 +300,7 @@ MarkKeepsOrigin == "mark keeps origin" \notin Without
 ReturnEndsMark == "return ends mark" \notin Without
 
 -----------------------------------------------------------------------------
-(* Outside targets *)
+(* External providers *)
 
 \* The marker at a target records which generation the target holds.
 MarkerOrders == "marker orders" \notin Without
@@ -329,10 +329,10 @@ ClaimsExpire == "claims expire" \notin Without
 \* The guard velocity remembers earlier removals at an alias too.
 AliasRemembers == "alias remembers" \notin Without
 
-\* In a fail-over, giving up a spare for a better address is no removal.
+\* In a failover, giving up a spare for a better address is no removal.
 SparesGoFreely == "spares go freely" \notin Without
 
-\* An address that returns in a fail-over takes back one of the latest removals.
+\* An address that returns in a failover takes back one of the latest removals.
 ReturnsTakeBack == "returns take back" \notin Without
 
 -----------------------------------------------------------------------------
@@ -341,7 +341,7 @@ ReturnsTakeBack == "returns take back" \notin Without
 \* The guard judges all that a plan has changed and would change, and not a slice.
 WholeEffect == "whole effect" \notin Without
 
-\* That includes frozen names, and names at which a fail-over overtook the plan.
+\* That includes frozen names, and names at which a failover overtook the plan.
 FrozenCount    == "frozen count"    \notin Without
 OvertakenCount == "overtaken count" \notin Without
 
@@ -351,11 +351,11 @@ SteadyWhole == "steady whole" \notin Without
 \* A refusal stops only the names that the guard judges, and no other zone.
 RefusalIsLocal == "refusal is local" \notin Without
 
-\* Neither a roll-back nor a fail-over counts.
-RollBackIsFree == "roll-back is free" \notin Without
-FailOverIsFree == "fail-over is free" \notin Without
+\* Neither a rollback nor a failover counts.
+RollBackIsFree == "rollback is free" \notin Without
+FailOverIsFree == "failover is free" \notin Without
 
-\* The store checks that a fail-over stays within the stored pools.
+\* The store checks that a failover stays within the stored pools.
 PoolsVerified == "pools verified" \notin Without
 
 \* A plan that adds to the pools of a name changes that name.
@@ -392,11 +392,11 @@ UncheckedWaits == "unchecked waits" \notin Without
 \* Planners also check the backends of plans that wait.
 WaitingPlansChecked == "waiting plans checked" \notin Without
 
-\* A change by hand keeps only its own record sets from an abort.
+\* A manual change keeps only its own record sets from an abort.
 UndoByRecordSet == "undo by record set" \notin Without
 
-\* The roll-back of a plan includes the names that have failed over since.
-RollBackOutlivesRefresh == "roll-back outlives refresh" \notin Without
+\* The rollback of a plan includes the names that have failed over since.
+RollBackOutlivesRefresh == "rollback outlives refresh" \notin Without
 
 \* The store fills in the types that a plan keeps, in the step that writes.
 KeptInWrite == "kept in write" \notin Without
@@ -437,7 +437,7 @@ RegionsBorrow == "regions borrow" \notin Without
 \* A new name counts as a change if a wildcard has answered for it.
 NewNamesCount == "new names count" \notin Without
 
-\* A roll-out changes the apex after the other names.
+\* A rollout changes the apex after the other names.
 ApexGoesLast == "apex goes last" \notin Without
 
 \* A stage that has changed nothing does not pass while its plan waits.
@@ -449,7 +449,7 @@ AliasFollowsAtOnce == "alias follows at once" \notin Without
 \* An ALIAS gives each client what its target gives that client.
 AliasHasVariants == "alias has variants" \notin Without
 
-\* The guards of an alias do not hold up the fail-over of its target.
+\* The guards of an alias do not hold up the failover of its target.
 AliasRefusesNothing == "alias refuses nothing" \notin Without
 
 \* A name that answers with dead or drained addresses is listed as drift.
@@ -596,8 +596,8 @@ HealthyNameStays == "healthy name stays" \notin Without
 \* A name that has failed closed still exists.
 ClosedNameStays == "closed name stays" \notin Without
 
-\* A refresh leaves at most one earlier fail-over in the history.
-OneFailOverStays == "one fail-over stays" \notin Without
+\* A refresh leaves at most one earlier failover in the history.
+OneFailOverStays == "one failover stays" \notin Without
 
 -----------------------------------------------------------------------------
 (* Many ALIASes *)
@@ -645,7 +645,7 @@ AtOnceSparesPlans == "at once spares plans" \notin Without
 DrainScopeHeeded == "drain scope heeded" \notin Without
 
 -----------------------------------------------------------------------------
-(* Roll-outs *)
+(* Rollouts  *)
 
 \* The store refuses a change for which the stage has no room.
 StageLimits == "stage limits" \notin Without
@@ -668,19 +668,19 @@ FailureNamesStage == "failure names stage" \notin Without
 \* After an abort, the zone refuses plans until an operator resumes.
 AbortHolds == "abort holds" \notin Without
 
-\* Only a change within the stored pools is a fail-over.
-FailOversStayInPools == "fail-overs stay in pools" \notin Without
+\* Only a change within the stored pools is a failover.
+FailOversStayInPools == "failovers stay in pools" \notin Without
 
-\* A fail-over takes no room in a stage, and no abort holds it.
-FailOversSkipStages == "fail-overs skip stages" \notin Without
+\* A failover takes no room in a stage, and no abort holds it.
+FailOversSkipStages == "failovers skip stages" \notin Without
 
-\* A second change of a name keeps the copy from before the roll-out.
+\* A second change of a name keeps the copy from before the rollout.
 FirstCopyStays == "first copy stays" \notin Without
 
-\* A change by hand deletes the copy of its name.
+\* A manual change deletes the copy of its name.
 HandEditsDropCopies == "hand edits drop copies" \notin Without
 
-\* A repair by hand sends a roll-out back to its first stage.
+\* A repair by hand sends a rollout back to its first stage.
 RepairStartsAgain == "repair starts again" \notin Without
 
 \* An abort restores the copies under a new generation.
@@ -805,7 +805,7 @@ UnknownTtlIsLong == "unknown TTL is long" \notin Without
 \* No command removes the last key that fits a DS which the store knows of.
 DsFits == "DS fits" \notin Without
 
-\* A cancelled roll-over whose key was switched on rolls that key away again.
+\* A cancelled rollover whose key was switched on rolls that key away again.
 CancelGoesBack == "cancel goes back" \notin Without
 
 \* A confirmation ends when the zone asks its parent for something else.

@@ -21,7 +21,7 @@ VARIABLES
     endpoints,        \* endpoint -> [live, history, changedBy], once something is live
     zone,             \* [exists, floor]: the one zone that contains all endpoints
     frozen,           \* what is frozen: endpoints, ZoneItself, StoreItself
-    frozenByUndo,     \* those of these endpoints that a roll-back has frozen
+    frozenByUndo,     \* those of these endpoints that a rollback has frozen
     rejections,       \* the contents that no plan may bring: [at, content, plan]
     guards,           \* where min-addresses is set -> the least number
     historyLimit,     \* how many earlier contents the zone's endpoints keep now
@@ -131,7 +131,7 @@ LiveGeneration(e) ==
 
 (* The content of a live or earlier entry of e.  The store keeps it by     *)
 (* value, in the entry itself.  Without that rule, the entry only points   *)
-(* to its plan, and has no content once clean-up has deleted the plan.     *)
+(* to its plan, and has no content once cleanup has deleted the plan.      *)
 Recall(entry, e) ==
     IF LiveByValue \/ entry.generation \notin DOMAIN plans THEN entry.content
     ELSE IF e \in Covers(entry.generation) THEN plans[entry.generation].content[e]
@@ -158,7 +158,7 @@ NothingAnswers == \A e \in Endpoints : Answer(e) = NoAddress
 ZoneIsFrozen == {ZoneItself, StoreItself} \cap frozen # {}
 IsFrozen(e)  == e \in frozen \/ ZoneIsFrozen
 
-(* The freeze of a roll-back stops only plans.  An operator's own freeze   *)
+(* The freeze of a rollback stops only plans.  An operator's own freeze    *)
 (* stops every change.                                                     *)
 IsFrozenForAll(e) == e \in frozen \ frozenByUndo \/ ZoneIsFrozen
 

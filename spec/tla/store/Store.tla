@@ -28,7 +28,7 @@ Drawn   == lastGeneration + 1
 NewestSealed(keep) ==
     UNION {{g \in all : Cardinality({h \in all : h > g}) < keep} : all \in {Sealed}}
 
-(* The sealed plans that clean-up must keep.                               *)
+(* The sealed plans that cleanup must keep.                                *)
 Spared(keep) ==
     UNION { NewestSealed(keep),
             IF SpareWanted  THEN {g \in Sealed : IsWanted(g)} ELSE {},
@@ -43,7 +43,7 @@ GivenUp ==
         full == open >= OpenLimit \/ open >= OpenOfCallerLimit
     IN  IF full THEN IdlePlans ELSE {}
 
-(* The plans that a clean-up with this policy would delete now: sealed     *)
+(* The plans that a cleanup with this policy would delete now: sealed      *)
 (* plans that nothing needs, and open plans that were never finished.      *)
 (* Older plans were opened earlier, so the expired plans are all those up  *)
 (* to the generation `expired`.                                            *)
@@ -131,7 +131,7 @@ HoldsEnough(e, content) ==
 GuardsPass(e, content) == KeepsAnswering(e, content) /\ HoldsEnough(e, content)
 
 (* Whether a freeze prevents a plan at e, and whether it prevents even a   *)
-(* roll-back or a direct write.                                            *)
+(* rollback or a direct write.                                             *)
 IsHeldUp(e)       == FrozenInWrite /\ IsFrozen(e)
 IsRepairHeldUp(e) == FrozenInWrite /\ IsFrozenForAll(e)
 
@@ -262,12 +262,12 @@ RejectionsOfLive(es) ==
 (* A rejection ends when a person writes its content.                      *)
 Unwritten(rejected, es, ContentAt(_)) == {r \in rejected : r.at \in es => r.content # ContentAt(r.at)}
 
-(* The rejections after a roll-back has added `more`.                      *)
+(* The rejections after a rollback has added `more`.                       *)
 Rejecting(more) == rejections \cup {r \in more : ~IsAmong(rejections, r.at, r.content)}
 
 FreezeAgainstPlans(es) == frozen' = frozen \cup es /\ frozenByUndo' = frozenByUndo \cup es
 
-(* A roll-back makes an old content live under a new generation, in a      *)
+(* A rollback makes an old content live under a new generation, in a       *)
 (* single step, and rejects the content that it replaces.  It needs        *)
 (* neither the old plan nor an enactor, and never-empty is its only guard. *)
 (* If the old content is live already, nothing happens.                    *)
@@ -289,7 +289,7 @@ RollBack(e, to) ==
     /\ UNCHANGED <<freezeVars, overrides>>
 
 (* An operator rolls an endpoint back and freezes it.  The freeze keeps a  *)
-(* later plan from undoing the roll-back unnoticed.                        *)
+(* later plan from undoing the rollback unnoticed.                         *)
 RollBackAndFreeze(e, to) ==
     /\ RollBackLifting(e, to, {})
     /\ FreezeAgainstPlans(IF RollBackFreezes THEN {e} ELSE {})
@@ -349,7 +349,7 @@ CleanUp(keep, expired) ==
 (* The deleted names that the store may forget once the plans `cleaned`    *)
 (* are gone.  The fence of a forgotten name falls back to the floor of its *)
 (* zone, so no plan may be left that the name's own generation would have  *)
-(* stopped.  An outside target that holds or is getting an older           *)
+(* stopped.  An external provider that holds or is getting an older        *)
 (* generation must still get the deletion.                                 *)
 Forgettable(cleaned) ==
     {e \in DOMAIN endpoints :
@@ -363,7 +363,7 @@ Forgettable(cleaned) ==
 EndpointsWithout(es) == [e \in DOMAIN endpoints \ es |-> endpoints[e]]
 
 (* The store forgets some deleted names.  It does this as a part of        *)
-(* another command, such as a clean-up.                                    *)
+(* another command, such as a cleanup.                                     *)
 ForgetDeleted(es) ==
     /\ es # {}
     /\ es \subseteq Forgettable({})
@@ -378,13 +378,13 @@ AbandonPlan(g) ==
     /\ Clean({g})
 
 -----------------------------------------------------------------------------
-(* Outside targets *)
+(* External providers *)
 
 (* What target t has reported.  The empty function records only that the   *)
 (* target exists.                                                          *)
 Known(t) == IF t \in DOMAIN held THEN held[t] ELSE <<>>
 
-(* An enactor claims a plan for an outside target.  Clean-up keeps the     *)
+(* An enactor claims a plan for an external provider.  Cleanup keeps the   *)
 (* plan for as long as the claim lasts.                                    *)
 ClaimEnactment(t, g) ==
     /\ HasStatus(g, "sealed")
@@ -398,7 +398,7 @@ ClaimExpires(t, g) ==
     /\ claims' = claims \ {<<t, g>>}
     /\ UNCHANGED <<liveVars, stopVars, limitVars, leaveVars, held>>
 
-(* An enactor reports which plan an outside target holds.  The store       *)
+(* An enactor reports which plan an external provider holds.  The store    *)
 (* ignores a report that is older than the one it has.                     *)
 ReportEnactment(t, g, es) ==
     /\ HasStatus(g, "sealed")
@@ -421,7 +421,7 @@ ForgetTarget(t) ==
 (* endpoints.  An endpoint can be frozen even if nothing is live there.    *)
 
 (* An operator freezes endpoints, the zone or the store.  That replaces    *)
-(* the freeze of a roll-back.                                              *)
+(* the freeze of a rollback.                                               *)
 Freeze(subjects) ==
     /\ subjects \cap frozen \subseteq frozenByUndo
     /\ frozen' = frozen \cup subjects

@@ -100,7 +100,7 @@ Start ==
 
 StartInductive == Start /\ FloorIsAbove
 
-(* A roll-back needs two earlier generations, and draws a third.           *)
+(* A rollback needs two earlier generations, and draws a third.            *)
 StartBeforeRollBack == lastGeneration = MaxGeneration - 1 /\ StartInductive
 AnyRollBack         == \E e \in Endpoints, to \in Generations : RollBack(e, to)
 

@@ -1,12 +1,12 @@
 -------------------------------- MODULE Claims --------------------------------
 (***************************************************************************)
-(* Enactors push plans to an outside target while the store cleans up.     *)
+(* Enactors push plans to an external provider while the store cleans up.  *)
 (*                                                                         *)
-(* The store keeps its live contents by value, so clean-up cannot harm     *)
-(* them.  But an enactor that pushes to an outside target has only the     *)
+(* The store keeps its live contents by value, so cleanup cannot harm      *)
+(* them.  But an enactor that pushes to an external provider has only the  *)
 (* plan: it reads a slice, pushes it, and reads the next one.  So it       *)
 (* claims the plan first, and afterwards reports what the target holds.    *)
-(* Clean-up spares both claimed and reported plans.                        *)
+(* Cleanup spares both claimed and reported plans.                         *)
 (*                                                                         *)
 (* A claim expires.  It only keeps a pass from ending half-way.  The       *)
 (* target never goes back or empty, with or without claims.                *)
@@ -16,7 +16,7 @@ EXTENDS Target
 CONSTANTS
     MaxOpen,      \* how many plans are written at once: the planners at work
     Chunks,       \* what a planner may stage at once: sets of endpoints
-    Keeps         \* the clean-up policies in use: how many of the newest plans to keep
+    Keeps         \* the cleanup policies in use: how many of the newest plans to keep
 
 VARIABLE
     lapsed        \* the plans of which a claim expired: a witness
@@ -144,7 +144,7 @@ ReportedIsThere == \A e \in Endpoints : Reported(e) # 0 => Reported(e) \in Seale
 
 -----------------------------------------------------------------------------
 (* Liveness makes the same assumptions as in OutsideTargets.  It also      *)
-(* assumes that claims expire and that clean-up runs now and then.         *)
+(* assumes that claims expire and that cleanup runs now and then.          *)
 FairSpec ==
     /\ Spec
     /\ \A n \in Enactors :
@@ -161,7 +161,7 @@ FairSpec ==
     /\ \A g \in Generations : WF_vars(ClaimExpires(g))
     /\ WF_vars(\E keep \in Keeps : CleanUp(keep))
 
-(* Neither clean-up nor an expired claim may keep the newest plan from     *)
+(* Neither cleanup nor an expired claim may keep the newest plan from      *)
 (* reaching the target.                                                    *)
 NewestReachesTarget == Outside!NewestReachesTarget
 
@@ -178,11 +178,11 @@ NothingIsKeptForEver == \A g \in Generations : Replaced(g) ~> HasStatus(g, "clea
 (* purpose, so that its counterexample shows that the model reaches the    *)
 (* state which its comment describes.                                      *)
 
-(* Only a claim keeps clean-up from deleting a plan.                       *)
+(* Only a claim keeps cleanup from deleting a plan.                        *)
 NoClaimMatters ==
     \A g \in Claimed : g \in HeldSomewhere \/ \E e \in Covers(g) : IsNewestAt(g, e)
 
-(* A claim has expired too early, and clean-up has deleted the plan that   *)
+(* A claim has expired too early, and cleanup has deleted the plan that    *)
 (* an enactor is pushing.                                                  *)
 NoPlanIsGone == \A n \in Enactors : Works(n) => enactors[n].plan \in Sealed
 =============================================================================

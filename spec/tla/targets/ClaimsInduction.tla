@@ -1,6 +1,6 @@
 --------------------------- MODULE ClaimsInduction ---------------------------
 (***************************************************************************)
-(* This module shows that clean-up spares a plan on its way to a target,   *)
+(* This module shows that cleanup spares a plan on its way to a target,    *)
 (* however long that takes.  TLC takes one step from every state that      *)
 (* satisfies Inductive.                                                    *)
 (***************************************************************************)

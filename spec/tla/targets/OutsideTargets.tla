@@ -1,6 +1,6 @@
 ---------------------------- MODULE OutsideTargets ----------------------------
 (***************************************************************************)
-(* Enactors push plans to an outside target, and report to the store what  *)
+(* Enactors push plans to an external provider, and report to the store what *)
 (* the target holds.  The network loses, delays and repeats their          *)
 (* messages.                                                               *)
 (*                                                                         *)

@@ -1,6 +1,6 @@
 -------------------------------- MODULE Target --------------------------------
 (***************************************************************************)
-(* An outside target is a DNS server or service other than the store, to   *)
+(* An external provider is a DNS server or service other than the store, to *)
 (* which enactors push plans.  This module defines what a target holds,    *)
 (* the messages to it and about it, and the promises that apply to it.     *)
 (*                                                                         *)

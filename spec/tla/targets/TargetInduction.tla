@@ -1,6 +1,6 @@
 --------------------------- MODULE TargetInduction ---------------------------
 (***************************************************************************)
-(* This module shows that an outside target never goes back or empty,      *)
+(* This module shows that an external provider never goes back or empty,   *)
 (* however long enactors push to it.  TLC takes one step from every state  *)
 (* that satisfies Inductive.                                               *)
 (***************************************************************************)

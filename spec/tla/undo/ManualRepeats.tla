@@ -2,8 +2,8 @@
 (***************************************************************************)
 (* A plan that repeats its predecessor stands for it, as in Undo.tla. But  *)
 (* two plans with the same contents need not have the same effect. A       *)
-(* planner's plan leaves a change by hand alone, and the plan of a person  *)
-(* overwrites it. A roll-back must reject what either of them would write. *)
+(* planner's plan leaves a manual change alone, and the plan of a person   *)
+(* overwrites it. A rollback must reject what either of them would write.  *)
 (*                                                                         *)
 (* Here, the files change the TXT records of all names, and operators have *)
 (* changed the addresses of some names by hand.                            *)
@@ -49,7 +49,7 @@ Next == Submit \/ RollBackPlan \/ \E n \in Names : Put(n) \/ EnactPlan(n)
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* After its roll-back, the plan overwrites no change by hand.             *)
+(* After its rollback, the plan overwrites no manual change.               *)
 PutsOutliveRolledBackPlan == phase = "rolled back" => byHand \cap enacted = {}
 
 -----------------------------------------------------------------------------

@@ -1,12 +1,12 @@
 ------------------------------- MODULE Repairs ------------------------------
 (***************************************************************************)
-(* An operator repairs one name with puts, roll-backs and freezes, while   *)
-(* its backends die and recover.  No repair may end the name's fail-over   *)
+(* An operator repairs one name with puts, rollbacks and freezes, while    *)
+(* its backends die and recover.  No repair may end the name's failover    *)
 (* unnoticed.                                                              *)
 (*                                                                         *)
 (* The name had a pool of the backends 1 and 2, and an edit of the files   *)
 (* has just added backend 3.  At most one backend is dead at a time.       *)
-(* Undo.tla has the values that a roll-back rejects.                       *)
+(* Undo.tla has the values that a rollback rejects.                        *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, UndoRules
 
@@ -17,9 +17,9 @@ VARIABLES
     wanted,     \* the addresses: [values, ttl, isPool]
     before,     \* what was wanted before the last edit
     answer,
-    freeze,     \* "none", "roll-back" or "operator"
+    freeze,     \* "none", "rollback" or "operator"
     hasText,    \* whether a later commit has added its TXT record
-    acts,       \* the number of puts and roll-backs so far
+    acts,       \* the number of puts and rollbacks so far
     isHeld      \* whether the name was rolled back and not unfrozen since: a witness
 
 vars == <<dead, wanted, before, answer, freeze, hasText, acts, isHeld>>
@@ -35,7 +35,7 @@ Edit(next) ==
 
 MayAct == acts < MaxActs /\ ~hasText
 
-Passes(rule) == freeze = "none" \/ (rule /\ freeze = "roll-back")
+Passes(rule) == freeze = "none" \/ (rule /\ freeze = "rollback")
 
 Repair == MayAct /\ Passes(RepairPassesFreeze) /\ acts' = acts + 1 /\ UNCHANGED <<dead, hasText>>
 
@@ -71,12 +71,12 @@ Put(values, ttl, isStatic) ==
     /\ UNCHANGED <<freeze, isHeld>>
 
 (* An operator undoes the last edit, which freezes the name against plans. *)
-RollBack == Repair /\ Edit(before) /\ freeze' = "roll-back" /\ isHeld' = TRUE
+RollBack == Repair /\ Edit(before) /\ freeze' = "rollback" /\ isHeld' = TRUE
 
-(* An operator rolls the name back to its last fail-over.  That is no      *)
+(* An operator rolls the name back to its last failover.  That is no       *)
 (* edit, so nothing happens.                                               *)
 RollBackToLive ==
-    /\ freeze = "none" /\ freeze' = IF NoChangeNoFreeze THEN freeze ELSE "roll-back"
+    /\ freeze = "none" /\ freeze' = IF NoChangeNoFreeze THEN freeze ELSE "rollback"
     /\ UNCHANGED <<dead, wanted, before, answer, hasText, acts, isHeld>>
 
 (* An operator freezes the name.                                           *)
@@ -119,12 +119,12 @@ PutOfTtlKeepsPool ==
 (* After a static put, the answer must not depend on any health check.     *)
 StaticPutPins == [][\A values \in Puts, ttl \in Ttls : Put(values, ttl, TRUE) => ~wanted'.isPool]_vars
 
-(* A roll-back must stop neither the next repair nor an operator's own     *)
+(* A rollback must stop neither the next repair nor an operator's own      *)
 (* freeze.                                                                 *)
 OperatorsGoOn == freeze # "operator" /\ MayAct => ENABLED RollBack /\ ENABLED Freeze
 
 (* Without an operator's own freeze, plans must wait exactly from a        *)
-(* roll-back that changes the name until the unfreeze.                     *)
+(* rollback that changes the name until the unfreeze.                      *)
 PlansWaitForUnfreeze == freeze # "operator" /\ ~hasText => (isHeld <=> ~ENABLED EnactPlan)
 
 -----------------------------------------------------------------------------

@@ -1,17 +1,17 @@
 -------------------------------- MODULE Undo --------------------------------
 (***************************************************************************)
-(* Roll-backs and aborts, while a planner goes on reading the wrong files. *)
+(* Rollbacks and aborts, while a planner goes on reading the wrong files.  *)
 (*                                                                         *)
 (* An undo has three parts.  It restores earlier values.  It keeps the     *)
-(* undone values out: a roll-back rejects them, and an abort holds the     *)
-(* zone.  And a roll-back marks the record sets as changed by hand, so     *)
+(* undone values out: a rollback rejects them, and an abort holds the      *)
+(* zone.  And a rollback marks the record sets as changed by hand, so      *)
 (* that plans leave them alone and go on with the others.                  *)
 (*                                                                         *)
 (* The properties read none of this.  They compare what the names have     *)
 (* with the repository, and with what people have asked for.               *)
 (*                                                                         *)
 (* Enactors write any plan at any name at any time, which includes every   *)
-(* order of stages.  Repairs.tla has the freeze of a roll-back, which      *)
+(* order of stages.  Repairs.tla has the freeze of a rollback, which       *)
 (* could only delay a plan here.                                           *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, TLC, UndoRules
@@ -19,7 +19,7 @@ EXTENDS Integers, Sequences, FiniteSets, TLC, UndoRules
 CONSTANTS
     Names,
     Story,      \* which commits people push; see Repo
-    Staged,     \* whether plans go live in roll-outs
+    Staged,     \* whether plans go live in rollouts
     Acts,       \* what operators may do in this model
     MaxActs
 
@@ -27,7 +27,7 @@ ASSUME Acts \subseteq
     {"roll back plan", "roll back name", "roll back type", "abort", "put A", "put TXT",
      "give back", "submit", "freeze"}
 
-\* A revert passes a roll-out by the rules of Returns.tla, which this model lacks.
+\* A revert passes a rollout by the rules of Returns.tla, which this model lacks.
 ASSUME Story = "retried" => ~Staged
 
 VARIABLES
@@ -36,7 +36,7 @@ VARIABLES
     live,       \* name -> what the store has; see Init
     rejected,   \* the rejections: [name, type, value, plan]
     frozen,     \* the names that an operator has frozen
-    rollOut,    \* [phase, copies]; a copy is what a name had before the roll-out
+    rollOut,    \* [phase, copies]; a copy is what a name had before the rollout
     acts,       \* what operators have done so far
     asked       \* what they have meant by it: a witness; see Init
 
@@ -169,7 +169,7 @@ EnactPlan(p, n) ==
 
 NoRollOut == [phase |-> "idle", copies |-> <<>>]
 
-(* The last gate passes, which ends the roll-out.                          *)
+(* The last gate passes, which ends the rollout.                           *)
 PassGate ==
     /\ rollOut.phase = "running" /\ rollOut' = NoRollOut
     /\ UNCHANGED <<commit, plans, live, rejected, frozen, acts, asked>>
@@ -246,7 +246,7 @@ Unreached(first, p, n) ==
         p > live[n].fence \/ (OvertakenIsRejected /\ \A edit \in Origin(n, t, Has(n)[t]) : edit.to < first)}
 
 -----------------------------------------------------------------------------
-(* The roll-back                                                           *)
+(* The rollback                                                            *)
 
 Rejections(n, types, entry, p) == {[name |-> n, type |-> t, value |-> entry[t], plan |-> p] : t \in types}
 
@@ -257,7 +257,7 @@ Adding(rejections, more) ==
     rejections \cup {r \in more : /\ \A s \in rejections : ~IsSame(r, s)
                                   /\ \A s \in more : IsSame(r, s) => s.plan <= r.plan}
 
-(* Where the plans of a running roll-out would bring an undone value, or   *)
+(* Where the plans of a running rollout would bring an undone value, or    *)
 (* any value of the commits `whole`.                                       *)
 InRollOut(undone, whole) ==
     LET waiting == UNION {UNION {Rejections(n, Awaited(q, n), Stated(q), q) : q \in Waiting(n)} : n \in Names}
@@ -321,7 +321,7 @@ RollBackPlan(p) ==
 KindOf(types) == IF types = Types THEN "roll back name" ELSE "roll back type"
 
 (* An operator undoes the last edit of a name, or of one of its record     *)
-(* sets.  During a roll-out, that also means the names that wait for the   *)
+(* sets.  During a rollout, that also means the names that wait for the    *)
 (* same value.                                                             *)
 RollBackName(n, types) ==
     /\ Act(KindOf(types)) /\ EditsOf(n, types) # <<>>
@@ -336,7 +336,7 @@ RollBackName(n, types) ==
            /\ asked' = [asked EXCEPT !.undone    = (@ \ Brought) \cup meant,
                                      !.overruled = @ \cup InFiles(meant \cup Removed)]
 
-(* The gate fails, or an operator aborts the roll-out.                     *)
+(* The gate fails, or an operator aborts the rollout.                      *)
 AbortRollOut ==
     /\ Act("abort") /\ rollOut.phase = "running"
     /\ WriteDirectly([n \in DOMAIN rollOut.copies \ frozen |-> Written(n, ByUndo, rollOut.copies[n], live[n].mark)],
@@ -359,7 +359,7 @@ GiveBack(n) ==
     /\ asked' = [asked EXCEPT !.undone = {value \in @ : value[1] # n}, !.overruled = @ \ ({n} \X Types)]
     /\ UNCHANGED <<commit, plans, frozen, rollOut>>
 
-(* An operator takes back the only roll-back so far, at all its names.     *)
+(* An operator takes back the only rollback so far, at all its names.      *)
 GiveBackPlan(p) ==
     /\ Act("give back") /\ Len(acts) = 1 /\ p \in {r.plan : r \in rejected}
     /\ live' = [n \in Names |-> [live[n] EXCEPT !.mark = NoMark]] /\ rejected' = {}
@@ -416,10 +416,10 @@ TypeOK == Len(plans) <= commit - 1 + Len(acts)
 (* The promises                                                            *)
 
 (* No plan may bring an undone value to a name until a person lets it: by  *)
-(* a give-back, by resuming the roll-out, or by committing the value anew. *)
+(* a give-back, by resuming the rollout, or by committing the value anew.  *)
 UndoneStaysOut == [][acts' = acts => Brought \cap (asked.undone \cup asked.aborted) = {}]_vars
 
-(* The roll-back of the first plan of a commit must leave none of that     *)
+(* The rollback of the first plan of a commit must leave none of that      *)
 (* commit's values, whichever plans have brought them.  The same holds for *)
 (* a deployment that has merely run twice, and for the rest of a plan that *)
 (* a put of another record set has overtaken.                              *)

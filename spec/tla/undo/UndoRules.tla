@@ -1,44 +1,44 @@
 ------------------------------ MODULE UndoRules -----------------------------
 (***************************************************************************)
-(* The rules of this directory's modules, each with a switch, as in Rules.    *)
+(* The rules of this directory's modules, each with a switch, as in Rules. *)
 (***************************************************************************)
 CONSTANT Without    \* the rules switched off; {} is the store as it is
 
 ASSUME Without \subseteq
     { "unreached is rejected", "overtaken is rejected",
-      "roll-out is rejected", "rejected is left out", "copies are revised",
+      "rollout is rejected", "rejected is left out", "copies are revised",
       "abort holds zone", "repeat stands for plan", "carried is restored",
       "overtaken is unfinished", "overtaken is carried",
       "undo is no origin", "other sets pass",
       "correction is unmarked", "marks are by set",
       "correction ends rejection", "only newer corrects",
       "give-back ends rejection", "freeze stops plans",
-      "fail-over passes freeze", "repair passes freeze",
+      "failover passes freeze", "repair passes freeze",
       "own freeze replaces", "no change no freeze", "ttl keeps pool",
       "whole pool is kept", "static pins", "static is listed",
       "partial return counts", "manual repeat is rejected" }
 
-\* The roll-back of a plan also rejects its values where they still wait.
+\* The rollback of a plan also rejects its values where they still wait.
 UnreachedIsRejected == "unreached is rejected" \notin Without
 
 \* It also rejects them where a put has overtaken the plan, or an abort has
 \* undone it.
 OvertakenIsRejected == "overtaken is rejected" \notin Without
 
-\* During a roll-out, any roll-back rejects an undone value at the names that
+\* During a rollout, any rollback rejects an undone value at the names that
 \* wait for it.
-RollOutIsRejected == "roll-out is rejected" \notin Without
+RollOutIsRejected == "rollout is rejected" \notin Without
 
 \* A plan leaves a rejected value out, even at a name without a mark.
 RejectedIsLeftOut == "rejected is left out" \notin Without
 
-\* The roll-back of a plan takes its values out of what an abort would restore.
+\* The rollback of a plan takes its values out of what an abort would restore.
 CopiesAreRevised == "copies are revised" \notin Without
 
 \* Between an abort and the resume, no plan changes a name.
 AbortHoldsZone == "abort holds zone" \notin Without
 
-\* The roll-back of a plan includes the plans that it repeats.
+\* The rollback of a plan includes the plans that it repeats.
 RepeatStandsForPlan == "repeat stands for plan" \notin Without
 
 \* That also holds for a plan that a put of another record set has overtaken.
@@ -74,22 +74,22 @@ GiveBackEndsRejection == "give-back ends rejection" \notin Without
 \* A return counts as an edit where a rejection keeps a part of it out.
 PartialReturnCounts == "partial return counts" \notin Without
 
-\* A roll-back also rejects what only a person's repeat of a plan would write.
+\* A rollback also rejects what only a person's repeat of a plan would write.
 ManualRepeatIsRejected == "manual repeat is rejected" \notin Without
 
-\* The freeze of a roll-back stops plans.
+\* The freeze of a rollback stops plans.
 FreezeStopsPlans == "freeze stops plans" \notin Without
 
-\* It stops no fail-over.
-FailOverPassesFreeze == "fail-over passes freeze" \notin Without
+\* It stops no failover.
+FailOverPassesFreeze == "failover passes freeze" \notin Without
 
-\* It stops no put and no further roll-back.
+\* It stops no put and no further rollback.
 RepairPassesFreeze == "repair passes freeze" \notin Without
 
 \* An operator's own freeze replaces it.
 OwnFreezeReplaces == "own freeze replaces" \notin Without
 
-\* A roll-back that changes nothing freezes nothing.
+\* A rollback that changes nothing freezes nothing.
 NoChangeNoFreeze == "no change no freeze" \notin Without
 
 \* A put of the answered addresses with another TTL keeps the pool.

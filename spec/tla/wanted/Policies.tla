@@ -34,7 +34,7 @@ VARIABLES
     answer,
     weights,       \* of the addresses in the answer
     keptOut,       \* the addresses that only a drain keeps out
-    versions,      \* "edit" or "fail-over" for the live version and those of the history
+    versions,      \* "edit" or "failover" for the live version and those of the history
     isDue          \* whether a refresh would change the name
 
 nameVars == <<wanted, answer, weights, keptOut, versions>>
@@ -71,9 +71,9 @@ NeedsRefresh ==
     /\ HasChecks(wanted) /\ ~HasNoVerdict(wanted, facts, answer, keptOut)
     /\ \E selected \in {Selected} : Guarded(selected) # <<answer, weights>>
 
-(* The versions with all edits, and only the newest fail-over.             *)
+(* The versions with all edits, and only the newest failover.              *)
 Trimmed ==
-    LET newest == Min({i \in DOMAIN versions : versions[i] = "fail-over"} \cup {Len(versions)})
+    LET newest == Min({i \in DOMAIN versions : versions[i] = "failover"} \cup {Len(versions)})
     IN  SubSeq(versions, 1, newest)
         \o SelectSeq(SubSeq(versions, newest + 1, Len(versions)), LAMBDA version : version = "edit")
 
@@ -82,7 +82,7 @@ Refresh ==
     /\ isDue
     /\ \E next \in {Guarded(Selected)} : answer' = next[1] /\ weights' = next[2]
     /\ keptOut' = KeptOut(wanted, facts, Trusted, answer')
-    /\ versions' = <<"fail-over">> \o IF OneFailOverStays THEN Trimmed ELSE versions
+    /\ versions' = <<"failover">> \o IF OneFailOverStays THEN Trimmed ELSE versions
     /\ overrides' = overrides \ If(~PermissionLasts /\ AllIn(answer') = {}, Permissions)
     /\ UNCHANGED <<facts, wanted>>
     /\ isDue' = NeedsRefresh'
@@ -243,7 +243,7 @@ AgeRevivesNobody ==
     [][IsRefresh => \A a \in Entering \cap Dead :
           a \in AllIn(Select(wanted, [facts EXCEPT !.old = {}], answer, Trusted))]_vars
 
-(* A fail-over must leave each client as many addresses as min-addresses   *)
+(* A failover must leave each client as many addresses as min-addresses    *)
 (* demands, unless the usual answer has fewer.                             *)
 KeepsMinimum ==
     [][IsRefresh => \A c \in Clients :
@@ -282,7 +282,7 @@ ClosedNameExists == IsClosed => AllIn(Served) = {}
 
 (* However often a name fails over, it may keep only two of these          *)
 (* versions, the live one included.                                        *)
-HistoryIsBounded == Count("fail-over") <= 2
+HistoryIsBounded == Count("failover") <= 2
 
 -----------------------------------------------------------------------------
 (* For the comparison with the code. *)

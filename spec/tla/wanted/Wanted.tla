@@ -29,13 +29,13 @@ CONSTANTS
     Backends,         \* the addresses that may fail or be drained
     Share,            \* how many names may change in one plan or hour; 0 for any number
     Velocity,         \* the per cent of its addresses that a name may lose in an hour
-    Staged,           \* whether a roll-out changes one name first, and then the rest
+    Staged,           \* whether a rollout changes one name first, and then the rest
     Disturbances,     \* the kinds of disturbance in this model
     MaxDisturbances
 
 ASSUME Disturbances \subseteq
     {"health", "drain", "forced drain", "expiry", "put A", "put TXT", "give back",
-     "roll back", "abort", "freeze", "clean-up", "time"}
+     "roll back", "abort", "freeze", "cleanup", "time"}
 
 \* The model lacks the rule by which an undo trusts addresses with old verdicts.
 ASSUME "expiry" \in Disturbances => Edits = {}
@@ -124,7 +124,7 @@ Preview(known) ==
         ELSE [c \in Clients |-> (live[n].answer[c] \ Out(known)) | live[n].answer[c]]]
 
 -----------------------------------------------------------------------------
-(* Changes by hand.  The mark of a name has the types that people have     *)
+(* Manual changes.  The mark of a name has the types that people have      *)
 (* changed, and what the planner had asked for at that time.               *)
 
 NoMark == [planned |-> Nothing, types |-> {}]
@@ -135,7 +135,7 @@ Mark(planned, types, wanted) ==
 (* `wanted`.                                                               *)
 Completed(entry, wanted) == Taking(entry, {t \in Types : entry[t] = "kept"}, wanted)
 
-(* The changes by hand stay for as long as the files want what they wanted *)
+(* The manual changes stay for as long as the files want what they wanted  *)
 (* before them.                                                            *)
 Outlasting(entry, mark) ==
     If(HandEditsStay /\ Completed(entry, mark.planned) = mark.planned, mark.types)
@@ -213,7 +213,7 @@ Counting(p) ==
 
 (* The name n after an edit under generation g by plan p, which is 0 for   *)
 (* other writers.  A plan may pass the fence and yet be older than a       *)
-(* fail-over.  The answer then needs a fresh generation.                   *)
+(* failover.  The answer then needs a fresh generation.                    *)
 Edited(n, edit, g, p) ==
     LET name == [live[n] EXCEPT !.fence = g, !.mark = edit.mark, !.rejected = edit.rejected]
         next == Reselected(name, edit.wanted)
@@ -255,7 +255,7 @@ IsDead(n, wanted) ==
                  Select(wanted.A, facts, live[n].answer, Addresses))
 
 -----------------------------------------------------------------------------
-(* Roll-outs.  A copy is what a name wanted before the roll-out. *)
+(* Rollouts.  A copy is what a name wanted before the rollout.   *)
 
 NoRollOut == [phase |-> "idle", version |-> <<>>, isFirstStage |-> TRUE, isRepaired |-> FALSE,
               changed |-> 0, copies |-> <<>>]
@@ -275,7 +275,7 @@ Needed(copies, edits, names) ==
     Only(copies, {n \in DOMAIN copies : n \in names => copies[n] # edits[n].wanted})
 
 (* A person edits names.  An abort must not undo that, so the changed      *)
-(* record sets also enter the copies.  The roll-out returns to its first   *)
+(* record sets also enter the copies.  The rollout returns to its first    *)
 (* stage if it had changed one of them.                                    *)
 WriteByHand(edits) ==
     LET names      == DOMAIN edits
@@ -294,8 +294,8 @@ WriteByHand(edits) ==
 -----------------------------------------------------------------------------
 (* The witness.  No rule of the store reads it.                            *)
 (*                                                                         *)
-(*   tried     the names whose definitions the running roll-out has changed *)
-(*   passed    whether the gate has passed in this roll-out                *)
+(*   tried     the names whose definitions the running rollout has changed  *)
+(*   passed    whether the gate has passed in this rollout                 *)
 (*   banned    the pairs <<name, definition>> that were refused or undone  *)
 (*   byHand    the pairs <<name, type>> that people have changed           *)
 (*   preview   the preview of the last drain, until something else changes *)
@@ -391,7 +391,7 @@ IsStageUntried ==
 
 CanPass == rollOut.phase = "running" /\ (EmptyStageWaits => ~IsStageUntried)
 
-(* The gate passes, which opens the second stage or ends the roll-out.     *)
+(* The gate passes, which opens the second stage or ends the rollout.      *)
 (* After a repair by hand, it opens the first stage again.                 *)
 PassGate ==
     /\ CanPass
@@ -492,7 +492,7 @@ Undone(p, n) ==
         IN  IF edits # <<>> /\ edits[1].plan = p THEN edits[1].was[t] ELSE live[n].wanted[t]]
 
 (* Whether no other plan waits, no later one is being rolled out, and none *)
-(* was repeated, overtaken or undone.  Undo.tla has the other roll-backs.  *)
+(* was repeated, overtaken or undone.  Undo.tla has the other rollbacks.   *)
 IsPlain(p) ==
     \A q \in DOMAIN plans :
         /\ q = p \/ plans[q].version # plans[p].version
@@ -505,7 +505,7 @@ IsPlain(p) ==
 (* What n wants with plan p, whether that has reached n or still waits.    *)
 Done(p, n) == IF n \in Ahead(p) THEN Merged(plans[p].entries[n], n) ELSE live[n].wanted
 
-(* The roll-back marks and rejects the values of the plan in both cases.   *)
+(* The rollback marks and rejects the values of the plan in both cases.    *)
 UndoOf(p, n) ==
     LET types   == Differing(Done(p, n), Undone(p, n))
         known   == IF live[n].mark = NoMark THEN live[n].wanted ELSE live[n].mark.planned
@@ -526,7 +526,7 @@ RollBack(p) ==
                                         !.banned = {<<n, Done(p, n).A>> : n \in wrong} \ (Own \X {Start})]
     /\ UNCHANGED worldVars
 
-(* The gate fails, or an operator aborts the roll-out.  The names want     *)
+(* The gate fails, or an operator aborts the rollout.  The names want      *)
 (* their copies again, and get the answers that the present facts allow.   *)
 AbortRollOut ==
     /\ "abort" \in Disturbances /\ Disturb /\ rollOut.phase = "running"
@@ -545,7 +545,7 @@ SwitchFreeze(n) ==
     /\ witness' = Stale
     /\ UNCHANGED <<files, facts, now, storeVars>>
 
-(* Clean-up or an operator deletes a plan, which may be live or still      *)
+(* Cleanup or an operator deletes a plan, which may be live or still       *)
 (* wait.                                                                   *)
 DeletePlan(p) ==
     /\ Disturb /\ p \in DOMAIN plans /\ plans[p].entries # <<>>
@@ -598,7 +598,7 @@ Next ==
     \/ \E n \in Under("give back", Touched) : GiveBack(n)
     \/ \E n \in Under("freeze", Touched) : SwitchFreeze(n)
     \/ \E p \in Under("roll back", PlanNumbers) : RollBack(p)
-    \/ \E p \in Under("clean-up", PlanNumbers) : DeletePlan(p)
+    \/ \E p \in Under("cleanup", PlanNumbers) : DeletePlan(p)
     \/ \E a \in Under("expiry", Backends) : ReportExpires(a)
     \/ AbortRollOut
 
@@ -626,7 +626,7 @@ View ==
 TypeOK == Len(plans) <= disturbed /\ spent >= 0
 
 -----------------------------------------------------------------------------
-(* Fail-over *)
+(* Failover  *)
 
 (* No drain moves a client to an address with an old verdict.              *)
 Good(n) == (Members(live[n].wanted.A) \cap With(facts, "up")) \ (Out(facts) \cup facts.old)
@@ -702,7 +702,7 @@ IsCareful(p, n) ==
 (* Edits must change no more names than the budget and the stage allow,    *)
 (* and a refused or undone definition must be in no answer.  A plan must   *)
 (* bring no unchecked address, leave the types that it keeps, and change   *)
-(* the apex last.  A roll-out must not end on a stage that it has not      *)
+(* the apex last.  A rollout must not end on a stage that it has not       *)
 (* tried.                                                                  *)
 Containment ==
     [][/\ IsContained'
@@ -762,7 +762,7 @@ NeedsOverride(n) ==
 (* promise 4, because any plan may be deleted.                             *)
 Progress == <>[](\A n \in Own \ frozen : HasArrived(n) \/ NeedsOverride(n))
 
-(* A fail-over must not overtake a plan that waits.                        *)
+(* A failover must not overtake a plan that waits.                         *)
 NoPlanIsOvertaken ==
     [][\A n \in Own : live'[n].answer # live[n].answer /\ live'[n].wanted = live[n].wanted
                           => live'[n].fence = live[n].fence]_vars
@@ -796,7 +796,7 @@ NeverEmpty == \A n \in Names : (n = "new" /\ live[n].wanted = Nothing) \/ \A c \
 CleanUpIsSafe ==
     [][(\E p \in DOMAIN plans : plans'[p].entries # plans[p].entries) => \A n \in Names : Served(n)' = Served(n)]_vars
 
-(* A freeze must stop all automation, even a fail-over.                    *)
+(* A freeze must stop all automation, even a failover.                     *)
 FrozenStays == [][\A n \in frozen : UNCHANGED <<live[n].wanted, live[n].answer>>]_vars
 
 -----------------------------------------------------------------------------

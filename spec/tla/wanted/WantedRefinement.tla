@@ -1,15 +1,15 @@
 -------------------------- MODULE WantedRefinement --------------------------
 (***************************************************************************)
-(* Wanted refines Core: plans, fail-overs, drains, puts, roll-backs and    *)
+(* Wanted refines Core: plans, failovers, drains, puts, rollbacks and      *)
 (* aborts all change a name in the way in which Core installs a plan.      *)
 (*                                                                         *)
 (* A name is several endpoints of Core.  One has the addresses that the    *)
 (* name wants, and its active plan is the name's fence.  Each kind of      *)
 (* client has another one with its answer, whose active plan is the name's *)
 (* generation.  Every generation is a plan of Core, even that of a         *)
-(* fail-over.                                                              *)
+(* failover.                                                               *)
 (*                                                                         *)
-(* One step of Wanted can be several steps of Core.  For a fail-over, Core *)
+(* One step of Wanted can be several steps of Core.  For a failover, Core  *)
 (* proposes a plan, starts a pass, installs the plan and ends the pass.    *)
 (* So this module adds a copy of the endpoints, which catches up in such   *)
 (* steps after each step of Wanted.  The added steps copy whatever Wanted  *)
@@ -147,11 +147,11 @@ BroughtIfNewer(p) == {e \in Behind : Stored(e).plan = p /\ p > copy[e].plan}
 
 IsInstalled(e) == carried > 1 /\ copy[e].plan = carried
 
-(* Core has installed a fail-over at an ALIAS, and no planner has made a   *)
+(* Core has installed a failover at an ALIAS, and no planner has made a    *)
 (* plan.                                                                   *)
 NoAliasFailsOver == ~(IsInstalled(<<"alias", "others">>) /\ plans = <<>>)
 
-(* Core has installed a plan that is older than a fail-over of the same    *)
+(* Core has installed a plan that is older than a failover of the same     *)
 (* name.  The new answer is still to come, under a plan of its own.        *)
 NoPlanPassesFailOver ==
     ~(IsInstalled(<<"a", "wanted">>) /\ copy["a", "others"].plan > carried /\ <<"a", "others">> \in Behind)

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Makes the distribution that needs no Java on the machine: add-java.sh ROOT TARGET LOAD
 # ROOT is the source tree. TARGET/with-java becomes a copy of TARGET/holdfast with a runtime of the modules that Holdfast needs, and
-# with the class cache for exactly this runtime. LOAD is the time for which the cache is trained, such as 60s.
+# with the AOT cache for exactly this runtime. LOAD is the time for which the cache is trained, such as 60s.
 set -eu
 jdk=$(sh "$1/.mvn/find-jdk.sh" jlink)
 copy=$2/with-java

@@ -7,7 +7,7 @@ name=holdfast-$2
 pack() { # directory, archive, options of tar
   directory=$1 archive=$2
   shift 2
-  # The class cache is valid for jars of exactly these times, which tar keeps.
+  # The AOT cache is valid for jars of exactly these times, which tar keeps.
   tar --owner=0 --group=0 --numeric-owner --transform "s|^$directory|$name|" "$@" -czf "$archive" "$directory"
 }
 pack holdfast "$name.tar.gz" --exclude=holdfast/cache

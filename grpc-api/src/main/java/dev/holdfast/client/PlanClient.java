@@ -194,7 +194,7 @@ public final class PlanClient {
     return calls.change(PlanServiceGrpc.getRollBackMethod(), request);
   }
 
-  /// The rules that would refuse the roll-back now.
+  /// The rules that would refuse the rollback now.
   public PreviewRollBackResponse previewRollBack(RollBackRequest request) {
     return calls.read(PlanServiceGrpc.getPreviewRollBackMethod(), request);
   }

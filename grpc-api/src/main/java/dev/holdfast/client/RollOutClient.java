@@ -20,7 +20,7 @@ import dev.holdfast.v1.SetRollOutPolicyResponse;
 import dev.holdfast.v1.ZoneRollOut;
 import java.util.stream.Stream;
 
-/// Calls of the roll-out service.
+/// Calls of the rollout service.
 public final class RollOutClient {
 
   private final Calls calls;

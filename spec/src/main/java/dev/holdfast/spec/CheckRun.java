@@ -41,7 +41,7 @@ public final class CheckRun {
     return of(check, model.get(), workers, pool, states);
   }
 
-  /// Checks a user's model with all processors.
+  /// Checks a user's model with all CPUs.
   public static Outcome of(Model model, LongConsumer states) throws InterruptedException {
     try (TlcPool pool = TlcPool.of(List.of(model.check()))) {
       return of(model.check(), model, Runtime.getRuntime().availableProcessors(), pool, states);

@@ -9,10 +9,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Runs checks in parallel, one per processor.
+/// Runs checks in parallel, one per CPU.
 ///
 /// Most checks take less than a second, so running several at a time is faster than giving each
-/// several threads. A single check that must hold gets all processors. One that must break always
+/// several threads. A single check that must hold gets all CPUs. One that must break always
 /// gets one thread, and so finds the same counterexample every time.
 public final class Checker {
 
@@ -37,7 +37,7 @@ public final class Checker {
     }
   }
 
-  /// Runs `checks` on at most this many processors, in JVMs that later runs can use too.
+  /// Runs `checks` on at most this many CPUs, in JVMs that later runs can use too.
   static List<CheckResult> run(
       List<Check> checks, ProgressListener listener, TlcPool pool, int processors)
       throws InterruptedException {

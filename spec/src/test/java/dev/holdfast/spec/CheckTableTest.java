@@ -46,7 +46,7 @@ class CheckTableTest {
   void listsWhichRunIncludesEachConfiguration() {
     assertThat(CheckTable.list(Checks.matching("Incident")))
         .containsPattern("Incident_empty +breaks +default +In the protocol of 2025")
-        .containsPattern("Incident_spare_live +holds +--thorough +A clean-up")
+        .containsPattern("Incident_spare_live +holds +--thorough +A cleanup")
         .containsPattern("Incident_compare_long +holds +--all +Comparing");
   }
 

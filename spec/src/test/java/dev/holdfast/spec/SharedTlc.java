@@ -13,7 +13,7 @@ public final class SharedTlc {
 
   public static List<CheckResult> run(List<Check> checks, ProgressListener listener)
       throws InterruptedException {
-    // A second processor needs a second JVM, which would compile TLC once more.
+    // A second CPU needs a second JVM, which would compile TLC once more.
     int processors = TestSize.choose(1, Runtime.getRuntime().availableProcessors());
     return Checker.run(checks, listener, POOL, processors);
   }

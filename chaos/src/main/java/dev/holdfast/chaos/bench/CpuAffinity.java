@@ -4,24 +4,24 @@ import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.process.Program;
 import java.io.IOException;
 
-/// Binds processes to processors with `taskset`.
+/// Binds processes to CPUs with `taskset`.
 final class CpuAffinity {
 
-  /// The processor of the measured server.
+  /// The CPU of the measured server.
   static final int SERVER = 0;
 
-  /// The processor of the client.
+  /// The CPU of the client.
   static final int CLIENT = 1;
 
   private CpuAffinity() {}
 
-  /// Binds all threads of a process to `processors`, such as `0` or `0-1`.
+  /// Binds all threads of a process to `CPUs`, such as `0` or `0-1`.
   static void bind(long pid, String processors) throws InterruptedException {
     try {
       Program taskset = Program.of("taskset", "-a", "-c", "-p", processors, Long.toString(pid));
       if (taskset.run().exitCode() != 0) {
         throw new ClusterException(
-            "taskset could not bind a process to processor %s. This benchmark needs processors 0 and 1."
+            "taskset could not bind a process to CPU %s. This benchmark needs CPUs 0 and 1."
                 .formatted(processors));
       }
     } catch (IOException missing) {

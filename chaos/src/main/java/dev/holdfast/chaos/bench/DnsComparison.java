@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /// Compares how fast one thread of a node and of other name servers answers over UDP.
 ///
-/// All servers hold the same zone and share one processor, on which only the measured one has work;
+/// All servers hold the same zone and share one CPU, on which only the measured one has work;
 /// the client has the other. Each round measures all servers one after the other, so that other
 /// load of the machine changes the ratios little.
 public final class DnsComparison {
@@ -133,7 +133,7 @@ public final class DnsComparison {
         firstAnswers(cluster, client, signed);
       } else if (!options.tcp() && !options.variants()) {
         afterStart(cluster);
-        withBothProcessors(cluster, steps);
+        withBothCpus(cluster, steps);
       }
     } finally {
       peers.values().forEach(ZoneFileServer::close);
@@ -174,7 +174,7 @@ public final class DnsComparison {
           withTwo.add(firstAnswersPerSecond(client, signed, 2 * round + 1));
         });
     table.note(
-        "First answers after a plan, each with a new signature: %.0f /s on one processor,"
+        "First answers after a plan, each with a new signature: %.0f /s on one CPU,"
             + " %.0f /s on two that the client shares",
         withOne.median(), withTwo.median());
   }
@@ -234,10 +234,10 @@ public final class DnsComparison {
   }
 
   private void measure(String name, long pid, InetSocketAddress address, Results.Figures figures) {
-    Duration before = ProcessStatus.processorTime(pid);
+    Duration before = ProcessStatus.cpuTime(pid);
     QueryLoad.Result result = load(address, options.measured());
     double micros =
-        ProcessStatus.processorTime(pid).minus(before).toNanos() / 1e3 / result.answered();
+        ProcessStatus.cpuTime(pid).minus(before).toNanos() / 1e3 / result.answered();
     figures.perSecond().add(result.perSecond());
     figures.micros().add(micros);
     rounds.log("  %s: %.0f /s, %.2f µs", name, result.perSecond(), micros);
@@ -272,8 +272,8 @@ public final class DnsComparison {
         AFTER_START.toSeconds(), perSecond, perSecond / table.own().perSecond().median());
   }
 
-  /// The node and the client share both processors, as in use.
-  private void withBothProcessors(Cluster cluster, LargeZoneSteps steps)
+  /// The node and the client share both CPUs, as in use.
+  private void withBothCpus(Cluster cluster, LargeZoneSteps steps)
       throws IOException, InterruptedException {
     long node = cluster.nodes().getFirst().pid();
     InetSocketAddress address = cluster.nodes().getFirst().dnsAddress();
@@ -281,14 +281,14 @@ public final class DnsComparison {
     CpuAffinity.bind(node, "0-1");
     rounds.log("measuring two threads");
     load(address, options.warmUp());
-    // The client needs a processor too, so the rate could not double. The processor time of a query
+    // The client needs a CPU too, so the rate could not double. The CPU time of a query
     // shows what the second thread would add on a larger machine.
     Series gain = new Series();
     rounds.repeat(
         "round",
         options.rounds(),
         _ -> gain.add(2 * micros(node, address, 1) / micros(node, address, CLIENTS)));
-    table.note("Two threads: %.2f times as fast as one, by processor time", gain.median());
+    table.note("Two threads: %.2f times as fast as one, by CPU time", gain.median());
     whileEnacting(address, steps);
   }
 
@@ -309,9 +309,9 @@ public final class DnsComparison {
         during.answered() + during.lost());
   }
 
-  /// The node's processor time for each query, while this many clients send queries.
+  /// The node's CPU time for each query, while this many clients send queries.
   private double micros(long node, InetSocketAddress address, int clients) {
-    Duration before = ProcessStatus.processorTime(node);
+    Duration before = ProcessStatus.cpuTime(node);
     long answered =
         Stream.generate(() ->
                 CompletableFuture.supplyAsync(() -> load(address, options.measured()), THREADS))
@@ -320,7 +320,7 @@ public final class DnsComparison {
             .stream()
             .mapToLong(result -> result.join().answered())
             .sum();
-    return ProcessStatus.processorTime(node).minus(before).toNanos() / 1e3 / answered;
+    return ProcessStatus.cpuTime(node).minus(before).toNanos() / 1e3 / answered;
   }
 
   /// A row for each server, and sentences about further measurements of the node.
@@ -328,7 +328,7 @@ public final class DnsComparison {
 
     /// The rounds of one server.
     ///
-    /// @param micros the processor time of a query
+    /// @param micros the CPU time of a query
     record Figures(Series perSecond, Series micros) {
       Figures() {
         this(new Series(), new Series());
@@ -356,7 +356,7 @@ public final class DnsComparison {
       StringBuilder text =
           new StringBuilder(
               Table.heading(
-                  "server", "queries/s", "processor time", "Holdfast is", "range of ratios"));
+                  "server", "queries/s", "CPU time", "Holdfast is", "range of ratios"));
       text.append(row("holdfast", own, "", ""));
       peers.forEach((peer, figures) -> {
         Series ratios = own.perSecond().dividedBy(figures.perSecond());

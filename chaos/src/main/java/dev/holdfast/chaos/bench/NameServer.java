@@ -34,7 +34,7 @@ public enum NameServer {
         .anyMatch(directory -> Files.isExecutable(Path.of(directory, kind.program())));
   }
 
-  /// Starts the server on processor [CpuAffinity#SERVER].
+  /// Starts the server on CPU [CpuAffinity#SERVER].
   ///
   /// @param plugins for the configuration of gdnsd
   ZoneFileServer start(Path directory, String apex, String zoneText, String plugins) {

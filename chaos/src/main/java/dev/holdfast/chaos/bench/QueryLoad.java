@@ -18,7 +18,7 @@ import org.HdrHistogram.Histogram;
 
 /// Sends queries from one socket: a fixed number at first, and then one for each response.
 ///
-/// One thread on one processor must be faster than any server, so it sends and receives in batches
+/// One thread on one CPU must be faster than any server, so it sends and receives in batches
 /// and checks only the header of a response.
 final class QueryLoad {
 

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Measures how long the nodes of a large store take from their start to their first DNS answer:
-/// all three at once, and one while the others run. The table includes each node's processor time,
+/// all three at once, and one while the others run. The table includes each node's CPU time,
 /// which depends little on other load of the machine. [RestartsUnderLoad] adds the last rows, with
 /// a cluster of its own.
 public final class Restarts {
@@ -24,10 +24,10 @@ public final class Restarts {
   private static final int VALUE_OCTETS = 256;
   private static final Duration LOOK = Duration.ofSeconds(5);
 
-  /// A node counts as idle when it uses less than a tenth of a processor.
+  /// A node counts as idle when it uses less than a tenth of a CPU.
   private static final int SHARE_AT_REST = 10;
 
-  /// All nodes share this machine's processors. With a larger store, the node that starts takes
+  /// All nodes share this machine's CPUs. With a larger store, the node that starts takes
   /// them from the two that serve, which nodes on separate machines cannot do to each other.
   private static final int MAX_UNDER_LOAD = 100_000;
 
@@ -35,7 +35,7 @@ public final class Restarts {
 
   private static final Function<List<Duration>, String> ANSWERED =
       taken ->
-          "all answer DNS; processor time: %s s"
+          "all answer DNS; CPU time: %s s"
               .formatted(
                   taken.stream()
                       .map(one -> "%.1f".formatted(one.toMillis() / 1000.0))
@@ -85,11 +85,11 @@ public final class Restarts {
   /// Waits for compilation, garbage collection and due snapshots after a load.
   private static int rest(List<NodeProcess> nodes) throws InterruptedException {
     List<Duration> before;
-    List<Duration> now = processorTime(nodes);
+    List<Duration> now = cpuTime(nodes);
     do {
       Thread.sleep(LOOK);
       before = now;
-      now = processorTime(nodes);
+      now = cpuTime(nodes);
     } while (!areAtRest(before, now));
     return nodes.size();
   }
@@ -105,15 +105,15 @@ public final class Restarts {
     return nodes.size();
   }
 
-  /// @return the processor time of each node
+  /// @return the CPU time of each node
   private static List<Duration> start(Cluster cluster, List<NodeProcess> nodes)
       throws InterruptedException {
     nodes.forEach(NodeProcess::start);
     cluster.awaitReady();
-    return processorTime(nodes);
+    return cpuTime(nodes);
   }
 
-  private static List<Duration> processorTime(List<NodeProcess> nodes) {
-    return nodes.stream().map(node -> ProcessStatus.processorTime(node.pid())).toList();
+  private static List<Duration> cpuTime(List<NodeProcess> nodes) {
+    return nodes.stream().map(node -> ProcessStatus.cpuTime(node.pid())).toList();
   }
 }

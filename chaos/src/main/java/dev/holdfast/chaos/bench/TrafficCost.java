@@ -22,7 +22,7 @@ import java.util.Locale;
 public final class TrafficCost {
   private static final int TURNS = 4;
   private static final Comparison.Quantity RATE = new Comparison.Quantity("answers", "/s");
-  private static final Comparison.Quantity TIME = new Comparison.Quantity("processor time", "µs");
+  private static final Comparison.Quantity TIME = new Comparison.Quantity("CPU time", "µs");
 
   private final DnsComparison.Options options;
   private final byte[][] queries;
@@ -90,13 +90,13 @@ public final class TrafficCost {
   /// The turns of one node in a round.
   private final class Turns {
     private final NodeProcess node;
-    private final Duration processorTimeBefore;
+    private final Duration cpuTimeBefore;
     private long answered;
     private double seconds;
 
     Turns(NodeProcess node) {
       this.node = node;
-      this.processorTimeBefore = ProcessStatus.processorTime(node.pid());
+      this.cpuTimeBefore = ProcessStatus.cpuTime(node.pid());
     }
 
     void take() {
@@ -112,7 +112,7 @@ public final class TrafficCost {
     }
 
     double micros() {
-      return ProcessStatus.processorTime(node.pid()).minus(processorTimeBefore).toNanos()
+      return ProcessStatus.cpuTime(node.pid()).minus(cpuTimeBefore).toNanos()
           / 1e3
           / answered;
     }

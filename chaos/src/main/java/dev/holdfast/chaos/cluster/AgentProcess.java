@@ -42,8 +42,8 @@ public final class AgentProcess {
     return ProcessStatus.mostResidentBytes(process.pid());
   }
 
-  public Duration processorTime() {
-    return ProcessStatus.processorTime(process.pid());
+  public Duration cpuTime() {
+    return ProcessStatus.cpuTime(process.pid());
   }
 
   void kill() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the class cache of the integration tests. They start dozens of nodes, and with it a start
+/// Writes the AOT cache of the integration tests. They start dozens of nodes, and with it a start
 /// takes a third less time.
 final class NodeClassCache {
 

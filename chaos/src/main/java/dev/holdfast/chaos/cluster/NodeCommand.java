@@ -45,7 +45,7 @@ final class NodeCommand {
 
   private static List<String> holdfast(
       List<Path> classes, List<String> jvm, List<String> arguments) {
-    // With a class cache, the JVM ignores classes in directories.
+    // With an AOT cache, the JVM ignores classes in directories.
     Stream<String> inherited =
         JavaCommand.ownOptions(option -> INHERITED.stream().anyMatch(option::startsWith)).stream()
             .filter(option -> classes.isEmpty() || !option.startsWith(CLASS_CACHE));
@@ -57,7 +57,7 @@ final class NodeCommand {
         Stream.concat(inherited, jvm.stream()).toList(), classPath, Main.class, arguments);
   }
 
-  /// This JVM's class path with the jars first, because the JVM uses a class cache only if the path
+  /// This JVM's class path with the jars first, because the JVM uses an AOT cache only if the path
   /// begins with the jars that the cache was made from.
   private static Stream<Path> classPath() {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

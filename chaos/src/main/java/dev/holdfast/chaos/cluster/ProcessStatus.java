@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Reads the memory and the processor time of running processes from Linux.
+/// Reads the memory and the CPU time of running processes from Linux.
 public final class ProcessStatus {
 
   private ProcessStatus() {}
@@ -36,8 +36,8 @@ public final class ProcessStatus {
     return largest / (double) (1 << 20);
   }
 
-  /// The processor time that a process and its running descendants have used.
-  public static Duration processorTime(long pid) {
+  /// The CPU time that a process and its running descendants have used.
+  public static Duration cpuTime(long pid) {
     return ProcessHandle.of(pid).stream()
         .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
         .flatMap(process -> process.info().totalCpuDuration().stream())

@@ -52,7 +52,7 @@ public final class StoreComparison {
   private static final Quantity PUBLISHING =
       new Quantity("10 000 record sets, a plan or transactions of 128", RATE);
   private static final Quantity FAIL_OVER =
-      new Quantity("fail-over, to the next acknowledged write", "s");
+      new Quantity("failover, to the next acknowledged write", "s");
   private static final Quantity MEMORY =
       new Quantity("resident memory at 100 000 record sets, a member", "MiB");
   private static final Quantity FIRST_WRITES =
@@ -140,7 +140,7 @@ public final class StoreComparison {
         });
     memory(theirs, ours);
     rounds.repeat(
-        "fail-over",
+        "failover",
         options.failOvers(),
         _ -> both(FAIL_OVER, seconds(theirs.failOver()), seconds(ours.failOver())));
   }

@@ -21,7 +21,7 @@ public sealed interface RequestedChange {
   /// A change whose result the request does not show in full.
   record Other(String name) implements RequestedChange {}
 
-  /// A request that may change any name of a zone, such as one that aborts a roll-out.
+  /// A request that may change any name of a zone, such as one that aborts a rollout.
   record OthersIn(String zone) implements RequestedChange {}
 
   /// A precondition: the live generation of the name.

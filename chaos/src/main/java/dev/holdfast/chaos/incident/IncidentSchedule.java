@@ -27,12 +27,12 @@ import java.util.concurrent.TimeoutException;
 /// queried throughout.
 ///
 /// There are two acts. In each, enactor A reads a plan and is paused before it writes; the other
-/// enactors apply newer plans until clean-up deletes the plan that A holds; and A is released. In
-/// the first act that happens after the clean-up, in the second just when the clean-up begins. At
+/// enactors apply newer plans until cleanup deletes the plan that A holds; and A is released. In
+/// the first act that happens after the cleanup, in the second just when the cleanup begins. At
 /// the end newer plans are proposed, to see whether the endpoint can be repaired.
 public final class IncidentSchedule {
 
-  /// Enough for the old protocol's clean-up to delete the plan that A holds.
+  /// Enough for the old protocol's cleanup to delete the plan that A holds.
   public static final int NEWER_PLANS = 10;
 
   private static final int RECOVERY_PLANS = 3;
@@ -68,9 +68,9 @@ public final class IncidentSchedule {
     List<Target> targets = sides.stream().flatMap(side -> side.targets().stream()).toList();
     try (Observer observer = Observer.start(targets, Region.QUESTIONS, PACE, stopwatch)) {
       print(opened, observer.log());
-      timeline.title("A falls behind, and comes back after clean-up has deleted its plan.");
+      timeline.title("A falls behind, and comes back after cleanup has deleted its plan.");
       act(ReleaseMoment.AFTER_CLEAN_UP, observer.log());
-      timeline.title("A falls behind again, and comes back just when clean-up begins.");
+      timeline.title("A falls behind again, and comes back just when cleanup begins.");
       act(ReleaseMoment.AT_CLEAN_UP, observer.log());
       timeline.title("Newer plans follow, as always. Is there a way forward?");
       for (int plan = 0; plan < RECOVERY_PLANS; plan++) {

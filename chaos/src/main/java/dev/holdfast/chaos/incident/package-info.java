@@ -2,7 +2,7 @@
 /// `holdfast incident`.
 ///
 /// [IncidentSchedule] does the same to both sides: it holds one enactor after that has read its
-/// plan, lets the others apply newer plans, lets clean-up delete what the held enactor read, and
+/// plan, lets the others apply newer plans, lets cleanup delete what the held enactor read, and
 /// releases it. One [dev.holdfast.chaos.answer.Observer] queries the DNS servers of both sides
 /// throughout.
 ///

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Clean-up of the old protocol: deletes plans many generations older than the one just applied,
+/// Cleanup of the old protocol: deletes plans many generations older than the one just applied,
 /// with their records. It checks nothing but their age.
 final class LegacyCleanUp {
 
@@ -26,7 +26,7 @@ final class LegacyCleanUp {
   }
 
   /// Deletes the plan and its records everywhere. If a zone is locked, the plan stays for the next
-  /// clean-up.
+  /// cleanup.
   ///
   /// @return whether it was deleted
   boolean delete(LegacyPlan plan) {

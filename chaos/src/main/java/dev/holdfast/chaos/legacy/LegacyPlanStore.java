@@ -3,7 +3,7 @@ package dev.holdfast.chaos.legacy;
 import java.util.List;
 import java.util.TreeMap;
 
-/// The plans that the planner has stored, for enactors and clean-up.
+/// The plans that the planner has stored, for enactors and cleanup.
 final class LegacyPlanStore {
 
   private final TreeMap<Long, LegacyPlan> plans = new TreeMap<>();

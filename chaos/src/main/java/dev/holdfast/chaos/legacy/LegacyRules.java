@@ -6,7 +6,7 @@ import java.time.Duration;
 ///
 /// @param fenced whether the lock record also holds the generation of the installed plan, so that a
 ///   write of an older one is refused
-/// @param keptGenerations clean-up deletes plans more than this many generations older than the one
+/// @param keptGenerations cleanup deletes plans more than this many generations older than the one
 ///   just applied
 /// @param lockLifetime after which another enactor may take a lock that was not released
 /// @param attempts how often an enactor tries to install a plan at an endpoint before it continues

@@ -26,10 +26,10 @@ public sealed interface LegacyStep {
   /// The result of the last attempt at an endpoint.
   record Settled(long generation, String endpoint, LegacyAttempt last) implements LegacyStep {}
 
-  /// Clean-up has chosen the plans to delete, and deletes them next.
+  /// Cleanup has chosen the plans to delete, and deletes them next.
   record CleaningUp(long generation, List<Long> old) implements LegacyStep {}
 
-  /// Clean-up has deleted these plans.
+  /// Cleanup has deleted these plans.
   record CleanedUp(long generation, List<Long> old) implements LegacyStep {}
 
   /// The enactor has finished the plan: applied, given up in part, or not newer when it was

@@ -7,7 +7,7 @@
 /// generations older, with their records.
 ///
 /// No fault is built in. The failure follows from the rules: the lock names a holder and a time but
-/// no plan; the check is made only once; clean-up looks at the age of a plan and not at what is
+/// no plan; the check is made only once; cleanup looks at the age of a plan and not at what is
 /// live; and each install points a rollback record to the last active plan. One enactor that is
 /// late at the wrong moment is enough. With [LegacyRules#fenced] the lock record also holds the
 /// plan's generation, which the write compares, and the same schedule does no harm.

@@ -20,7 +20,7 @@ public final class Rounds {
     this.progress = progress;
   }
 
-  /// @param name of a round in the lines of progress, such as `fail-over`
+  /// @param name of a round in the lines of progress, such as `failover`
   public <E extends Exception> void repeat(String name, int count, Round<E> round)
       throws E, InterruptedException {
     for (int number = 1; number <= count; number++) {

@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingDeque;
 final class BackendFailures implements RegionLoad.Part {
 
   /// Three failed checks take 4 s at least, and five successful ones 8 s. Until shortly before
-  /// that, frequent queries would only take processor time from what is measured.
+  /// that, frequent queries would only take CPU time from what is measured.
   private static final Duration BEFORE_DOWN = Duration.ofMillis(3500);
 
   private static final Duration BEFORE_UP = Duration.ofMillis(7500);

@@ -218,7 +218,7 @@ public final class RegionDrain {
   }
 
   private Duration plannerTime() {
-    return planners.stream().map(AgentProcess::processorTime).reduce(Duration.ZERO, Duration::plus);
+    return planners.stream().map(AgentProcess::cpuTime).reduce(Duration.ZERO, Duration::plus);
   }
 
   /// Waits until exactly `count` of the pooled names answer with the address.

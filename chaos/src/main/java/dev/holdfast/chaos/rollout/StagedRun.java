@@ -195,12 +195,12 @@ public final class StagedRun implements AutoCloseable {
   private void resumeWithRightFiles() throws IOException {
     RollOut rollOut = rollOut();
     if (rollOut.getPhase() == RollOutPhase.ROLL_OUT_PHASE_DONE && completed.add(rollOut.getId())) {
-      counts.merge("completed roll-outs", 1L, Long::sum);
+      counts.merge("completed rollouts", 1L, Long::sum);
     }
     if (rollOut.getPhase() == RollOutPhase.ROLL_OUT_PHASE_ABORTED) {
       // An earlier resume whose result was lost may still take effect, so the phase is read again.
       if (countWrong() > 0 && rollOut().equals(rollOut)) {
-        problems.add("the abort of roll-out %d has left wrong names".formatted(rollOut.getId()));
+        problems.add("the abort of rollout %d has left wrong names".formatted(rollOut.getId()));
       }
       if (version % 2 == 1) {
         write(false);
@@ -245,7 +245,7 @@ public final class StagedRun implements AutoCloseable {
     awaitNewestFiles();
     close();
     return Check.of(
-        "roll-outs",
+        "rollouts",
         "Wrong files reach no more names than the first stage has, every abort restores them, and"
             + " the last files reach all names.",
         counts,

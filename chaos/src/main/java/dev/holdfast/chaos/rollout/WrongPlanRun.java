@@ -152,7 +152,7 @@ public final class WrongPlanRun {
         .plans()
         .rollBack(RollBackRequest.newBuilder().setAllOfPlan(plan).setLeaveUnfrozen(true).build());
     Damage damage = repaired();
-    // The next part submits the same plan, which the roll-back has rejected.
+    // The next part submits the same plan, which the rollback has rejected.
     client.recordSets().giveBack(GiveBackRequest.newBuilder().setRejectedOfPlan(plan).build());
     return damage;
   }
@@ -178,7 +178,7 @@ public final class WrongPlanRun {
     confirm(moves.everMoved(), NEW);
     Duration time = Duration.ofNanos(System.nanoTime() - began);
     await(
-        "the roll-out has not ended",
+        "the rollout has not ended",
         () -> rollOut().getPhase() == RollOutPhase.ROLL_OUT_PHASE_DONE);
     return time;
   }

@@ -1,4 +1,4 @@
-/// Staged roll-outs on real nodes with a real HTTP gate: the replay of a wrong plan for `holdfast
+/// Staged rollouts on real nodes with a real HTTP gate: the replay of a wrong plan for `holdfast
 /// incident --wrong-plan`, and the staged zone of `holdfast chaos run --staged`.
 ///
 /// Everything here is a client of the cluster, and listens and connects only on loopback addresses.

@@ -19,7 +19,7 @@ final class NamespaceLauncher {
 
   private static final String HEAP = "-Xmx1g";
 
-  /// The second compiler would compete with the nodes for the processors.
+  /// The second compiler would compete with the nodes for the CPUs.
   private static final String COMPILER = "-XX:TieredStopAtLevel=1";
 
   /// In a process namespace every run has process id 1, so two runs would use the same performance

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param report the path of the HTML report
 /// @param region whether to add the load of `holdfast bench region`
 /// @param signed whether to sign the zone, roll its keys, and validate its answers
-/// @param staged whether to add a zone with staged roll-outs
+/// @param staged whether to add a zone with staged rollouts
 /// @param keep the directory for the records if a check fails
 public record RunOptions(
     long seed,

@@ -45,7 +45,7 @@ final class KeyOperator {
     this.random = new Random(seed);
   }
 
-  /// Most pauses are shorter than the steps of a roll-over, and some let a roll-over end.
+  /// Most pauses are shorter than the steps of a rollover, and some let a rollover end.
   java.time.Duration nextPause() {
     return java.time.Duration.ofSeconds(random.nextInt(10) == 0 ? 40 : random.nextInt(1, 6));
   }

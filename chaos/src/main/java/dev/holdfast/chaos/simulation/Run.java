@@ -175,7 +175,7 @@ final class Run {
     while (timeline.nowMicros() < schedule.safetyMicros() && timeline.step()) {}
   }
 
-  /// One seed in five has roll-outs. In the others, plans go live at once, and so meet more often.
+  /// One seed in five has rollouts. In the others, plans go live at once, and so meet more often.
   private boolean isStaged() {
     return Math.floorMod(schedule.seed(), 5) == 3;
   }
@@ -224,7 +224,7 @@ final class Run {
   private void reconcile() {
     if (isStaged()) {
       rollOuts.finish();
-      await(rollOuts::isDone, "the roll-out policy is not removed");
+      await(rollOuts::isDone, "the rollout policy is not removed");
     }
     AsWantedOrListed judge = environment.sources().judge();
     awaitRest(judge);

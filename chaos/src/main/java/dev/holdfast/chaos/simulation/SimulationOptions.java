@@ -14,7 +14,7 @@ public record SimulationOptions(long firstSeed, long seeds, Optional<Duration> t
     }
   }
 
-  /// This many seeds from `first` on, on all processors.
+  /// This many seeds from `first` on, on all CPUs.
   public static SimulationOptions of(long first, long seeds) {
     return new SimulationOptions(
         first, seeds, Optional.empty(), Runtime.getRuntime().availableProcessors());

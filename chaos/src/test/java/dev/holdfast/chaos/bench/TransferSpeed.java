@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Measures how fast a node and Knot send a large zone (AXFR). They take turns on one processor;
+/// Measures how fast a node and Knot send a large zone (AXFR). They take turns on one CPU;
 /// the client has the other.
 final class TransferSpeed {
 

@@ -47,7 +47,7 @@ final class DelayedEnactorCluster implements AutoCloseable {
 
   static final int KEPT_PLANS = 4;
 
-  /// More than clean-up keeps and an endpoint's history holds.
+  /// More than cleanup keeps and an endpoint's history holds.
   private static final int MANY_PLANS = 50;
 
   static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -160,11 +160,11 @@ final class DelayedEnactorCluster implements AutoCloseable {
     awaitLive();
   }
 
-  /// Proposes newer plans until clean-up deletes those of the held enactors. Before that the
+  /// Proposes newer plans until cleanup deletes those of the held enactors. Before that the
   /// endpoints' histories still refer to them.
   void cleanUp(List<HeldEnactor> late) {
     for (int more = 0; late.stream().anyMatch(each -> isSealed(each.generation())); more++) {
-      assertThat(more).as("newer plans until clean-up").isLessThan(MANY_PLANS);
+      assertThat(more).as("newer plans until cleanup").isLessThan(MANY_PLANS);
       newer(1);
     }
   }

@@ -103,7 +103,7 @@ final class HeldEnactor implements AutoCloseable {
     client.close();
   }
 
-  /// The real store; the response to a clean-up may be held.
+  /// The real store; the response to a cleanup may be held.
   private final class Plans implements SealedPlans {
 
     private final SealedPlans store;

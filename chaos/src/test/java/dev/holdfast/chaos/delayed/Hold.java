@@ -13,7 +13,7 @@ enum Hold {
   BEFORE_ITS_THIRD_WRITE(1),
   /// After the response to its last write.
   AFTER_ITS_LAST_WRITE(0),
-  /// After it has composed its clean-up request, before it sends it.
+  /// After it has composed its cleanup request, before it sends it.
   BEFORE_CLEAN_UP(0),
   /// After the store has cleaned up, before the response arrives.
   INSIDE_CLEAN_UP(0),

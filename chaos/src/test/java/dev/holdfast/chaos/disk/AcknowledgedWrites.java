@@ -40,7 +40,7 @@ final class AcknowledgedWrites implements AutoCloseable {
   private static final int PROGRESS = 20;
 
   /// At the small size, the writers run at full speed only during [#awaitProgress] and shortly
-  /// after it. Otherwise they would take the processors from the nodes that are starting.
+  /// after it. Otherwise they would take the CPUs from the nodes that are starting.
   private static final Duration IDLE_PAUSE = TestSize.choose(Duration.ofMillis(400), Duration.ZERO);
 
   private final HoldfastClient client;

@@ -85,7 +85,7 @@ final class NodeScenarios {
 
   /// Cleans up while an old plan is live at some endpoints.
   static void cleanUpOfLivePlan(RecordedCluster stage, String zone) {
-    Caller caller = stage.caller("clean-up");
+    Caller caller = stage.caller("cleanup");
     caller.createZone(zone);
     caller.enact(caller.plan("192.0.2.1", "a." + zone));
     for (int i = 2; i < 5; i++) {

@@ -78,8 +78,8 @@ final class SeededBugs {
                     "if (earlier.isPresent()) {",
                     "if (earlier.isPresent() && earlier.get().id().isEmpty()) {"))),
         new SeededBug(
-            "clean-up deletes what is live",
-            "clean-up of an old plan that is live",
+            "cleanup deletes what is live",
+            "cleanup of an old plan that is live",
             CONTENTS,
             1,
             NodeScenarios::cleanUpOfLivePlan,

@@ -16,8 +16,8 @@ final class FailOverBugs {
   private static final String WRITE = PROTOCOL + "protocol/write/";
   private static final List<String> VERDICTS = List.of("verdicts");
 
-  private static final List<String> FAIL_OVER = List.of("fail-over");
-  private static final List<String> WRONG_ANSWER = List.of("steadiness", "fail-over", "truth");
+  private static final List<String> FAIL_OVER = List.of("failover");
+  private static final List<String> WRONG_ANSWER = List.of("steadiness", "failover", "truth");
   private static final List<String> ROOM = List.of("room");
 
   private FailOverBugs() {}
@@ -149,12 +149,12 @@ final class FailOverBugs {
                 edit(PROTOCOL + "protocol/refresh/UnusedChecks.java", "unused.add(check);", ""))
             .from(8),
         Mutation.of(
-                "each fail-over stays in the history",
+                "each failover stays in the history",
                 ROOM,
                 edit(PROTOCOL + "endpoint/Endpoint.java", "++failOvers <= most", "most >= 0"))
             .from(5),
         Mutation.of(
-                "a fail-over takes the edits from the history",
+                "a failover takes the edits from the history",
                 ROOM,
                 edit(
                     PROTOCOL + "endpoint/Endpoint.java",
@@ -237,7 +237,7 @@ final class FailOverBugs {
             edit(SELECTION + "Facts.java", "state.has(Feature.VERDICTS)", "false")),
         ScriptedBugs.of(
             "aDeadAddressThatAGuardKeepsIsNoHeavierThanTheSpare",
-            "fail-over",
+            "failover",
             edit(
                 SELECTION + "RemovalLimit.java", "hasWorkingAnswers && next.isPresent()", "false")),
         Mutation.of(
@@ -247,7 +247,7 @@ final class FailOverBugs {
             edit(SELECTION + "Backends.java", "value()) ? weight(member) : 0", "value()) ? 1 : 0")),
         ScriptedBugs.of(
             "aDrainSparesTheLastWorkingAddress",
-            "fail-over",
+            "failover",
             edit(
                 SELECTION + "Selection.java",
                 "has(drained, backends::works)",
@@ -269,18 +269,18 @@ final class FailOverBugs {
             edit(BALLOT, "own.map(Vote::checkedAfter)", "own.map(_ -> 0L)")),
         ScriptedBugs.of(
             "aForcedDrainBringsNoDeadBackendBackWhileVerdictsAreOld",
-            "fail-over",
+            "failover",
             edit(SELECTION + "Selection.java", "has(cautious, doubting::works)", "true")),
         ScriptedBugs.of(
             "noSpareStaysOnceAllBackendsAreHealthy",
-            "fail-over",
+            "failover",
             edit(
                 SELECTION + "RemovalLimit.java",
                 "selected.equals(pooled.usual(variant).rdata())",
                 "false")),
         ScriptedBugs.of(
             "aNewNameWaitsWhileItWouldHideAWorkingWildcard",
-            "fail-over",
+            "failover",
             edit(
                 WRITE + "DeadAnswers.java",
                 "AliasResolver.answeringUntilEdit(zones, name)",
@@ -294,7 +294,7 @@ final class FailOverBugs {
                 "name")),
         ScriptedBugs.of(
             "anEditWaitsForTheClientsOfARuleThatItRemoves",
-            "fail-over",
+            "failover",
             edit(
                 WRITE + "DeadAnswers.java",
                 "!conditions.contains(set.conditions().get(number - 1))",
@@ -305,7 +305,7 @@ final class FailOverBugs {
             edit(WRITE + "Proposals.java", "&& writer instanceof Writer.OfPlan\n", "\n")),
         ScriptedBugs.of(
             "anEditMovesNoClientOnAnOldVerdict",
-            "fail-over",
+            "failover",
             edit(WRITE + "Proposals.java", "it.getValue().isOld() &&", "false &&")),
         ScriptedBugs.of(
             "anOverrideOfNeverEmptyLetsNoPlanEmptyAHealthyNameThatMayFailClosed",
@@ -313,7 +313,7 @@ final class FailOverBugs {
             edit(WRITE + "GuardCheck.java", "&& hasHealthyBackend(name)", "&& false")),
         ScriptedBugs.of(
             "aScheduleThatNobodyHasReportedKeepsADeadBackendOut",
-            "fail-over",
+            "failover",
             edit(SELECTION + "Facts.java", "verdicts.siblings(check)", "List.<String>of()")),
         ScriptedBugs.of(
             "clientsDoNotMoveToAPoolBecauseOfItsFirstSuccess",

@@ -67,7 +67,7 @@ final class FoundFaults {
             .from(17),
         Mutation.of(
                 "a change that changes nothing is an entry in the history",
-                List.of("a roll-back undoes"),
+                List.of("a rollback undoes"),
                 edit(
                     PROTOCOL + "protocol/write/Proposals.java",
                     "wanted.isSameAs(name.wanted());",

@@ -59,16 +59,16 @@ final class Mutations {
                 "if (earlier.isPresent()) {",
                 "if (earlier.isPresent() && earlier.get().id().isEmpty()) {")),
         Mutation.of(
-                "clean-up takes plans that are wanted",
-                List.of("clean-up cannot hurt"),
+                "cleanup takes plans that are wanted",
+                List.of("cleanup cannot hurt"),
                 edit(
                     PROTOCOL + "protocol/plans/CleanUpTransitions.java",
                     "if (place++ % stride == 0",
                     "if (place < 0"))
             .from(4),
         Mutation.of(
-                "clean-up takes plans that are claimed",
-                List.of("clean-up cannot hurt"),
+                "cleanup takes plans that are claimed",
+                List.of("cleanup cannot hurt"),
                 edit(
                     PROTOCOL + "protocol/plans/CleanUpTransitions.java",
                     "return state.targets().claim(plan.generation(), state.clock())",

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Bugs that the simulation of the protections must find. Each takes away one rule by which
-/// fail-over, guards, roll-outs, drains, retirement and undo work together.
+/// failover, guards, rollouts, drains, retirement and undo work together.
 final class ProtectionBugs {
 
   private static final String WRITE = PROTOCOL + "protocol/write/";
   private static final String SELECTION = PROTOCOL + "protocol/selection/";
   private static final String MARKED = PROTOCOL + "protocol/sources/MarkedNames.java";
   private static final List<String> RETIREMENT = List.of("retirement");
-  private static final List<String> FAIL_OVER = List.of("fail-over");
+  private static final List<String> FAIL_OVER = List.of("failover");
   private static final List<String> CONTAINMENT = List.of("containment");
   private static final List<String> TRUTH = List.of("truth");
   private static final List<String> PROGRESS = List.of("progress");
@@ -71,7 +71,7 @@ final class ProtectionBugs {
                 "zones.aliases().followers() == 0",
                 "zones.aliases().followers() >= 0")),
         Mutation.of(
-                "the guards of an alias refuse the fail-over of its target",
+                "the guards of an alias refuse the failover of its target",
                 FAIL_OVER,
                 edit(
                     WRITE + "GuardCheck.java",
@@ -175,7 +175,7 @@ final class ProtectionBugs {
   private static List<Mutation> ofZoneGuard() {
     return List.of(
         Mutation.of(
-                "the zone guard refuses a roll-back",
+                "the zone guard refuses a rollback",
                 PROGRESS,
                 edit(
                     WRITE + "Writer.java",

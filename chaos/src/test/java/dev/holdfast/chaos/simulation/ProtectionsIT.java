@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// With all protections switched on, fail-over, containment, undo, retirement, truth and progress
+/// With all protections switched on, failover, containment, undo, retirement, truth and progress
 /// hold, no name becomes empty, and no generation goes back. [MutantsIT] shows that such runs find
 /// bugs.
 @ExtendWith(QuietAgents.class)

@@ -53,15 +53,15 @@ final class ScriptedBugs {
             edit(PLANNER + "FilesDigest.java", "return others.isEmpty()", "return true")),
         of(
             "anAliasBesideAStaticFamilyLosesWhatItsTargetLoses",
-            "fail-over",
+            "failover",
             edit(SELECTION + "Answers.java", "&& contents.has(other)", "&& false")),
         of(
             "velocityMayKeepAnAddressBesideADeadLastResort",
-            "fail-over",
+            "failover",
             NO_EXCUSE_BESIDE_LAST_RESORT),
         of(
             "minAddressesMayKeepAnAddressBesideADeadLastResort",
-            "fail-over",
+            "failover",
             NO_EXCUSE_BESIDE_LAST_RESORT),
         of(
             "aPlannerWithdrawsTwoPlansInOneStep",
@@ -87,7 +87,7 @@ final class ScriptedBugs {
             edit(JUDGES + "LimitJudge.java", "&& !waitsForPerson.test(owner)", "")),
         of(
             "anAnswerFromTwoPoolsKeepsNoDeadAddressOfThePoolThatItLeaves",
-            "fail-over",
+            "failover",
             edit(
                 SELECTION + "RemovalLimit.java",
                 "|| Stream.concat(",

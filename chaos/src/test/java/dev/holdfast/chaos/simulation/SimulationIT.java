@@ -37,14 +37,14 @@ class SimulationIT {
     simulate(1188, 1);
   }
 
-  /// In these runs, a plan uses the room that a roll-back has made under `velocity` or the budget.
+  /// In these runs, a plan uses the room that a rollback has made under `velocity` or the budget.
   @ParameterizedTest
   @ValueSource(longs = {744, 1254})
   void theJudgesAllowForRollBacks(long seed) throws InterruptedException {
     simulate(seed, 1);
   }
 
-  /// In these runs, a name is rightly listed as changed by hand. A roll-back has kept a value from
+  /// In these runs, a name is rightly listed as changed by hand. A rollback has kept a value from
   /// the name, or an abort has brought back a pool that looks like the files' plain addresses.
   @ParameterizedTest
   @ValueSource(longs = {1108, 1293, 1564})

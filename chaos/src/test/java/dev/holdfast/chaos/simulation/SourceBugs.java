@@ -22,9 +22,9 @@ final class SourceBugs {
   private static final String LIMIT = PROTOCOL + "protocol/write/RetirementLimit.java";
   private static final String ZONE = PLANNER + "FollowedZone.java";
   private static final List<String> BACK = List.of("no way back");
-  private static final List<String> RACE = List.of("no way back", "wholly live", "retirement");
+  private static final List<String> RACE = List.of("no way back", "fully applied", "retirement");
   private static final List<String> STUCK = List.of("newest or listed", "progress");
-  private static final List<String> NOT_LIVE = List.of("wholly live", "newest or listed");
+  private static final List<String> NOT_LIVE = List.of("fully applied", "newest or listed");
   private static final List<String> DELETED = List.of("retirement", "keeps answering");
 
   private SourceBugs() {}
@@ -56,7 +56,7 @@ final class SourceBugs {
             edit(ORDER, "if (haveAllLeftTheHead()) {", "if (head == null) {")),
         ScriptedBugs.of(
             "aCommitAndItsRevertInOnePullCancelThePlanOfTheCommit",
-            "wholly live",
+            "fully applied",
             edit(ZONE, "if (!knowsAllChanges) {", "if (agreed.isEmpty()) {")),
         ScriptedBugs.of(
             "theFirstOfTwoSourcesDecidesTheirName",
@@ -67,7 +67,7 @@ final class SourceBugs {
                 ".map(SourceZone::source).filter(String::isEmpty)")),
         ScriptedBugs.of(
             "aComparisonFromBeforeAnAbandonmentConfirmsNothing",
-            "wholly live",
+            "fully applied",
             edit(MOVES, "before.doubtedAt() > offer.base()", "false")),
         ScriptedBugs.of(
             "aPlanOfTheEarlierReleaseEndsTheLivenessOfTheHead",
@@ -99,11 +99,11 @@ final class SourceBugs {
             edit(LIVENESS, "|| isAwaited(was)", "")),
         ScriptedBugs.of(
             "aNameReturnsThatIsRetiredWhileItsPlannerPauses",
-            "wholly live",
+            "fully applied",
             edit(SOURCES + "RetirementTransitions.java", ".moved(change.revision(), 0)", "")),
         ScriptedBugs.of(
             "aRollBackOutsideTheHeadKeepsTheWildcard",
-            "wholly live",
+            "fully applied",
             edit(MOVES, "if (isRolledBack(name)) {", "if (name == null) {")),
         ScriptedBugs.of(
             "aSourceDoesNotRetireTheOrphansOfAnotherTeam",
@@ -231,7 +231,7 @@ final class SourceBugs {
                 edit(LIVENESS, "doubts.doubtWhereItWaits(plan, false)", "{}"))
             .from(4),
         Mutation.of(
-                "an aborted roll-out leaves no doubt",
+                "an aborted rollout leaves no doubt",
                 NOT_LIVE,
                 edit(LIVENESS, "it.live().change().isUndo()", "false"))
             .from(74),

@@ -6,7 +6,7 @@ import static dev.holdfast.chaos.simulation.Mutation.edit;
 import dev.holdfast.testing.mutation.Edit;
 import java.util.List;
 
-/// Bugs in the rules of roll-backs, of their freezes, and of puts at names with pools.
+/// Bugs in the rules of rollbacks, of their freezes, and of puts at names with pools.
 final class UndoBugs {
   private static final String UNDO = PROTOCOL + "protocol/undo/";
   private static final String WRITE = PROTOCOL + "protocol/write/";
@@ -25,24 +25,24 @@ final class UndoBugs {
   /// The bugs that random runs must find.
   static List<Mutation> all() {
     return List.of(
-        of("the rules of format 7", EARLIER_RULES, "undo", "containment", "fail-over").from(10),
+        of("the rules of format 7", EARLIER_RULES, "undo", "containment", "failover").from(10),
         of(
-                "a roll-back leaves the rest of its plan",
+                "a rollback leaves the rest of its plan",
                 edit(UNDO + "Rejecting.java", "this::rejectRest", "_ -> {}"),
                 "undo")
             .from(10),
         of(
-                "a roll-back ignores its type",
+                "a rollback ignores its type",
                 edit(UNDO + "EarlierValues.java", "command::covers", "_ -> true"),
                 "containment")
             .from(60),
         of(
-                "the freeze of a roll-back stops operators",
+                "the freeze of a rollback stops operators",
                 edit(WRITE + "LiveWriter.java", "writer.repairs()", "false"),
                 "undo")
             .from(50),
         of(
-                "the freeze of a roll-back stops no plan",
+                "the freeze of a rollback stops no plan",
                 edit(WRITE + "LiveWriter.java", "writer.repairs()", "true"),
                 "undo")
             .from(30),
@@ -55,9 +55,9 @@ final class UndoBugs {
         of(
                 "a put of a TTL drops the pool",
                 edit(DIRECT, "state.has(Feature.ONE_UNDO)", "false"),
-                "fail-over")
+                "failover")
             .from(30),
-        of("a static put keeps the pool", edit(DIRECT, "put.isStatic()", "false"), "fail-over")
+        of("a static put keeps the pool", edit(DIRECT, "put.isStatic()", "false"), "failover")
             .from(20),
         of(
                 "a static name counts as normal",
@@ -70,7 +70,7 @@ final class UndoBugs {
   static List<Mutation> scripted() {
     return List.of(
         of("theRollBackOfAFirstStageHoldsUntilItIsGivenBack", EARLIER_RULES, "undo"),
-        of("aNameFailsOverUnderTheFreezeOfItsRollBack", EARLIER_RULES, "fail-over"),
+        of("aNameFailsOverUnderTheFreezeOfItsRollBack", EARLIER_RULES, "failover"),
         of(
             "theRollBackOfOneNameKeepsItsValueFromTheRestOfTheRollOut",
             edit(UNDO + "Rejecting.java", "undone.contains(Value.of(it))", "false"),

@@ -140,7 +140,7 @@ public record ChangedTrace(Path file, int line, int event, String what) {
     return Optional.of(new Change("last generation", record, changed));
   }
 
-  /// Changes a plan that clean-up deleted.
+  /// Changes a plan that cleanup deleted.
   private static Optional<Change> cleaned(Fields record) {
     JsonObject changed = record.object().deepCopy();
     JsonObject after = changed.getAsJsonObject("after");

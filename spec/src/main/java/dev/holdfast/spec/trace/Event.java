@@ -36,13 +36,13 @@ record Event(Fields record, Fields arguments, Fields outcome, Fields after) {
     return record.instant("at");
   }
 
-  /// Whether this is a roll-back that rejects values and freezes only against plans. Those of
+  /// Whether this is a rollback that rejects values and freezes only against plans. Those of
   /// formats before 8 do not.
   boolean rejects() {
     return arguments().flag("rejects", false);
   }
 
-  /// Whether the command may write a name that a roll-back has frozen. A failing gate aborts.
+  /// Whether the command may write a name that a rollback has frozen. A failing gate aborts.
   boolean repairs() {
     return List.of(
             "RollBack",

@@ -130,7 +130,7 @@ final class LiveRows {
     if (refusing.unspecified().isPresent()) {
       rows.addNothing(event, Translation.refusedBy(refusing.unspecified().get()));
     } else if (!event.rejects()) {
-      beyond(event, "a roll-back by the rules of an earlier format");
+      beyond(event, "a rollback by the rules of an earlier format");
     } else if (canSee(event, about)) {
       boolean freeze = event.arguments().flag("freeze");
       boolean single = !ofPlan && !freeze && about.size() == 1 && event.arguments().has("to");

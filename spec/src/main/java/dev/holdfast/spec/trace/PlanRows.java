@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The commands on plans, and the reports of outside targets.
+/// The commands on plans, and the reports of external providers.
 final class PlanRows {
 
   private final Rows rows;
@@ -171,7 +171,7 @@ final class PlanRows {
           .with("expired", expired)
           .with("cleaned", Tla.set(cleaned));
     } else {
-      cleanAsLogged(event, cleaned, gone, "a clean-up over zones with different floors");
+      cleanAsLogged(event, cleaned, gone, "a cleanup over zones with different floors");
     }
     event.after().numbers("cleaned").forEach(known.plans::remove);
     gone.forEach(known.overrides::remove);

@@ -75,7 +75,7 @@ final class Translation {
       rows.addNothing(event, "a repeated request, answered again");
     } else {
       addFirst(event);
-      // The store forgets deleted names, and ends the freezes of a roll-back, within other
+      // The store forgets deleted names, and ends the freezes of a rollback, within other
       // commands.
       addByZone(event, "forgotten", "ForgetDeleted");
       addByZone(event, "unfrozen", "EndFreezeOfRollBack");
@@ -126,7 +126,7 @@ final class Translation {
   /// An abort restores records under a new generation, and an approval may use an override.
   private void rollOut(Event event) {
     if (event.lastGeneration() > rows.known.lastGeneration) {
-      rows.addAsLogged(event, "the abort of a roll-out, followed as it was recorded");
+      rows.addAsLogged(event, "the abort of a rollout, followed as it was recorded");
     } else if (!event.usesLeft().isEmpty()) {
       rows.made.add(
           new Row(event.number(), "UsedAsLogged")
@@ -134,7 +134,7 @@ final class Translation {
               .with("left", Rows.left(event))
               .beyond("an approval that used an override"));
     } else {
-      rows.addNothing(event, "roll-outs, which RollOut.tla is about");
+      rows.addNothing(event, "rollouts, which RollOut.tla is about");
     }
   }
 

@@ -10,11 +10,11 @@ import java.util.stream.IntStream;
 ///
 /// @param generations the highest generation
 /// @param history how many earlier contents an endpoint keeps by default
-/// @param keeps the numbers of sealed plans that clean-up may keep
-/// @param targets the outside targets
+/// @param keeps the numbers of sealed plans that cleanup may keep
+/// @param targets the external providers
 /// @param overrides the most that may be granted
 /// @param openPlans the most plans that may be open
-/// @param sealedPlans the number of sealed plans from which opening another needs a clean-up
+/// @param sealedPlans the number of sealed plans from which opening another needs a cleanup
 public record Bounds(
     Concern concern,
     SortedSet<String> endpoints,
@@ -31,7 +31,7 @@ public record Bounds(
     return IntStream.rangeClosed(1, generations);
   }
 
-  /// What a roll-back can go back to.
+  /// What a rollback can go back to.
   public IntStream destinations() {
     return IntStream.concat(IntStream.of(SpecCommand.PREVIOUS), drawn());
   }

@@ -4,7 +4,7 @@ import static dev.holdfast.spec.conformance.Mutation.edit;
 
 import java.util.List;
 
-/// Clean-up that deletes too much or too little.
+/// Cleanup that deletes too much or too little.
 final class CleanUpMutations {
 
   private CleanUpMutations() {}
@@ -26,42 +26,42 @@ final class CleanUpMutations {
                 "return oldestUnknown < generation",
                 "return oldestUnknown < 0")),
         Mutation.ofHistory(
-            "clean-up that spares what is live or in a history",
+            "cleanup that spares what is live or in a history",
             "CleanUp",
             edit(
                 "protocol/plans/CleanUpTransitions.java",
                 "if (state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)) {",
                 "if (plan == null) {")),
         Mutation.of(
-            "clean-up that does not spare what is wanted",
+            "cleanup that does not spare what is wanted",
             "CleanUp",
             edit(
                 "protocol/plans/CleanUpTransitions.java",
                 "if (place++ % stride == 0",
                 "if (place < 0")),
         Mutation.of(
-            "clean-up that takes every late plan for wanted",
+            "cleanup that takes every late plan for wanted",
             "CleanUp",
             edit(
                 "protocol/plans/CleanUpTransitions.java",
                 "live < plan.generation() && !coverage.coveredAfter(plan.generation(), owner)",
                 "live < plan.generation()")),
         Mutation.ofHistory(
-            "clean-up that keeps one plan too few",
+            "cleanup that keeps one plan too few",
             "CleanUp",
             edit(
                 "protocol/plans/CleanUpTransitions.java",
                 "case Plan.Sealed old -> old.generation() < keptFrom;",
                 "case Plan.Sealed old -> old.generation() <= keptFrom;")),
         Mutation.of(
-            "clean-up of plans that are still being written",
+            "cleanup of plans that are still being written",
             "CleanUp",
             edit(
                 "protocol/plans/CleanUpTransitions.java",
                 "!open.opened().at().plus(command.openOlderThan()).isAfter(state.clock());",
                 "!open.opened().at().isAfter(state.clock());")),
         Mutation.of(
-            "clean-up that keeps open plans for ever",
+            "cleanup that keeps open plans for ever",
             "CleanUp",
             edit(
                 "protocol/plans/CleanUpTransitions.java",
@@ -69,7 +69,7 @@ final class CleanUpMutations {
                 "open == null;")),
         Mutation.in(
             Mutation.CLAIMS,
-            "clean-up that does not spare what is claimed",
+            "cleanup that does not spare what is claimed",
             "AbandonPlan",
             edit(
                 "protocol/plans/CleanUpTransitions.java",
@@ -77,7 +77,7 @@ final class CleanUpMutations {
                 "state.targets().claim(-1, state.clock())")),
         Mutation.in(
             Mutation.CLAIMS,
-            "clean-up that spares what was claimed once",
+            "cleanup that spares what was claimed once",
             "AbandonPlan",
             edit(
                 "outside/ExternalProvider.java",
@@ -85,7 +85,7 @@ final class CleanUpMutations {
                 "return claim != null;")),
         Mutation.in(
             Mutation.CLAIMS,
-            "clean-up that does not spare what a target holds",
+            "cleanup that does not spare what a target holds",
             "AbandonPlan",
             edit(
                 "protocol/plans/CleanUpTransitions.java",
@@ -93,7 +93,7 @@ final class CleanUpMutations {
                 "state.targets().hold(-1)")),
         Mutation.in(
             Mutation.OVERRIDES,
-            "clean-up that keeps overrides that have run out",
+            "cleanup that keeps overrides that have run out",
             "CleanUp",
             edit(
                 "protocol/plans/CleanUpTransitions.java",

@@ -62,7 +62,7 @@ final class FenceMutations {
                 "State drawn = state.drawingGeneration();",
                 "State drawn = state;")),
         Mutation.ofHistory(
-            "a roll-back under the generation drawn last",
+            "a rollback under the generation drawn last",
             "RollBack",
             edit("protocol/undo/RollBackTransition.java", ".drawingGeneration();", ";")));
   }

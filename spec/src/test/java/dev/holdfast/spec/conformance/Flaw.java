@@ -16,7 +16,7 @@ public enum Flaw {
   WRONG_DIGEST("the wrong digest", "digest-mismatch"),
   WRONG_COUNT("the wrong count", "count-mismatch"),
   UNKNOWN_OVERRIDE("an override that was never granted", "override-unknown"),
-  /// An expired override. After clean-up has deleted it, it is unknown.
+  /// An expired override. After cleanup has deleted it, it is unknown.
   EXPIRED_OVERRIDE("an override that has run out", "override-expired", "override-unknown"),
   UNKNOWN_GUARD("a guard that does not exist", "unknown-guard"),
   NOT_AS_REVIEWED("the digest of a review long past", "not-as-reviewed"),

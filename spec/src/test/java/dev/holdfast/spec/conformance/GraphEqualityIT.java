@@ -47,7 +47,7 @@ class GraphEqualityIT {
     assertThat(storage.requests()).as("stored requests").isGreaterThanOrEqualTo(MIN_STORED);
   }
 
-  /// A roll-back restores something only from the third generation on, which most small models
+  /// A rollback restores something only from the third generation on, which most small models
   /// lack.
   private static Tally compareRollBacks(Stack stack) throws IOException {
     List<String> replaced =
@@ -61,7 +61,7 @@ class GraphEqualityIT {
         List.of("Commands_roll_backs", "Commands_guards", "Commands_overrides"),
         stack,
         Search.sample(ROLL_BACK_WIDTH).after(replaced),
-        Path.of("target", "conformance-roll-backs.txt"));
+        Path.of("target", "conformance-rollbacks.txt"));
   }
 
   /// Compares the graphs, and fails at a disagreement.

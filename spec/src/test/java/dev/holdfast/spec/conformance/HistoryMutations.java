@@ -19,14 +19,14 @@ final class HistoryMutations {
   static List<Mutation> all() {
     return List.of(
         Mutation.ofHistory(
-            "a roll-back of a plan that takes what the plan restated",
+            "a rollback of a plan that takes what the plan restated",
             "RollBackPlan",
             edit(
                 "protocol/plans/PlanChanges.java",
                 "|| !edits.inForce(name).isEmpty()",
                 "|| !edits.inForce(name).isEmpty() || edits.standsFor(name.generation())")),
         Mutation.ofHistory(
-            "a roll-back of a plan that misses what was restated later",
+            "a rollback of a plan that misses what was restated later",
             "RollBackPlan",
             edit(
                 "protocol/plans/PlanChanges.java",
@@ -70,14 +70,14 @@ final class HistoryMutations {
                 "isSameAs(live.wanted())).findFirst();",
                 "isSameAs(live.wanted())).reduce((newer, older) -> older);")),
         Mutation.of(
-            "a roll-back that cannot find what is live",
+            "a rollback that cannot find what is live",
             "RollBack",
             edit(
                 "protocol/undo/EarlierValues.java",
                 "destination(name, endpoint))",
                 "destination(name, endpoint).filter(past -> past != endpoint.live()))")),
         Mutation.of(
-            "a roll-back of some endpoints and not of others",
+            "a rollback of some endpoints and not of others",
             "RollBackAll",
             edit(
                 "protocol/undo/RollBackTransition.java",

@@ -16,7 +16,7 @@ public interface Machine {
   /// A state built directly from `state`: the inverse of [MachineState#seen].
   MachineState build(SpecState state);
 
-  /// Whether this roll-back depends on more of the past than `Store.tla` keeps. That is so for a
+  /// Whether this rollback depends on more of the past than `Store.tla` keeps. That is so for a
   /// plan that has the same contents as another one, or whose contents an undo has brought back;
   /// `Undo.tla` has both. It is also so for a destination whose contents were restated later.
   boolean needsMorePast(MachineState before, SpecCommand command);

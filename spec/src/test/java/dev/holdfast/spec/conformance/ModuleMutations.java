@@ -41,7 +41,7 @@ final class ModuleMutations {
                 "ttlSeconds")),
         Mutation.in(
             "SigningSteps",
-            "a key rolled during its roll-over",
+            "a key rolled during its rollover",
             "RollKey",
             edit("signing/KeySteps.java", "&& !isBusy", "")),
         Mutation.in(
@@ -54,7 +54,7 @@ final class ModuleMutations {
                 "plan.map(sealed -> new PlanEffect(0, counted.getOrDefault(zone.name(), 1), 0))")),
         Mutation.in(
             "ZoneGuard",
-            "names that a fail-over overtakes not counted",
+            "names that a failover overtakes not counted",
             "Enact",
             edit(
                 "protocol/write/PlanEffects.java",
@@ -62,7 +62,7 @@ final class ModuleMutations {
                 "return new PlanEffect(0, -waited, 0);")),
         Mutation.in(
             "ZoneGuard",
-            "a fail-over counted",
+            "a failover counted",
             "Enact",
             edit("protocol/write/ChangeKind.java", "return FAIL_OVER;", "return COUNTED;")),
         Mutation.in(
@@ -75,7 +75,7 @@ final class ModuleMutations {
                 "zone.answering();")),
         Mutation.in(
             "ZoneGuard_pools",
-            "every health plan taken for a fail-over",
+            "every health plan taken for a failover",
             "Enact",
             edit(
                 "protocol/legacy/OldPlanners.java",
@@ -99,7 +99,7 @@ final class ModuleMutations {
                 "if (endpoints <= allowed) {")),
         Mutation.in(
             "ZoneGuard_overrides",
-            "a roll-back judged like any other change",
+            "a rollback judged like any other change",
             "RollBack",
             edit(
                 "protocol/write/Writer.java",

@@ -94,7 +94,7 @@ final class PolicyMutations {
                 "false")),
         Mutation.in(
             "Policies_minimum",
-            "a second fail-over in the history",
+            "a second failover in the history",
             "Refresh",
             edit("protocol/write/AnswerWriter.java", "isRefresh() ? 0 : 1", "isRefresh() ? 1 : 1")),
         Mutation.in(

@@ -50,7 +50,7 @@ final class RulesInReach {
           Rule.STALE_FILES,
           Rule.NO_SUCH_SOURCE,
           Rule.OTHER_SOURCE,
-          // So are roll-outs, in RollOut.tla.
+          // So are rollouts, in RollOut.tla.
           Rule.NO_SUCH_ROLLOUT,
           Rule.STALE_VERDICT,
           Rule.NOT_RESUMED,

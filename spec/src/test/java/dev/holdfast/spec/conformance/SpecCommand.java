@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 ///   value, a name, a sorted set of names, or contents by endpoint
 public record SpecCommand(String action, List<Object> arguments) {
 
-  /// The target of a roll-back: the previous contents.
+  /// The target of a rollback: the previous contents.
   public static final int PREVIOUS = 0;
 
   /// The modes of an enactment: all endpoints change together, or each by itself.

@@ -40,9 +40,9 @@ public record SpecState(
   /// A name that is in no plan.
   public static final String ELSEWHERE = "elsewhere";
 
-  /// What roll-backs have left behind.
+  /// What rollbacks have left behind.
   ///
-  /// @param frozen those of the frozen endpoints that a roll-back has frozen
+  /// @param frozen those of the frozen endpoints that a rollback has frozen
   public record Undone(SortedSet<String> frozen, Set<Rejection> rejections) {}
 
   public record Rejection(String at, int content, int plan) {}
@@ -53,7 +53,7 @@ public record SpecState(
     CLEANED
   }
 
-  /// @param content by endpoint; empty after clean-up
+  /// @param content by endpoint; empty after cleanup
   public record Plan(Status status, SortedMap<String, Integer> content) {}
 
   /// @param history newest first
@@ -101,7 +101,7 @@ public record SpecState(
     }
   }
 
-  /// An outside target.
+  /// An external provider.
   ///
   /// @param claims generations claimed for it that have not expired
   /// @param holds its reported contents, by endpoint
@@ -131,13 +131,13 @@ public record SpecState(
     return text + besides();
   }
 
-  /// What operators set and outside targets reported.
+  /// What operators set and external providers reported.
   private String besides() {
     StringBuilder text = new StringBuilder();
     if (!frozen.isEmpty()) {
       text.append("\nfrozen: ").append(String.join(", ", frozen));
     }
-    undone.frozen.forEach(endpoint -> text.append("\nfrozen by a roll-back: ").append(endpoint));
+    undone.frozen.forEach(endpoint -> text.append("\nfrozen by a rollback: ").append(endpoint));
     undone.rejections.forEach(it ->
         text.append(
             "\nrejected at %s: %s, of plan %d".formatted(it.at, words(it.content), it.plan)));

@@ -4,7 +4,7 @@ import static dev.holdfast.spec.conformance.Mutation.edit;
 
 import java.util.List;
 
-/// Wrong handling of outside targets' reports.
+/// Wrong handling of external providers' reports.
 final class TargetMutations {
 
   private TargetMutations() {}

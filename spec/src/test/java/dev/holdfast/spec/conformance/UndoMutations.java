@@ -4,7 +4,7 @@ import static dev.holdfast.spec.conformance.Mutation.edit;
 
 import java.util.List;
 
-/// The bugs in roll-backs and other repairs that a [ModuleComparison] must find.
+/// The bugs in rollbacks and other repairs that a [ModuleComparison] must find.
 final class UndoMutations {
 
   private UndoMutations() {}
@@ -23,7 +23,7 @@ final class UndoMutations {
             edit("protocol/plans/PlanEdits.java", "!plan().origin().followsFiles()", "true")),
         Mutation.in(
             "Undo",
-            "a roll-back of a name that ignores its roll-out",
+            "a rollback of a name that ignores its rollout",
             "RollBackName",
             edit("protocol/undo/Rejecting.java", " || undone.contains(Value.of(it))", "")),
         Mutation.in(
@@ -131,27 +131,27 @@ final class UndoMutations {
             edit("protocol/undo/GiveBackTransition.java", "_ -> true", "_ -> false")),
         Mutation.in(
             "Repairs",
-            "a roll-back that does not freeze",
+            "a rollback that does not freeze",
             "RollBack",
             edit("protocol/undo/RollBackTransition.java", "command.freeze() &&", "false &&")),
         Mutation.in(
             "Undo_retried",
-            "a roll-back that freezes against the request",
+            "a rollback that freezes against the request",
             "EnactPlan",
             edit("protocol/undo/RollBackTransition.java", "command.freeze() &&", "")),
         Mutation.in(
             "Repairs",
-            "a plan that passes the freeze of a roll-back",
+            "a plan that passes the freeze of a rollback",
             "EnactPlan",
             edit("protocol/write/LiveWriter.java", "writer.repairs()", "true")),
         Mutation.in(
             "Repairs",
-            "a fail-over stopped by the freeze of a roll-back",
+            "a failover stopped by the freeze of a rollback",
             "Refresh",
             edit("protocol/write/AnswerWriter.java", ".stoppingAll(", ".holding(")),
         Mutation.in(
             "Repairs",
-            "a put stopped by the freeze of a roll-back",
+            "a put stopped by the freeze of a rollback",
             "Put",
             edit("protocol/write/Writer.java", "|| this instanceof Direct", "")),
         Mutation.in(
@@ -161,7 +161,7 @@ final class UndoMutations {
             edit("protocol/controls/FreezeTransitions.java", "!it.isOfRollBack()", "true")),
         Mutation.in(
             "Repairs",
-            "a roll-back that only freezes",
+            "a rollback that only freezes",
             "RollBackToLive",
             edit("protocol/undo/EarlierValues.java", "!it.isSameAs(name.wanted())", "true")),
         Mutation.in(

@@ -104,7 +104,7 @@ final class RandomRun {
     state = step.state();
   }
 
-  /// Records a drain and the deletion of two names. Clean-up then forgets `www.eu.example.`, and
+  /// Records a drain and the deletion of two names. Cleanup then forgets `www.eu.example.`, and
   /// keeps `api.eu.example.`, because an older plan has that name.
   void recordDrainAndForgetting(Recorder recorder) {
     recorder.begin(index, state);
@@ -141,7 +141,7 @@ final class RandomRun {
     record(recorder, new Command.CleanUp(1, Duration.ofHours(1), Optional.of(Duration.ZERO)));
   }
 
-  /// Records puts at two names that a roll-back has frozen. A repeat of the undone plan is refused,
+  /// Records puts at two names that a rollback has frozen. A repeat of the undone plan is refused,
   /// and goes live after a give-back. A second section begins with the freeze.
   void recordRollBack(Recorder recorder) {
     recorder.begin(index, state);
@@ -321,7 +321,7 @@ final class RandomRun {
     }
   }
 
-  /// A fail-over comes between the plan and its enactment, which then needs a fresh generation.
+  /// A failover comes between the plan and its enactment, which then needs a fresh generation.
   private void recordPlanOfDefinitions(Recorder recorder) {
     record(recorder, new Command.OpenPlan(Optional.of(PLANNER)));
     long plan = state.lastGeneration();

@@ -57,7 +57,7 @@ class SampleTest {
         .isEqualTo(sample);
   }
 
-  /// Two plans: the newer goes live first, the older is refused; then a roll-back and a clean-up.
+  /// Two plans: the newer goes live first, the older is refused; then a rollback and a cleanup.
   private void record(Recorder recorder) {
     DomainName server = DomainName.of("ns.invalid.");
     apply(

@@ -164,7 +164,7 @@ class TraceIT {
 
   @Test
   void explainsAPutOnlyUnderTheFreezeOfARollBack() throws Exception {
-    Path trace = directory.resolve("roll-back");
+    Path trace = directory.resolve("rollback");
     try (Recorder recorder =
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
       new RandomRun(SEED).recordRollBack(recorder);
@@ -177,7 +177,7 @@ class TraceIT {
     String text = Files.readString(trace);
     assertThat(text)
         .contains("\"rule\":\"rolled-back\"", "\"rule\":\"frozen\"", "\"unfrozen\":[\"www");
-    // Before format 8, the freeze of a roll-back stops every change.
+    // Before format 8, the freeze of a rollback stops every change.
     Files.writeString(trace, text.replace(",\"rejects\":true", ""));
     assertThat(check(trace).unexplained().orElseThrow().action()).isEqualTo("PutRecordSets");
   }

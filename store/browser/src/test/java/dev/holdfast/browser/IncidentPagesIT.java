@@ -242,15 +242,15 @@ class IncidentPagesIT {
     inspect(page, "plan-rolled-back");
     open("");
     assertThat(concerns(page)).containsText("2 names are frozen against plans");
-    assertThat(concerns(page)).containsText("Fail-over goes on");
+    assertThat(concerns(page)).containsText("Failover goes on");
     assertThat(concerns(page))
         .containsText("rejected values of plan %d at 2 names".formatted(wrong));
     inspect(page, "overview-rolled-back");
     assertThat(concerns(page).locator("li")).hasCount(2);
 
     open("endpoint/" + WWW);
-    assertThat(page.locator(".frozen")).containsText("does not stop fail-over");
-    assertThat(rows("History").first()).containsText("roll-back");
+    assertThat(page.locator(".frozen")).containsText("does not stop failover");
+    assertThat(rows("History").first()).containsText("rollback");
     inspect(page, "name-rolled-back");
     press(page, "Give back");
     confirm(page, "Give back");

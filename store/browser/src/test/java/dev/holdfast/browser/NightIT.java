@@ -148,7 +148,7 @@ class NightIT {
   }
 
   private void rollOutTheCorrectionAndRollItBack() throws IOException {
-    visit("plan", "roll-out aborted");
+    visit("plan", "rollout aborted");
     page.keyboard().press("1");
     write("192.0.2.50");
     // The preview shows the wrong plan until the planner has read the correction.

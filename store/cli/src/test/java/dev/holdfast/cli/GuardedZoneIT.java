@@ -41,7 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The guards that the manual recommends stop wrong changes, and never a fail-over. A node, a
+/// The guards that the manual recommends stop wrong changes, and never a failover. A node, a
 /// planner and an enactor run as processes, and all names of one zone share three load balancers.
 @Tag("long")
 class GuardedZoneIT {

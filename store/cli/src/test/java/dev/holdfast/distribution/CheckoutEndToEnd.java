@@ -66,7 +66,7 @@ class CheckoutEndToEnd {
             .in(tree)
             .with("MAVEN_OPTS", "")
             .with("HOLDFAST_SPEC", "")
-            // The other tests need the second processor.
+            // The other tests need the second CPU.
             .with("MAVEN_ARGS", "--threads=1")
             .run(arguments);
     assertThat(run.exitCode()).as("%s", run).isEqualTo(exitCode);

@@ -201,7 +201,7 @@ class DistributionIT {
             .with("PATH", bin + ":" + System.getenv("PATH"))
             .run("up", "--detach", "--base-port", Integer.toString(terminal.basePort()));
     assertThat(up.exitCode()).as("%s", up).isZero();
-    assertThat(up.err()).contains("Making the class cache in the background");
+    assertThat(up.err()).contains("Making the AOT cache in the background");
     var pid = bin.resolve("nice.pid");
     await().atMost(Duration.ofMinutes(2)).until(() -> pid.toFile().length() > 0);
     var warmUp = ProcessHandle.of(Long.parseLong(Files.readAllLines(pid).getFirst())).orElseThrow();
@@ -276,8 +276,8 @@ class DistributionIT {
     return command.getAnnotation(CommandLine.Command.class).name();
   }
 
-  /// Packages ship the cache of the machine that has built them. QEMU emulates a processor that has
-  /// only the instructions of all processors of its kind.
+  /// Packages ship the cache of the machine that has built them. QEMU emulates a CPU that has
+  /// only the instructions of all CPUs of its kind.
   private void assertRunsOnTheSimplestProcessor(Path distribution) throws Exception {
     var jdk = Path.of(System.getProperty("java.home"));
     var emulator =

@@ -92,7 +92,7 @@ class WorkflowEndToEnd {
                 runner.with("GITHUB_SHA", prepare("git -C checkout rev-parse HEAD")),
                 values);
         assertThat(deploy.exitCode()).as("%s", deploy).isZero();
-        assertThat(deploy.out()).contains("wholly live");
+        assertThat(deploy.out()).contains("fully applied");
       }
     }
   }

@@ -27,14 +27,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Goal: under the recommended guards, a backend that all names share fails over at every step of a
-/// rolling upgrade, and no change by hand is lost.
+/// rolling upgrade, and no manual change is lost.
 @Tag("full-only")
 class FailOverUpgradeEndToEnd {
 
   private static final String ZONE = "planned.test.";
   private static final int POOLED = 20;
 
-  /// These names make the zone so large that release 0.1, whose guard counts a fail-over, can make
+  /// These names make the zone so large that release 0.1, whose guard counts a failover, can make
   /// one.
   private static final int PLAIN = 100;
 
@@ -132,7 +132,7 @@ class FailOverUpgradeEndToEnd {
     backends.add(UpgradeEndToEnd.backend("127.0.0.8", port));
     awaitAnswers(step);
     assertThat(namesWith(List.of("192.0.2.2")))
-        .as("the changes by hand with %s", step)
+        .as("the manual changes with %s", step)
         .isEqualTo(byHand);
   }
 

@@ -180,7 +180,7 @@ final class Subjects {
         .forEach(generation -> api.call("AbandonPlan", "generation: " + generation));
   }
 
-  /// A roll-out of `$plan` that waits for an approval.
+  /// A rollout of `$plan` that waits for an approval.
   private RollOut rollOut() {
     fill("$staged $live");
     var shown = (GetRollOutResponse) api.call("GetRollOut", fill("zone: '$zone'"));

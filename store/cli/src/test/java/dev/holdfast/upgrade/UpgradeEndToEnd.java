@@ -354,7 +354,7 @@ class UpgradeEndToEnd {
                 .anyMatch(set -> set.getValuesList().equals(List.of(addresses))));
   }
 
-  /// The first definition goes live in a guarded zone, and a change by hand outlasts it.
+  /// The first definition goes live in a guarded zone, and a manual change outlasts it.
   private void handOverToNewPlanner(HoldfastClient client, int port) throws IOException {
     String web = "web." + PLANNED;
     Api api = cluster.first.api();

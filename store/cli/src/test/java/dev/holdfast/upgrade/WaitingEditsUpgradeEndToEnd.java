@@ -177,7 +177,7 @@ class WaitingEditsUpgradeEndToEnd {
     usual.put("added." + BY_HAND, "2 3 9");
     api.call("PutRecordSets", put.formatted("replaced", "A", "'127.0.0.9'"));
     usual.put("replaced." + BY_HAND, "9");
-    awaitAnswers("the changes by hand", usual::get);
+    awaitAnswers("the manual changes", usual::get);
   }
 
   private void upgrade() throws IOException {

@@ -54,7 +54,7 @@ class DnssecProceduresIT {
   private static final String UNSIGN_NOW = UNSIGN + " --now --override ID";
   private static final String COPIED = "copied.test.";
 
-  /// Holds a roll-over in its step, so that a slow test does not miss that step.
+  /// Holds a rollover in its step, so that a slow test does not miss that step.
   private static final String HOLD = "--propagation 1h";
 
   private static final String SECONDARY =
@@ -142,7 +142,7 @@ class DnssecProceduresIT {
   private List<DynamicTest> beginRarerProcedures() {
     return List.of(
         test("the first DS waits for all servers", COPIED, this::waitForServers),
-        test("roll-overs are cancelled", "cancel.test.", this::cancel),
+        test("rollovers are cancelled", "cancel.test.", this::cancel),
         test("compromised keys are replaced", "stolen.test.", this::replaceCompromisedKeys),
         test("an operator answers for the parent", "by-hand.test.", this::confirmDs),
         test("the number of keys changes", "keys.test.", this::changeNumberOfKeys),
@@ -231,7 +231,7 @@ class DnssecProceduresIT {
     reportToATarget(zone);
 
     String signed = zone.run(NAME_THE_PARENT);
-    assertThat(signed).contains("outside target edge holds names");
+    assertThat(signed).contains("external provider edge holds names");
     zone.run(SIGN + " --ignore-targets");
     zone.untilSigning("the wait", it -> it.getProblem().endsWith(":" + secondaryPort));
     zone.waitForTtl();
@@ -283,7 +283,7 @@ class DnssecProceduresIT {
 
   private void cancel(ManualZone zone) throws Exception {
     sign(zone);
-    page.begin("Cancel a roll-over", 0);
+    page.begin("Cancel a rollover", 0);
     Signing first = zone.signing();
     zone.run(SIGN, HOLD);
     zone.run(ROLL);
@@ -389,7 +389,7 @@ class DnssecProceduresIT {
     sign(zone);
     List<Integer> first = tags(zone.signing());
     zone.run(SIGN, "--zsk-lifetime 1s", "--ksk-lifetime 1s");
-    zone.untilSigning("both roll-overs", it -> it.getKeysCount() == 4);
+    zone.untilSigning("both rollovers", it -> it.getKeysCount() == 4);
     zone.run(SIGN, "--zsk-lifetime 0s", "--ksk-lifetime 0s");
     assertThat(tags(untilKeyCount(zone, 2))).doesNotContainAnyElementsOf(first);
     moveOutWithKeys(zone);

@@ -100,7 +100,7 @@ class PlanCommandsIT {
     String generation = submit();
 
     assertThat(SharedNode.done("plan", "diff", generation).err())
-        .contains("outside targets get the catch-all", "api." + zone);
+        .contains("external providers get the catch-all", "api." + zone);
 
     SharedNode.done("plan", "enact", generation);
     assertThat(SharedNode.done("records", "get", "api." + zone, "--client", "10.1.2.3").out())

@@ -237,7 +237,7 @@ class RecordCommandsIT {
             "override grant --rule fail-closed --at shut.records.test. --reason meant".split(" "));
 
     assertThat(SharedNode.done("override", "list").out())
-        .containsPattern("fail-closed +shut.records.test. +revoked +any +fail-overs");
+        .containsPattern("fail-closed +shut.records.test. +revoked +any +failovers");
     SharedNode.done("override", "revoke", granted.out().split(" ")[1]);
   }
 

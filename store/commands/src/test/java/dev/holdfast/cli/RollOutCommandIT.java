@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Roll-outs by the commands, against a node with a planner and an enactor. The node is the test's
+/// Rollouts by the commands, against a node with a planner and an enactor. The node is the test's
 /// own, because an enactor would enact the plans of other tests.
 @Tag("thorough")
 class RollOutCommandIT {
@@ -98,18 +98,18 @@ class RollOutCommandIT {
     assertThat(done("records", "list", "--zone", ZONE)).doesNotContain("192.0.2.2");
     assertThat(done("audit")).contains("AbortRollOut", "1 endpoints restored");
 
-    assertThat(run("drift").out()).contains("roll-out aborted");
+    assertThat(run("drift").out()).contains("rollout aborted");
 
     done("rollout", "set", ZONE, "--stages", "25,100", "--wait", "1s", "--approval");
     done("rollout", "resume", ZONE);
     awaitOutput("goes on with stage 2", "rollout", "approve", ZONE);
-    // An approval of a stage that no enactor has filled yet would end the roll-out early.
+    // An approval of a stage that no enactor has filled yet would end the rollout early.
     awaitOutput("] 3 of 3 names", "rollout", "show", ZONE);
     awaitOutput("is done, and has changed 3 names", "rollout", "approve", ZONE);
     assertThat(done("rollout", "show", ZONE, "--wait")).contains("is done");
     assertThat(done("rollout", "show")).containsPattern("staged.test. +done");
     done("rollout", "set", ZONE, "--off");
-    assertThat(done("rollout", "show")).contains("No zone has a roll-out policy.");
+    assertThat(done("rollout", "show")).contains("No zone has a rollout policy.");
 
     done("rollout", "set", ZONE, "--wait", "1s", "--approval");
     String override =
@@ -126,7 +126,7 @@ class RollOutCommandIT {
                 "closed")
             .split(" ")[1];
     assertThat(run("zone", "delete", ZONE, "--override", override).err())
-        .contains("The roll-out policy of zone staged.test. was deleted with it");
+        .contains("The rollout policy of zone staged.test. was deleted with it");
   }
 
   private static void hangUp(ServerSocket gate) {

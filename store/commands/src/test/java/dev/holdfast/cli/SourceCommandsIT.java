@@ -45,7 +45,7 @@ class SourceCommandsIT {
     source.offer("p2", "a", files("one.back.", 1), files("two.back.", 1));
 
     source.report("p2", "one.back.", "two.back.");
-    assertThat(done("drift --wait aaaaaaa --source back")).contains("wholly live in 2 zones");
+    assertThat(done("drift --wait aaaaaaa --source back")).contains("fully applied in 2 zones");
     Cli rejected = run("drift --wait ccccccc --source back --for 2m");
     assertThat(rejected.exitCode()).isOne();
     assertThat(rejected.out()).contains("has gone back from it");
@@ -129,11 +129,11 @@ class SourceCommandsIT {
     Cli late = run("drift --wait ddddddd --for 1s");
     assertThat(late.exitCode()).isOne();
     assertThat(late.out())
-        .contains("not wholly live after 1s", "zone wait. of source wait: a plan waits");
+        .contains("not fully applied after 1s", "zone wait. of source wait: a plan waits");
     assertThat(waiting).isNotDone();
 
     done("plan enact " + plan);
-    assertThat(waiting.join()).contains("wholly live in 1 zone of source wait");
+    assertThat(waiting.join()).contains("fully applied in 1 zone of source wait");
   }
 
   @Test

@@ -154,7 +154,7 @@ class SourceSubmitIT {
     assertThat(diff()).contains("would stay as it is");
     Cli again = submit("--enact").succeeded();
     assertThat(again.out()).contains("nothing was submitted");
-    assertThat(again.err()).contains("keeps a change by hand");
+    assertThat(again.err()).contains("keeps a manual change");
     assertThat(live("www")).contains("192.0.2.9");
   }
 

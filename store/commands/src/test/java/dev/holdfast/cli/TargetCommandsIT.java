@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Outside targets by the command, against a real node.
+/// External providers by the command, against a real node.
 @Tag("thorough")
 class TargetCommandsIT {
 

@@ -105,7 +105,7 @@ class UndoCommandsIT {
   void aPutOfALowerTtlKeepsTheFailOver() throws IOException {
     startWithPool();
     assertThat(act("records", "put", www, "2", "A", "127.0.0.2", "127.0.0.3"))
-        .contains("TTL 5 -> 2", "fail-over goes on");
+        .contains("TTL 5 -> 2", "failover goes on");
     backends.get(2).close();
     awaitAnswer(www, "127.0.0.3");
   }
@@ -114,14 +114,14 @@ class UndoCommandsIT {
   void aStaticPutIsAConditionUntilThePoolIsBackOrHasLeftTheFiles() throws IOException {
     startWithPool();
     assertThat(act("records", "put", www, "5", "A", "127.0.0.2", "127.0.0.3", "--static"))
-        .contains("Warning: Fail-over ends at " + www);
-    awaitOutput("static, without fail-over", "conditions", "--zone", zone);
+        .contains("Warning: Failover ends at " + www);
+    awaitOutput("static, without failover", "conditions", "--zone", zone);
     assertThat(act("records", "give-back", www)).contains("The plan files decide again");
     backends.get(2).close();
     awaitAnswer(www, "127.0.0.3");
 
     done("records", "put", www, "5", "A", RIGHT);
-    awaitOutput("static, without fail-over", "conditions", "--zone", zone);
+    awaitOutput("static, without failover", "conditions", "--zone", zone);
     files.write(zone, hosts(1, "www"));
     awaitOutput("All names are normal.", "conditions", "--zone", zone);
   }
@@ -143,7 +143,7 @@ class UndoCommandsIT {
     assertThat(again.exitCode()).isOne();
     assertThat(again.out() + again.err()).contains("which ada has rolled back");
     assertThat(done("drift")).containsPattern(www + " +\\S+ +rolled back +" + plan);
-    assertThat(done("status")).contains("A roll-back has rejected values of plan " + plan);
+    assertThat(done("status")).contains("A rollback has rejected values of plan " + plan);
 
     assertThat(act("records", "give-back", "--plan", plan)).contains("The rejection ends");
     submit(hosts(66, "www")).succeeded();

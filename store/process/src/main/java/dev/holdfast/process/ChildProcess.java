@@ -33,7 +33,7 @@ public final class ChildProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /// Gives access to the start time, the processor time and the descendants of the process.
+  /// Gives access to the start time, the CPU time and the descendants of the process.
   public ProcessHandle handle() {
     return process.toHandle();
   }

@@ -11,7 +11,7 @@ public enum Role {
   READER,
   /// Writes plans.
   PLANNER,
-  /// Makes plans live, here and at outside targets, and cleans up.
+  /// Makes plans live, here and at external providers, and cleans up.
   ENACTOR,
   /// Does both, and makes manual changes to endpoints and zones.
   OPERATOR,

@@ -23,7 +23,7 @@ public record Change(
     @Since(Feature.DEFINITIONS) Optional<Cause> cause) {
   /// What has changed an endpoint, if no edit has. All but the first change only the answer.
   public enum Cause {
-    /// A roll-back, an abort, or a return of the files to what was wanted before.
+    /// A rollback, an abort, or a return of the files to what was wanted before.
     UNDO,
     HEALTH,
     DRAIN,

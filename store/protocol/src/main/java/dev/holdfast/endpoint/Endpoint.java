@@ -90,7 +90,7 @@ public record Endpoint(
   }
 
   /// The oldest entry goes first, but edits keep half of the room. Otherwise a flapping backend
-  /// would push out everything that a roll-back could restore.
+  /// would push out everything that a rollback could restore.
   private static int leastNeeded(List<Live> past, int limit) {
     int oldest = past.size() - 1;
     int oldestRefresh = oldest;
@@ -105,7 +105,7 @@ public record Endpoint(
     return oldestRefresh;
   }
 
-  /// This endpoint with its edits and only the newest `most` fail-overs in its history.
+  /// This endpoint with its edits and only the newest `most` failovers in its history.
   public Endpoint keepingFailOvers(int most) {
     List<Live> kept = new ArrayList<>(history.size());
     int failOvers = 0;

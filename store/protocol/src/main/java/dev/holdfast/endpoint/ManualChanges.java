@@ -7,10 +7,10 @@ import dev.holdfast.wanted.Wanted;
 import java.util.List;
 import java.util.Optional;
 
-/// Merges what plan files want with the changes by hand at a name. The store does so in the step
+/// Merges what plan files want with the manual changes at a name. The store does so in the step
 /// that writes, and planners call the same code to see whether a name needs a plan.
 public enum ManualChanges {
-  /// A change by hand ends when the files change its record set.
+  /// A manual change ends when the files change its record set.
   BY_RECORD_SET,
   /// It ends with any change of the name's entry, as planners without a source expect.
   BY_NAME;
@@ -24,9 +24,9 @@ public enum ManualChanges {
         : files.taking(intent.keptTypes().stream().filter(type -> !files.has(type)).toList(), live);
   }
 
-  /// Turns a doubt into a change by hand of the record sets that differ from the files, and returns
+  /// Turns a doubt into a manual change of the record sets that differ from the files, and returns
   /// any other provenance as it is. An answer that the files' pools could give is taken for a
-  /// fail-over, unless a person is known to have written it.
+  /// failover, unless a person is known to have written it.
   ///
   /// A planner without a source plans no name that is as its files say. Its first plan may
   /// therefore be a later edit, and is not held back.
@@ -48,7 +48,7 @@ public enum ManualChanges {
         : Provenance.of(doubt.files(), files, byHand, live);
   }
 
-  /// The change by hand that outlasts the files, because they want what they wanted before it.
+  /// The manual change that outlasts the files, because they want what they wanted before it.
   public Optional<Provenance.ByHand> outlasting(
       RecordSets stated, Intent intent, Provenance provenance) {
     if (intent.endsHandEdit() || !(provenance instanceof Provenance.ByHand edit)) {

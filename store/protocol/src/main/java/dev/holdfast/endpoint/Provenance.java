@@ -56,10 +56,10 @@ public sealed interface Provenance {
   record Planned(FilesVersion files) implements Provenance {}
 
   /// Something other than a planner's plan has changed the endpoint: a put, a deletion, a
-  /// roll-back, an import or a person's plan.
+  /// rollback, an import or a person's plan.
   ///
   /// @param planned what planners had last asked for when that happened. As long as they ask for
-  ///   the same, the change by hand is the later one
+  ///   the same, the manual change is the later one
   /// @param types of the record sets that were changed by hand, in ascending order
   /// @param definition that planners had asked for with `planned`
   record ByHand(

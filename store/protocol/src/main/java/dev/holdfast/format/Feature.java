@@ -17,7 +17,7 @@ public enum Feature {
   SIZE_LIMITS(3),
   /// At a limit on plans, the store deletes idle and needless ones. Each caller has its own limit.
   ROOM_FOR_PLANS(3),
-  /// Clean-up also deletes plans that are live or in a history.
+  /// Cleanup also deletes plans that are live or in a history.
   CLEAN_UP_OF_LIVE_PLANS(3),
   /// A caller can delete one plan.
   ABANDONING_PLANS(3),
@@ -36,7 +36,7 @@ public enum Feature {
   LASTING_SERIALS(4),
   /// An override can let the DHCP leases below a name end, and need not expire.
   DHCP_LEASES(4),
-  /// The guards on removals skip roll-backs and the replacement of an only address.
+  /// The guards on removals skip rollbacks and the replacement of an only address.
   EXEMPT_REMOVALS(4),
   /// A zone that is signed elsewhere changes only by an import, and guards ignore signatures.
   SIGNED_IMPORTS(4),
@@ -48,7 +48,7 @@ public enum Feature {
 
   /// Plans have origins, and endpoints record whether a planner or a person wrote them.
   PROVENANCE(6),
-  /// Endpoints have pools, by which the store verifies a fail-over.
+  /// Endpoints have pools, by which the store verifies a failover.
   POOLS(6),
   /// Planners report their zones and their drift.
   PLANNER_REPORTS(6),
@@ -58,7 +58,7 @@ public enum Feature {
   OVERRIDES_FOR_ENACTORS(6),
   /// An enactment can select the endpoints that still wait for its plan.
   ENACTING_THE_REST(6),
-  /// The roll-back of a plan restores only the endpoints that the plan changed.
+  /// The rollback of a plan restores only the endpoints that the plan changed.
   ROLL_BACK_OF_CHANGES(6),
   /// Replies and audit entries store the causes of refusals instead of their texts.
   REFUSAL_CAUSES(6),
@@ -86,11 +86,11 @@ public enum Feature {
   DELETING_DS_AT_APEX(6),
   /// The keys of a zone must have different tags.
   DISTINCT_KEY_TAGS(6),
-  /// Operators can hurry or cancel a roll-over and confirm a DS. Exports of keys are audited.
+  /// Operators can hurry or cancel a rollover and confirm a DS. Exports of keys are audited.
   MANUAL_KEY_STEPS(6),
   /// A zone can move to keys of another algorithm.
   ALGORITHM_ROLLOVERS(6),
-  /// A signed zone can change its validity, answer NXDOMAIN, and ignore outside targets.
+  /// A signed zone can change its validity, answer NXDOMAIN, and ignore external providers.
   SIGNING_OPTIONS(6),
   /// Signed zones can move between signers: with RSA keys, a common CDS, and no stale ZONEMD.
   SIGNER_MIGRATION(6),
@@ -102,10 +102,10 @@ public enum Feature {
   /// Planners report the names that have left their files, and a standing permission deletes names.
   RETIREMENT(7),
 
-  /// A gate can have bounds for its values, and enactors try it before the first roll-out.
+  /// A gate can have bounds for its values, and enactors try it before the first rollout.
   GATE_CHECKS(7),
 
-  /// The audit log leaves out the routine of enactors during a roll-out.
+  /// The audit log leaves out the routine of enactors during a rollout.
   QUIET_ROLL_OUTS(7),
 
   /// The store keeps the newest version of the plan files of each source, and retires the names
@@ -126,14 +126,14 @@ public enum Feature {
   /// Names in values keep their capitals, and a direct write can change only those.
   CAPITALS_IN_VALUES(8),
 
-  /// A history keeps only its last fail-over, and ALIAS records follow their target in slices.
+  /// A history keeps only its last failover, and ALIAS records follow their target in slices.
   FAIL_OVER_ROOM(8),
   /// An edit waits while its answer would be dead, and failing closed has its own permission.
   /// Guards keep addresses at the weight of healthy ones, and names with stored pools get
   /// definitions.
   WORKING_ANSWERS(8),
 
-  /// A roll-back rejects the values that it undoes, and its freeze stops only plans. A put of a TTL
+  /// A rollback rejects the values that it undoes, and its freeze stops only plans. A put of a TTL
   /// keeps the pools.
   ONE_UNDO(8),
   /// Challenges and permitted leases take no budget, a record set that returns refunds its

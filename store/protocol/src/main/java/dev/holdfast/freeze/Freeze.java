@@ -9,7 +9,7 @@ import dev.holdfast.endpoint.Change;
 /// @param by who froze it, when, and why
 public record Freeze(Area area, Change by) {
 
-  /// The freeze of a roll-back keeps plans from undoing the repair. Fail-over and operators go on.
+  /// The freeze of a rollback keeps plans from undoing the repair. Failover and operators go on.
   public boolean isOfRollBack() {
     return by.isUndo();
   }

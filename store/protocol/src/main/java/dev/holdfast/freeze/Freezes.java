@@ -38,7 +38,7 @@ public record Freezes(
     return ofEndpoint(owner).or(() -> ofZone(apex)).or(this::ofStore);
   }
 
-  /// The nearest freeze that stops even fail-over and operators at `owner`.
+  /// The nearest freeze that stops even failover and operators at `owner`.
   public Optional<Freeze> stoppingAll(DomainName apex, DomainName owner) {
     return ofEndpoint(owner)
         .filter(it -> !it.isOfRollBack())

@@ -78,7 +78,7 @@ public interface Guard {
         int percent, Duration window, int endpoints, int spent, int answering, Instant fitsAt)
         implements Violation {}
 
-    /// The stage of the zone's roll-out has no room for the change until its gate passes.
+    /// The stage of the zone's rollout has no room for the change until its gate passes.
     ///
     /// @param stage counted from 1
     /// @param changed the changes since the gate last passed
@@ -89,7 +89,7 @@ public interface Guard {
     @Stored(21)
     record LargerThanStage(int stage, int room, int endpoints) implements Violation {}
 
-    /// The zone holds all plans, because its last roll-out was aborted.
+    /// The zone holds all plans, because its last rollout was aborted.
     @Stored(22)
     record RollOutAborted(long rollout) implements Violation {}
 

@@ -52,7 +52,7 @@ public record GuardedChange(
         .findFirst();
   }
 
-  /// What is left of a fail-over once the addresses in `back` have returned and the spares are
+  /// What is left of a failover once the addresses in `back` have returned and the spares are
   /// gone. A return adds capacity, so the guards on removals judge only this rest.
   public GuardedChange afterReturn(List<Rdata> back, Set<Rdata> spares) {
     Stream<Rdata> kept =

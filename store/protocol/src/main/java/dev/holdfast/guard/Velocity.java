@@ -7,7 +7,7 @@ import java.util.Optional;
 /// those removed within the window.
 ///
 /// Removals are recorded at each endpoint that has the guard, also at an alias, from the time when
-/// the guard is set. Addresses that return in a fail-over take the latest removals back.
+/// the guard is set. Addresses that return in a failover take the latest removals back.
 public final class Velocity implements Guard {
 
   public static final String RULE = "velocity";

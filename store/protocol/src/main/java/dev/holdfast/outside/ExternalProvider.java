@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
-/// The claims and reports of one outside target.
+/// The claims and reports of one external provider.
 ///
 /// @param name as enactors call it
 /// @param claims by generation

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
-/// All outside targets that enactors have named, by name.
+/// All external providers that enactors have named, by name.
 public record Targets(TreePMap<String, ExternalProvider> byName) {
 
   public static final Targets NONE = new Targets(TreePMap.empty());

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /// Finds, for many endpoints, whether a newer plan names them.
 ///
-/// The first endpoints are looked up in each plan: one endpoint often decides a clean-up. For all
+/// The first endpoints are looked up in each plan: one endpoint often decides a cleanup. For all
 /// endpoints that would cost the product of both. So after that each plan is read once; only plans
 /// larger than all the endpoints in question together are still searched by name.
 public final class Coverage {

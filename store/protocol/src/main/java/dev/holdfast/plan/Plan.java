@@ -23,13 +23,13 @@ public sealed interface Plan {
     return PlanOrigin.of(stated(), opened());
   }
 
-  /// The digest of its contents: final once sealed, and kept after clean-up.
+  /// The digest of its contents: final once sealed, and kept after cleanup.
   Digest digest();
 
   /// What its contents take: see [PlanContents#octets].
   long octets();
 
-  /// What is left of it once clean-up has taken its contents.
+  /// What is left of it once cleanup has taken its contents.
   default Cleaned cleanedBy(Change by) {
     return new Cleaned(generation(), opened(), by, Optional.empty(), digest(), stated());
   }
@@ -102,7 +102,7 @@ public sealed interface Plan {
     }
   }
 
-  /// What is left of a plan after clean-up.
+  /// What is left of a plan after cleanup.
   ///
   /// @param sealedAt absent where the plan was never sealed, or cleaned before format version 3
   record Cleaned(

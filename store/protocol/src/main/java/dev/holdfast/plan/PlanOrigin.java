@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 ///
 /// @param planner the name of the planner that made the plan; empty if it is not known
 /// @param files from which the planner made it
-/// @param keepsHandEdits whether it only repeats changes that were overtaken by changes by hand,
+/// @param keepsHandEdits whether it only repeats changes that were overtaken by manual changes,
 ///   and leaves those in force
 /// @param statesDefinitions whether its maker knows definitions, so that a name without one is
 ///   static
@@ -41,7 +41,7 @@ public record PlanOrigin(
     FILES,
     /// A planner follows health checks, and changes nothing but the addresses of pools.
     HEALTH,
-    /// A person or another program. Planners treat such a plan as a change by hand.
+    /// A person or another program. Planners treat such a plan as a manual change.
     OTHER
   }
 
@@ -80,7 +80,7 @@ public record PlanOrigin(
     return new PlanOrigin(source, "", new FilesVersion(digest, opened.revision()), false);
   }
 
-  /// Whether the plan states what plan files want, so that it is no change by hand.
+  /// Whether the plan states what plan files want, so that it is no manual change.
   public boolean followsFiles() {
     return isPlanner() || sourceFiles.isPresent();
   }

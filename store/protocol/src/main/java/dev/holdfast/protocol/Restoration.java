@@ -31,7 +31,7 @@ import org.pcollections.TreePMap;
 /// that the saved state does not contain. So every growing number jumps far ahead, and no number is
 /// used twice with different meanings.
 ///
-/// As in a roll-back, everything live gets one new generation above all that the old cluster drew,
+/// As in a rollback, everything live gets one new generation above all that the old cluster drew,
 /// so the fence refuses every earlier plan, including those that a late enactor still holds. Plans
 /// are therefore cleaned, and planners plan again. Overrides are dropped too, because they may have
 /// been used since.

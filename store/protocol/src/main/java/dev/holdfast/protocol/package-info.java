@@ -17,7 +17,7 @@
 /// - `sources` orders plan files, and retires the names that leave them.
 /// - `plans` opens, enacts, previews and cleans up plans.
 /// - `traits` has the roles, the priority and the other traits of each command.
-/// - `controls` has freezes, guards, overrides, drains, roll-outs and access.
+/// - `controls` has freezes, guards, overrides, drains, rollouts and access.
 /// - `undo` rolls back names and plans.
 /// - `zones` has zones, direct writes and signing.
 /// - `reports` has what planners report and read.

@@ -7,11 +7,11 @@ import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Wanted;
 import java.util.List;
 
-/// A value of one record set that a roll-back has rejected. Without contents and definition, it is
+/// A value of one record set that a rollback has rejected. Without contents and definition, it is
 /// the deletion of that record set.
 ///
 /// @param plan that has brought the value, or was about to
-/// @param by the roll-back
+/// @param by the rollback
 public record Rejection(
     RecordType type, RecordSets contents, Definition definition, long plan, Change by) {
 

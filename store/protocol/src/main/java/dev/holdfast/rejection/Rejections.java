@@ -49,7 +49,7 @@ public record Rejections(SortedTable<DomainName, List<Rejection>> byName) {
     return byName.tailMap(suffix, true).keySet().stream().takeWhile(it -> it.isWithin(suffix));
   }
 
-  /// All that the roll-backs of a plan have rejected, also in the plans that repeat it.
+  /// All that the rollbacks of a plan have rejected, also in the plans that repeat it.
   public SortedMap<DomainName, List<Rejection>> ofRollBack(long plan) {
     SortedMap<DomainName, List<Rejection>> found = new TreeMap<>();
     if (plan == 0) {

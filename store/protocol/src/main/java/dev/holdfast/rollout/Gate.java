@@ -7,7 +7,7 @@ import java.net.URISyntaxException;
 import java.util.Optional;
 import java.util.Set;
 
-/// What decides whether a stage of a roll-out has passed.
+/// What decides whether a stage of a rollout has passed.
 ///
 /// @param url the only address that enactors contact for this zone; empty for an approval
 /// @param query empty unless the gate is a Prometheus server

@@ -6,7 +6,7 @@ import java.time.Instant;
 /// What an enactor has found at a gate.
 ///
 /// @param text for people, in one line. No program decides by it
-/// @param askedAt the store's time when the enactor read the roll-out, before it asked the gate
+/// @param askedAt the store's time when the enactor read the rollout, before it asked the gate
 public record GateAnswer(Verdict verdict, String text, Instant askedAt) {
 
   public enum Verdict {

@@ -10,7 +10,7 @@ import dev.holdfast.wanted.Wanted;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The latest roll-out of a zone. It is kept after its end, until the next one begins.
+/// The latest rollout of a zone. It is kept after its end, until the next one begins.
 ///
 /// | phase | event | next phase |
 /// |---|---|---|
@@ -20,7 +20,7 @@ import java.util.Optional;
 /// | `RUNNING` | the gate fails, or an operator aborts | `ABORTED` |
 /// | `ABORTED` | an operator resumes | `RESUMED` |
 ///
-/// @param copies what each changed endpoint held before the roll-out. After an abort, only those
+/// @param copies what each changed endpoint held before the rollout. After an abort, only those
 ///   that could not be restored are left
 public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
 
@@ -40,7 +40,7 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
     }
   }
 
-  /// A roll-out without its copies.
+  /// A rollout without its copies.
   ///
   /// @param id the revision at which it began
   /// @param whole the endpoints that answered then. The stages are shares of this number
@@ -60,7 +60,7 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
   public record Source(long plan, long files) {
 
     /// A planner repeats a change in a new plan when something overtakes it. Plans from the same
-    /// files therefore count as one, or that would keep a roll-out at its first stage.
+    /// files therefore count as one, or that would keep a rollout at its first stage.
     public boolean continues(Source other) {
       return plan == other.plan || files != 0 && files == other.files;
     }
@@ -93,13 +93,13 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
     }
   }
 
-  /// How a roll-out was completed or aborted.
+  /// How a rollout was completed or aborted.
   ///
   /// @param endpoints how many it has changed, or how many the abort has restored
   /// @param generation under which the abort restored them; 0 if it restored none
   public record End(Change by, int endpoints, long generation) {}
 
-  /// A roll-out that has changed nothing yet.
+  /// A rollout that has changed nothing yet.
   public static RollOut begin(Source source, int whole, Change change) {
     long id = change.revision();
     Stage first = new Stage(0, source, false, 0, id, id, change.at(), change.at());
@@ -138,7 +138,7 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
     return one.isAfter(other) ? one : other;
   }
 
-  /// This roll-out after `count` more changes.
+  /// This rollout after `count` more changes.
   ///
   /// @param ttlSeconds the longest TTL of the record sets that they replace
   public RollOut changed(Source source, int count, int ttlSeconds, Change change) {
@@ -155,7 +155,7 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
             later(was.cachedUntil(), change.at().plusSeconds(ttlSeconds + 1L))));
   }
 
-  /// This roll-out after its stage has passed the gate.
+  /// This rollout after its stage has passed the gate.
   public RollOut passed(RollOutPolicy policy, Change change) {
     Stage was = stage();
     if (policy.isLast(was.index()) || was.changed() < policy.room(was.index(), progress.whole())) {
@@ -166,7 +166,7 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
     return with(new Stage(next, was.source(), false, 0, step, step, change.at(), change.at()));
   }
 
-  /// This roll-out under another policy: at the first stage, where verdicts of the earlier gate are
+  /// This rollout under another policy: at the first stage, where verdicts of the earlier gate are
   /// late.
   public RollOut restarted(Change change) {
     Stage was = stage();
@@ -183,7 +183,7 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
             was.cachedUntil()));
   }
 
-  /// This roll-out after somebody has replaced one of its changes. The gate no longer sees that
+  /// This rollout after somebody has replaced one of its changes. The gate no longer sees that
   /// change, so its pass opens only the first stage again.
   public RollOut repaired(Change change) {
     Stage was = stage();

@@ -29,7 +29,7 @@ public record RollOutPolicy(List<Integer> percents, Duration waitingTime, Gate g
   public static void checkPercents(List<Integer> percents) {
     if (percents.isEmpty() || percents.size() > MAX_STAGES) {
       throw new IllegalArgumentException(
-          "a roll-out has 1 to %d stages, not %d".formatted(MAX_STAGES, percents.size()));
+          "a rollout has 1 to %d stages, not %d".formatted(MAX_STAGES, percents.size()));
     }
     if (percents.getFirst() < 1
         || percents.getLast() != 100
@@ -45,7 +45,7 @@ public record RollOutPolicy(List<Integer> percents, Duration waitingTime, Gate g
   }
 
   /// How many changes fit into a stage, which is at least one. The last stage has no limit, because
-  /// the zone may have grown since the roll-out began.
+  /// the zone may have grown since the rollout began.
   ///
   /// @param stage counted from 0
   /// @param whole the endpoints of the zone

@@ -20,7 +20,7 @@ public record KeyRole(SigningKey key, Instant since, Optional<Rollover> rollover
   /// @param seenAt since when all servers have had the last step; for the switch of the key that
   ///   the parent knows, the parent's servers too
   /// @param recordTtl if the old key is compromised, the longest TTL of the records that it has
-  ///   signed. Otherwise the roll-over waits for the longest TTL that any record may have
+  ///   signed. Otherwise the rollover waits for the longest TTL that any record may have
   public record Rollover(
       SigningKey next,
       boolean switched,
@@ -46,7 +46,7 @@ public record KeyRole(SigningKey key, Instant since, Optional<Rollover> rollover
     return new KeyRole(key, since, Optional.of(new Rollover(next, switched, seenAt, recordTtl)));
   }
 
-  /// This role with a roll-over that waits for `ttl`, or for a longer TTL that was noted before.
+  /// This role with a rollover that waits for `ttl`, or for a longer TTL that was noted before.
   KeyRole hurried(Duration ttl) {
     Rollover now = rollover.orElseThrow();
     Optional<Duration> longest =

@@ -47,14 +47,14 @@ public record KeySteps(
         Optional.of(new AlgorithmRollover(ksk, zsk, Phase.SIGNING, Optional.empty())));
   }
 
-  /// Shortens the roll-over of the key that signs the records, which must be under way.
+  /// Shortens the rollover of the key that signs the records, which must be under way.
   ///
   /// @param recordTtl the longest TTL that the zone's records have or had
   public Signing hurry(Duration recordTtl) {
     return signing.with(signing.zsk().hurried(recordTtl), signing.ksk());
   }
 
-  /// Whether a shortened roll-over has to note the TTLs of the records, because its wait for the
+  /// Whether a shortened rollover has to note the TTLs of the records, because its wait for the
   /// old key's signatures has not begun.
   public boolean needsRecordTtl() {
     return signing
@@ -64,7 +64,7 @@ public record KeySteps(
         .isPresent();
   }
 
-  /// Turns back the roll-over of a key, or that of the algorithm.
+  /// Turns back the rollover of a key, or that of the algorithm.
   ///
   /// @return empty if there is none, or if its old key is withdrawn already
   public Optional<Signing> cancel(boolean ksk, Instant now) {
@@ -272,7 +272,7 @@ public record KeySteps(
   }
 
   /// AlgorithmSignsFirst, KeyFirst, OldDsEnds, AlgorithmSignsLast: when the next step of an
-  /// algorithm roll-over may be taken.
+  /// algorithm rollover may be taken.
   public Optional<Instant> algorithmStep() {
     return signing
         .algorithmRollover()

@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param nsec3 whether secondaries get NSEC3 records instead of NSEC
 /// @param parentServers addresses with ports, which are asked for the DS; none to find them
 /// @param dsTtl the TTL of the parent's DS records, if an operator has stated it
-/// @param ignoresTargets whether the CDS may appear although outside targets, which get no
+/// @param ignoresTargets whether the CDS may appear although external providers, which get no
 ///   signatures, hold names of the zone
 /// @param nxdomain whether all clients get NXDOMAIN for a name that does not exist
 /// @param longerValidity the longest earlier validity of the zone, if it was longer than `validity`

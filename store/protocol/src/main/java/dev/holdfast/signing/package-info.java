@@ -1,4 +1,4 @@
-/// The DNSSEC keys of a zone and the timing of their roll-overs (RFC 7583), as `Signing.tla`
+/// The DNSSEC keys of a zone and the timing of their rollovers (RFC 7583), as `Signing.tla`
 /// specifies them. Signatures are not stored: every node derives the same ones from a zone and its
 /// [dev.holdfast.signing.Signing].
 ///

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// How far a head has come on its way to being wholly live.
+/// How far a head has come on its way to being fully applied.
 ///
 /// @param doubtedAt the revision at which a part of it was last abandoned, overtaken or undone
 /// @param isMixed whether a planner of an earlier release may have written newer files
-/// @param liveFor how long the heads of this zone and source were wholly live before `liveSince`.
+/// @param liveFor how long the heads of this zone and source were fully applied before `liveSince`.
 ///   The delay of a retirement is measured on this clock, which starts only when a name waits for
 ///   it
 /// @param liveSince present while that clock runs

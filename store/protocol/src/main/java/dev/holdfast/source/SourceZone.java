@@ -13,7 +13,7 @@ import java.time.Instant;
 ///   is new
 /// @param names those of the head, each with the revision at which the source got it
 /// @param marks on the names that have left the files, and are not retired
-/// @param rolledBack names of the head, each with the revision of its roll-back
+/// @param rolledBack names of the head, each with the revision of its rollback
 public record SourceZone(
     String source,
     DomainName zone,

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 /// What a plan states about a name beside its record sets.
 ///
 /// @param keptTypes the types that stay as they are when the plan goes live, unless it has them
-/// @param endsHandEdit whether the plan replaces a change by hand even if the files want what they
+/// @param endsHandEdit whether the plan replaces a manual change even if the files want what they
 ///   wanted before it, as for a name that has returned to the files
 public record Intent(Definition definition, List<RecordType> keptTypes, boolean endsHandEdit) {
   public static final Intent NONE = new Intent(Definition.NONE, List.of(), false);

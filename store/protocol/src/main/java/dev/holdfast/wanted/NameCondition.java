@@ -26,7 +26,7 @@ public record NameCondition(
     DEGRADED,
     /// Some clients get values from outside their first pool.
     ON_FALLBACK,
-    /// A change by hand has replaced pools or an ALIAS with static records.
+    /// A manual change has replaced pools or an ALIAS with static records.
     STATIC,
     /// A check has no verdict or only an old one, or an ALIAS has no addresses to follow.
     UNCHECKED,

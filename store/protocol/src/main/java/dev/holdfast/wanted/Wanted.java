@@ -83,7 +83,7 @@ public record Wanted(RecordSets contents, Definition definition) {
   }
 
   /// What is wanted after a write that knows only records. A record set that it leaves as it is
-  /// keeps its definition, so a TXT put does not end the fail-over of the addresses beside it.
+  /// keeps its definition, so a TXT put does not end the failover of the addresses beside it.
   public Wanted overwrittenBy(RecordSets next) {
     return overwrittenBy(next, type -> next.find(type).equals(contents.find(type)));
   }

@@ -7,6 +7,6 @@
 /// | the answer | the live record sets | only the steps of [SelectionStep] |
 ///
 /// The fence, the budget, stages and undo concern what is wanted, and never the facts. So a
-/// fail-over is not held back as an edit, an edit cannot pass as a fail-over, and an undo does not
+/// failover is not held back as an edit, an edit cannot pass as a failover, and an undo does not
 /// bring back the health of an earlier time. This package depends only on `record`.
 package dev.holdfast.wanted;

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// @param endpoints by owner name in canonical order, retired ones included
 /// @param answering how many of them hold something now
 /// @param spent what recent changes have taken from the budget of `max-endpoints-changed`
-/// @param rollOut the latest one; absent unless the zone has a roll-out policy
+/// @param rollOut the latest one; absent unless the zone has a rollout policy
 public record Zone(
     DomainName name,
     Soa soa,
@@ -44,7 +44,7 @@ public record Zone(
 
   private static final Predicate<Endpoint> ANSWERS = endpoint -> !endpoint.isRetired();
 
-  /// A zone without a roll-out.
+  /// A zone without a rollout.
   public Zone(
       DomainName name,
       Soa soa,

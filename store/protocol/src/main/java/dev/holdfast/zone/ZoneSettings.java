@@ -19,7 +19,7 @@ import org.pcollections.TreePMap;
 /// @param historyLimit how many earlier contents each endpoint keeps, 0 to [#MAX_HISTORY]
 /// @param signing present if the nodes sign the zone
 /// @param rollOutPolicy present if plans change the zone in stages
-/// @param gateTrial what the policy's gate has answered before the first roll-out
+/// @param gateTrial what the policy's gate has answered before the first rollout
 /// @param retirements in the order of their suffixes
 public record ZoneSettings(
     GuardSettings guards,

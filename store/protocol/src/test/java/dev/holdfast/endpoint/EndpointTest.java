@@ -16,7 +16,7 @@ class EndpointTest {
   private static final Change REFRESH =
       new Change("holdfast", "", Instant.EPOCH, 1, 0, Optional.of(Change.Cause.HEALTH));
 
-  /// Plan 2 is live, and a fail-over has given the answer generation 5.
+  /// Plan 2 is live, and a failover has given the answer generation 5.
   private final Endpoint failedOver =
       Endpoint.first(live(2, 0, EDIT)).enact(live(5, 2, REFRESH), 9);
 

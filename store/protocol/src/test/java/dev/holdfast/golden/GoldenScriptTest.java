@@ -177,7 +177,7 @@ final class GoldenScriptTest {
     if (what.startsWith("source ")) {
       return sources.show(what.substring(7));
     }
-    if (what.startsWith("roll-out ")) {
+    if (what.startsWith("rollout ")) {
       return ScriptViews.rollOut(state, DomainName.of(what.substring(9)));
     }
     if (what.startsWith("change ")) {

@@ -101,7 +101,7 @@ final class RefreshesTest {
     index.moveTo(store.state(), store.now());
     assertThat(index.nextRefresh().orElseThrow().unusedChecks()).hasSize(2);
 
-    run("roll-back www.example.");
+    run("rollback www.example.");
     index.moveTo(store.state(), store.now());
 
     assertThat(index.nextRefresh()).isEmpty();

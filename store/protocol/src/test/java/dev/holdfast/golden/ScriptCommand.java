@@ -78,11 +78,11 @@ final class ScriptCommand {
       case "stage" -> stage();
       case "seal" -> seal();
       case "enact" -> enact();
-      case "roll-back" -> rollBack();
+      case "rollback" -> rollBack();
       case "put" -> put();
       case "delete" -> delete();
       case "transact" -> ScriptTransaction.parse(words, List.copyOf(overrides));
-      case "clean-up" -> new Command.CleanUp(number(1), duration(3), Optional.empty());
+      case "cleanup" -> new Command.CleanUp(number(1), duration(3), Optional.empty());
       case "abandon" -> new Command.AbandonPlan(number(0));
       case "claim" -> new Command.ClaimEnactment(words.get(0), number(1), duration(3));
       case "report" -> new Command.ReportEnactment(words.get(0), number(1), names(words.get(2)));
@@ -142,7 +142,7 @@ final class ScriptCommand {
   }
 
   /// `open files` and `open health` are a planner's plans. With `keeping`, such a plan leaves
-  /// changes by hand in force.
+  /// manual changes in force.
   private PlanOrigin origin(String source) {
     return new PlanOrigin(
         PlanOrigin.Source.valueOf(source.toUpperCase(Locale.ROOT)),
@@ -168,7 +168,7 @@ final class ScriptCommand {
         name(0), Optional.of(new RollOutPolicy(percents, duration(3), gate)));
   }
 
-  /// The roll-out that the command names after its zone, or else the one that the zone has.
+  /// The rollout that the command names after its zone, or else the one that the zone has.
   private long rollOut() {
     return words.size() > 1
         ? number(1)
@@ -363,7 +363,7 @@ final class ScriptCommand {
     return Rdata.of(ByteBuffer.allocate(offset + wire.length).put(offset, wire).array());
   }
 
-  /// A number, the `newest` plan, or the `current` step of the zone's roll-out.
+  /// A number, the `newest` plan, or the `current` step of the zone's rollout.
   private int number(int at) {
     return switch (words.get(at)) {
       case "newest" ->

@@ -277,7 +277,7 @@ final class ScriptSources {
                   stored.head().version().text(),
                   stored.head().edition(),
                   stored.names().size(),
-                  HeadLiveness.obstacle(state, stored).map(StepText::word).orElse("wholly live"),
+                  HeadLiveness.obstacle(state, stored).map(StepText::word).orElse("fully applied"),
                   stored.head().progress().isMixed() ? ", mixed" : ""));
       lines.addAll(
           ScriptRetirement.fates(

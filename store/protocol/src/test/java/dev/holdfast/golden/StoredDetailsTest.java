@@ -83,7 +83,7 @@ final class StoredDetailsTest {
     agents.deploy("www.example. A 60 10.0.0.1");
     run("freeze www.example.");
     long generation = agents.plan("www.example. A 60 10.0.0.2");
-    run("roll-back plan newest");
+    run("rollback plan newest");
     Plan.Sealed plan = (Plan.Sealed) store.state().plans().find(generation).orElseThrow();
 
     assertThat(PlannedChange.reader(store.state(), plan).apply(WWW).isEmpty()).isTrue();
@@ -94,7 +94,7 @@ final class StoredDetailsTest {
   void aPlanThatKeepsARecordSetDoesNotEndItsRejection() {
     agents.deploy("www.example. A 60 10.0.0.1");
     agents.deploy("www.example. A 60 10.0.0.2");
-    run("roll-back www.example.");
+    run("rollback www.example.");
     PlanOrigin origin =
         new PlanOrigin(PlanOrigin.Source.OTHER, "", FilesVersion.UNKNOWN, false, true);
     store.accept("ada", new Command.OpenPlan(Optional.of(origin)));
@@ -116,7 +116,7 @@ final class StoredDetailsTest {
     sources.join(List.of("one", "dns"));
     sources.files("one c1: www.example. A 60 10.0.0.1");
     sources.files("one c2 after: www.example. A 60 10.0.0.2");
-    run("roll-back www.example.");
+    run("rollback www.example.");
     long revision = store.state().revision();
 
     sources.files("one c3 after: www.example. A 60 10.0.0.2 and TXT 60 note");

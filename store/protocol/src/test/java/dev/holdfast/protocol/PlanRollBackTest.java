@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The roll-back of a plan across the upgrade to format 6. `roll-back-plan.txt` has the rule
+/// The rollback of a plan across the upgrade to format 6. `rollback-plan.txt` has the rule
 /// itself.
 class PlanRollBackTest {
 
@@ -74,7 +74,7 @@ class PlanRollBackTest {
 
     assertThat(PlanChanges.of(store.state(), plan))
         .isEqualTo(new PlanChanges(List.of(), List.of(), List.of(WWW)));
-    assertThat(store.refusals(rollBack(plan))).containsExactly("not-live the roll-back");
+    assertThat(store.refusals(rollBack(plan))).containsExactly("not-live the rollback");
   }
 
   @Test

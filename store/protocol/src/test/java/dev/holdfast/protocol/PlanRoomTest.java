@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Goal: a limit on plans never stops planning for good, even if no clean-up runs.
+/// Goal: a limit on plans never stops planning for good, even if no cleanup runs.
 class PlanRoomTest {
 
   private static final Command OPEN = new Command.OpenPlan();
@@ -109,7 +109,7 @@ class PlanRoomTest {
 
     assertThat(store.refusals(back)).isEmpty();
     assertThat(store.state().zones().contents(DomainName.of("a.example."))).isEqualTo(only(a(1)));
-    assertThat(store.refusals(back)).containsExactly("not-live the roll-back");
+    assertThat(store.refusals(back)).containsExactly("not-live the rollback");
   }
 
   /// Enacts a plan with one address more than is live, and returns its generation.

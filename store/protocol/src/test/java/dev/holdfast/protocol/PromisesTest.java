@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks the promises that the state machine alone can keep on random histories: forward only,
-/// never empty, clean-up cannot hurt, no wedge, whole plans. A failure names its seed.
+/// never empty, cleanup cannot hurt, no wedge, whole plans. A failure names its seed.
 @Tag("not-for-pit")
 final class PromisesTest {
 
@@ -106,7 +106,7 @@ final class PromisesTest {
       assertThat(step.events()).isEmpty();
     }
     if (step.reply().outcome() instanceof Outcome.CleanedUp cleaned) {
-      assertThat(after.zones()).as("clean-up changes no answer").isSameAs(before.zones());
+      assertThat(after.zones()).as("cleanup changes no answer").isSameAs(before.zones());
       if (!cleaned.cleaned().isEmpty()) {
         see(Seen.CLEANED);
       }

@@ -53,7 +53,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Goal: guards, stages, drains, undo and fail-over do not get in each other's way. Each test is
+/// Goal: guards, stages, drains, undo and failover do not get in each other's way. Each test is
 /// one story; the simulation in the module `chaos` tries the other orders.
 class ProtectionsTest {
 

@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Staged roll-outs: what fits into a stage, which verdicts count, and what an abort restores.
+/// Staged rollouts: what fits into a stage, which verdicts count, and what an abort restores.
 class RollOutTest {
 
   private static final DomainName ZONE = DomainName.of("example.");

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Goal: reports on outside targets only move to newer generations, and protect plans from
-/// clean-up.
+/// Goal: reports on external providers only move to newer generations, and protect plans from
+/// cleanup.
 class TargetingTest {
 
   private final StoreFixture store = StoreFixture.withZone();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// While one member is short of disk or memory, the store refuses requests that add data.
-/// Fail-over, deletions, roll-backs and clean-up still work.
+/// Failover, deletions, rollbacks and cleanup still work.
 @Tag("thorough")
 class AlarmTest {
 

@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The part of [FormatStory] for format 7 and later. It leaves definitions in live records, in
-/// histories, in a waiting plan, in the copy of a roll-out and in the mark of a change by hand.
+/// histories, in a waiting plan, in the copy of a rollout and in the mark of a manual change.
 final class FormatSevenStory {
 
   private static final DomainName ZONE = DomainName.of("wanted.example.");

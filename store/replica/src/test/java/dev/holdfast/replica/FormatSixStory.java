@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/// The part of [FormatStory] for format 6 and later: a planner's plan, a change by hand after it,
+/// The part of [FormatStory] for format 6 and later: a planner's plan, a manual change after it,
 /// and the planner's reports.
 final class FormatSixStory {
 
@@ -97,7 +97,7 @@ final class FormatSixStory {
   }
 
   /// Leaves a zone that has spent some of its budget, an endpoint with pools, and a plan with pools
-  /// that waits. Clean-up keeps the deleted name, because older plans are still open.
+  /// that waits. Cleanup keeps the deleted name, because older plans are still open.
   private void budgetAndPools() {
     DomainName zone = DomainName.of("budget.example.");
     DomainName www = DomainName.of("www.budget.example.");
@@ -133,7 +133,7 @@ final class FormatSixStory {
         "max-endpoints-changed");
   }
 
-  /// Leaves a zone whose second roll-out is running, with a copy that has pools.
+  /// Leaves a zone whose second rollout is running, with a copy that has pools.
   private void rollOuts() {
     DomainName zone = DomainName.of("staged.example.");
     DomainName www = DomainName.of("www.staged.example.");
@@ -162,7 +162,7 @@ final class FormatSixStory {
     return story.submit(FormatStory.enactment(pooled(owner, address))).revision();
   }
 
-  /// Leaves a zone with a shortened validity and a confirmed DS. The roll-over and its cancellation
+  /// Leaves a zone with a shortened validity and a confirmed DS. The rollover and its cancellation
   /// are refused, because the zone is in its first wait.
   private void keysByHand() {
     DomainName zone = DomainName.of("budget.example.");
@@ -258,7 +258,7 @@ final class FormatSixStory {
       story.submit(
           new Command.ReportPlanner(
               planner,
-              new PlannerStatus.Summary("the directory is missing", 2, 1),
+              new PlannerStatus.Summary("the folder is missing", 2, 1),
               false,
               List.of(new Command.ReportedZone(FormatStory.ZONE, "eu.example.yaml:3: no type")),
               List.of(FormatStory.IMPORTED),

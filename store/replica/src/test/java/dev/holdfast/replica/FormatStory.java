@@ -251,7 +251,7 @@ final class FormatStory {
     send(Request.of("", new Command.OpenPlan()));
   }
 
-  /// A plan that a newer one replaces, and clean-up of it and of plans left open.
+  /// A plan that a newer one replaces, and cleanup of it and of plans left open.
   private void outdated() {
     for (int value = 62; value < 64; value++) {
       long generation = open();

@@ -78,7 +78,7 @@ public final class Story {
     return story.state;
   }
 
-  /// Adds the state of operators' commands and of outside targets.
+  /// Adds the state of operators' commands and of external providers.
   private void operate(long plan) {
     apply(new Command.SetGuards(ZONE, Optional.empty(), Guarded.BY_ALL));
     apply(new Command.SetGuards(ZONE, Optional.of(endpoint(8)), Guarded.BY_VELOCITY));

@@ -18,8 +18,8 @@ import dev.holdfast.zone.Soa;
 import java.util.List;
 import java.util.Optional;
 
-/// The part of [FormatEightStory] about roll-backs and puts at pools. It leaves rejections of a
-/// static value and of a pool, the freezes of a roll-back, and a pinned name.
+/// The part of [FormatEightStory] about rollbacks and puts at pools. It leaves rejections of a
+/// static value and of a pool, the freezes of a rollback, and a pinned name.
 final class UndoStory {
 
   private static final DomainName ZONE = DomainName.of("undo.example.");

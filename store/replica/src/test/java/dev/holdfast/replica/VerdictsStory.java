@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The part of [FormatEightStory] about fail-over. It leaves verdicts, a planner that has lost its
+/// The part of [FormatEightStory] about failover. It leaves verdicts, a planner that has lost its
 /// votes, a name that has failed closed, and definitions that were inherited from stored pools.
 final class VerdictsStory {
 
@@ -130,7 +130,7 @@ final class VerdictsStory {
         new Command.Desired(fixed, RecordSets.of(FormatStory.addresses(60, 3))));
 
     assertThat(refresh(added, fixed)).as("the definitions").isEqualTo(2);
-    assertThat(refresh(added, fixed)).as("the fail-over").isOne();
+    assertThat(refresh(added, fixed)).as("the failover").isOne();
   }
 
   private void forgetting() {

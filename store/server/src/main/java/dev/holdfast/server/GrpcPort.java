@@ -145,7 +145,7 @@ final class GrpcPort implements AutoCloseable {
       this.limit = new GrpcConnectionLimit(total, (total + 1) / 2);
     }
 
-    /// @param count 0 for Netty's default, which depends on the number of processors
+    /// @param count 0 for Netty's default, which depends on the number of CPUs
     private static EventLoopGroup threads(String name, int count) {
       IoHandlerFactory sockets =
           Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Goal: promise 3. Clean-up deletes only plans; live contents are copies and keep answering.
+/// Goal: promise 3. Cleanup deletes only plans; live contents are copies and keep answering.
 class CleanUpCannotHurtTest {
 
   private static final RunningNode node = TestCluster.shared().leader();

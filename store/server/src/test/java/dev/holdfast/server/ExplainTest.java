@@ -212,7 +212,7 @@ class ExplainTest {
             "!step: fallback-pool",
             "!check: 192.0.2.1 is down since T (TCP port 80): refused.",
             "!check: 192.0.2.2 is down since T (TCP port 80): timed out.",
-            "fail-over:",
+            "failover:",
             "last-edit: Plan",
             "next:");
     assertThat(shop.getNames(1).getValuesList())
@@ -239,7 +239,7 @@ class ExplainTest {
             "by tester at T: new disks.",
             "a freeze holds it back",
             "by tester at T: looking into it.",
-            "next: Fail-over goes on when the freeze ends");
+            "next: Failover goes on when the freeze ends");
   }
 
   @Test
@@ -297,7 +297,7 @@ class ExplainTest {
         .contains(
             "Caller tester restored the records at T: wrong address.",
             "!rejected: No plan may bring A 192.0.2.66 (TTL 60). Plan " + wrong,
-            "stops plans, but not fail-overs");
+            "stops plans, but not failovers");
   }
 
   @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Goal: the API returns fail-overs with their causes, within the caller's roles and without a
+/// Goal: the API returns failovers with their causes, within the caller's roles and without a
 /// leader.
 class JournalCallsTest {
   private static final String WEB = "web.example.";

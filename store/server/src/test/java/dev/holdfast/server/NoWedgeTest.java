@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Goal: promise 4. No command needs an earlier plan or an enactor: after a full clean-up one can
+/// Goal: promise 4. No command needs an earlier plan or an enactor: after a full cleanup one can
 /// still roll back, and enact new plans.
 class NoWedgeTest {
 

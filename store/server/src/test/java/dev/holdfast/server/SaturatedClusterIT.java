@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Goal: while bulk callers of a real cluster are refused for lack of room, every roll-back, freeze
+/// Goal: while bulk callers of a real cluster are refused for lack of room, every rollback, freeze
 /// and override of an operator succeeds, at the leader and through a follower. The test counts
 /// calls and measures no times.
 @Tag("long")

@@ -109,7 +109,7 @@ class SmallChangeTest {
       measure("watches", () -> watches.add(new Replica.Step(before, state, last.events())));
       measure("plan", () -> enact(seal(1, next + 10), new Command.Scope.All()));
       measure(
-          "clean-up", () -> apply(new Command.CleanUp(1, Duration.ofDays(1), Optional.empty())));
+          "cleanup", () -> apply(new Command.CleanUp(1, Duration.ofDays(1), Optional.empty())));
       measure(
           "role",
           () ->

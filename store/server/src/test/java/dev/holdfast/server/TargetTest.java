@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Goal: the store records the claims and reports of outside targets, keeps their plans from
-/// clean-up, and refuses reports that would move a target back.
+/// Goal: the store records the claims and reports of external providers, keeps their plans from
+/// cleanup, and refuses reports that would move a target back.
 @Tag("thorough")
 class TargetTest {
 

@@ -19,7 +19,7 @@ public record HoldEnactor(boolean beforeCleanUp) implements Fault {
 
   @Override
   public String words() {
-    return "enactors paused before %s".formatted(beforeCleanUp ? "clean-up" : "a write");
+    return "enactors paused before %s".formatted(beforeCleanUp ? "cleanup" : "a write");
   }
 
   @Override

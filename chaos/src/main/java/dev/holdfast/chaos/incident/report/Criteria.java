@@ -70,11 +70,11 @@ final class Criteria {
                     legacy.recoveryRejected())));
   }
 
-  /// Clean-up keeps plans that are claimed for an outside server.
+  /// Cleanup keeps plans that are claimed for an outside server.
   private static Criterion cleanedUp(HoldfastCounts holdfast, boolean claimed) {
     return new Criterion(
         holdfast.heldPlansCleaned() == (claimed ? 0 : holdfast.lateWrites()),
-        "Clean-up deleted %d of the %d plans that were written late%s"
+        "Cleanup deleted %d of the %d plans that were written late%s"
             .formatted(
                 holdfast.heldPlansCleaned(),
                 holdfast.lateWrites(),
@@ -97,7 +97,7 @@ final class Criteria {
     long refused = holdfast.staleRefused() + holdfast.cleanedRefused();
     return new Criterion(
         holdfast.staleRefused() > 0 && refused == holdfast.lateWrites(),
-        "Holdfast refused %d of %d late writes: %d as stale, %d because clean-up had deleted the plan"
+        "Holdfast refused %d of %d late writes: %d as stale, %d because cleanup had deleted the plan"
             .formatted(
                 refused,
                 holdfast.lateWrites(),

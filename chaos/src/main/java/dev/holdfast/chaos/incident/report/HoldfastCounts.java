@@ -9,7 +9,7 @@ import dev.holdfast.chaos.answer.Tally;
 /// @param lateWritesTaken of those, accepted
 /// @param staleRefused of those, refused because a newer generation was live
 /// @param cleanedRefused of those, refused because the plan had been cleaned up
-/// @param heldPlansCleaned how many of the plans A was paused with were deleted by clean-up
+/// @param heldPlansCleaned how many of the plans A was paused with were deleted by cleanup
 /// @param liveGeneration the lowest live generation of all endpoints at the end
 /// @param newestGeneration of all sealed plans at the end
 public record HoldfastCounts(

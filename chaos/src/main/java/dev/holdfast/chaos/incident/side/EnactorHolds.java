@@ -54,7 +54,7 @@ final class EnactorHolds {
   }
 
   /// Called by an enactor that has applied a plan and cleans up next. A does so too with its late
-  /// plan, but must not do the others' clean-up for them.
+  /// plan, but must not do the others' cleanup for them.
   void beforeCleanUp(Actor enactor, long generation) throws InterruptedException {
     if (generation == cleaningPlan || (enactor == Actor.A && generation == heldPlan)) {
       cleanUp.pass();

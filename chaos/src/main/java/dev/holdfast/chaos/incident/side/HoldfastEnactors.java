@@ -15,7 +15,7 @@ import java.util.List;
 final class HoldfastEnactors implements AutoCloseable {
 
   /// One endpoint a call, so that the late enactor can be paused before the last of them, as in the
-  /// outage. Clean-up keeps enough plans for the paused one to exist until the clean-up of the
+  /// outage. Cleanup keeps enough plans for the paused one to exist until the cleanup of the
   /// schedule.
   private static final EnactorOptions OPTIONS =
       EnactorOptions.DEFAULT.withSliceSize(1).withKeepPlans(IncidentSchedule.NEWER_PLANS + 1);

@@ -100,7 +100,7 @@ public final class HoldfastSide implements Side {
     for (Actor enactor : Actor.OTHERS) {
       awaitCleanUp(enactor);
     }
-    return List.of(Line.plain("plan %d is applied; clean-up is next", newest));
+    return List.of(Line.plain("plan %d is applied; cleanup is next", newest));
   }
 
   @Override
@@ -150,11 +150,11 @@ public final class HoldfastSide implements Side {
     if (!plans.isCleaned(late)) {
       return List.of(
           outside.isPresent()
-              ? Line.plain("clean-up keeps plan %d, claimed for the outside server", late)
-              : Line.bad("clean-up spares plan %d", late));
+              ? Line.plain("cleanup keeps plan %d, claimed for the outside server", late)
+              : Line.bad("cleanup spares plan %d", late));
     }
     heldPlansCleaned++;
-    return List.of(Line.plain("clean-up deletes plan %d", late));
+    return List.of(Line.plain("cleanup deletes plan %d", late));
   }
 
   @Override
@@ -179,7 +179,7 @@ public final class HoldfastSide implements Side {
     return List.copyOf(lateWrites);
   }
 
-  /// How many of the plans that A was paused with were deleted by clean-up.
+  /// How many of the plans that A was paused with were deleted by cleanup.
   public long heldPlansCleaned() {
     return heldPlansCleaned;
   }

@@ -112,7 +112,7 @@ public final class LegacySide implements Side {
     for (Actor enactor : Actor.OTHERS) {
       awaitCleanUp(enactor);
     }
-    return List.of(Line.plain("plan %d is applied; clean-up is next", newest));
+    return List.of(Line.plain("plan %d is applied; cleanup is next", newest));
   }
 
   @Override
@@ -135,11 +135,11 @@ public final class LegacySide implements Side {
     long late = holds.heldPlan();
     holds.letCleanUpGo();
     diary.await(
-        "clean-up to delete plan " + late,
+        "cleanup to delete plan " + late,
         LegacyStep.CleanedUp.class,
         (_, step) -> step.old().contains(late));
     awaitOthersDone();
-    return List.of(Line.plain("clean-up deletes plan %d with its records", late));
+    return List.of(Line.plain("cleanup deletes plan %d with its records", late));
   }
 
   @Override

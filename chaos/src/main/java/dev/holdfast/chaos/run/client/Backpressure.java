@@ -4,7 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
-/// Slows clients down while the machine's processors are fully used. On such a machine a node needs
+/// Slows clients down while the machine's CPUs are fully used. On such a machine a node needs
 /// a minute to start, so the faults fall behind their schedule, and the checks of time limits
 /// measure the machine instead of the cluster.
 final class Backpressure {

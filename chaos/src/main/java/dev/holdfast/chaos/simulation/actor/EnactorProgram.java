@@ -68,7 +68,7 @@ final class EnactorProgram implements Process.Program {
                   wrote.response().getRefusedCount());
       case EnactorStep.Overtaken gone ->
           "leaves plan %d alone, which is gone".formatted(gone.generation());
-      case EnactorStep.BeforeCleanUp _ -> "is about to ask for clean-up";
+      case EnactorStep.BeforeCleanUp _ -> "is about to ask for cleanup";
       case EnactorStep.PassDone done ->
           "is through with its pass, the newest plan being %d".formatted(done.generation());
     };

@@ -9,7 +9,7 @@ import dev.holdfast.record.DomainName;
 import java.util.List;
 import java.util.Optional;
 
-/// What must be possible in every state, even with all plan limits reached: ending roll-backs,
+/// What must be possible in every state, even with all plan limits reached: ending rollbacks,
 /// lifting freezes and guards, and sealing a new plan. The remaining enactors enact it. Freezes and
 /// guards are lifted repeatedly, because an earlier request may still set new ones.
 public final class RecoveryCheck implements Process.Program {

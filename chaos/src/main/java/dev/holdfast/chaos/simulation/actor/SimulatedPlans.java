@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /// The store of an enactor's pass, on top of the simulated store.
 ///
-/// @param openOlderThan the age at which clean-up may delete an open plan
+/// @param openOlderThan the age at which cleanup may delete an open plan
 public record SimulatedPlans(StoreCalls client, Duration openOlderThan) implements SealedPlans {
 
   @Override
@@ -141,7 +141,7 @@ public record SimulatedPlans(StoreCalls client, Duration openOlderThan) implemen
   }
 
   /// The product's enactor leaves deleted names to the store, which forgets them only in large
-  /// zones. Here each clean-up forgets all that nothing needs.
+  /// zones. Here each cleanup forgets all that nothing needs.
   @Override
   public CleanUpResponse cleanUp(int keepNewest) {
     Command cleanUp = new Command.CleanUp(keepNewest, openOlderThan, Optional.of(Duration.ZERO));

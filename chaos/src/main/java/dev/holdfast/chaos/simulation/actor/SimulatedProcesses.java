@@ -78,7 +78,7 @@ public final class SimulatedProcesses {
         environment, "rescuer", FIRST_PLACE + ROLES.size(), chance.fork("rescuer"), rescue);
   }
 
-  /// The process that plays the gate and the operator of roll-outs.
+  /// The process that plays the gate and the operator of rollouts.
   public static Process stager(
       Environment environment, SeededRandom chance, RollOutProgram program) {
     return new Process(

@@ -27,7 +27,7 @@ public enum Kind {
   LET_TIME_PASS("nothing happens anywhere for %3$d s"),
   TAKE_SNAPSHOT("%1$s takes a snapshot"),
   HOLD_BEFORE_WRITE("%1$s is paused before its next write, for %2$s"),
-  HOLD_BEFORE_CLEAN_UP("%1$s is paused before its next clean-up, for %2$s"),
+  HOLD_BEFORE_CLEAN_UP("%1$s is paused before its next cleanup, for %2$s"),
   HOLD_PROCESS("%1$s is paused, for %2$s"),
   STARVE_ENACTOR("%1$s is delayed before every step, for %2$s"),
   CRASH_PROCESS("%1$s is killed, and starts again after %2$s"),

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 ///
 /// - In the end every name is as wanted, or is listed as drift with a reason that is true.
 /// - Once a name has been at rest as wanted, planners do not change it until its wish changes. So a
-///   change by hand stays.
+///   manual change stays.
 public final class AsWantedOrListed implements CommandListener {
   public static final String PROMISE = "as wanted or listed";
 
@@ -70,7 +70,7 @@ public final class AsWantedOrListed implements CommandListener {
     /// The last edit of each type, and earlier ones that a planner's plan may still bring back.
     private final Map<RecordType, List<HandEdit>> edits = new HashMap<>();
 
-    /// The values that roll-backs keep from it, until a planner changes their record set.
+    /// The values that rollbacks keep from it, until a planner changes their record set.
     private final Set<Undone> keptOut = new HashSet<>();
 
     private boolean isLastWriteByHand;
@@ -160,7 +160,7 @@ public final class AsWantedOrListed implements CommandListener {
     }
   }
 
-  /// In a roll-out, a roll-back also holds the undone value back from names that it cannot write,
+  /// In a rollout, a rollback also holds the undone value back from names that it cannot write,
   /// because they do not exist yet or are frozen.
   private void noteKeptOut(Name name, State state, NameState live) {
     if (live.zone().flatMap(Zone::rollOut).filter(RollOut::isRunning).isEmpty()) {
@@ -207,7 +207,7 @@ public final class AsWantedOrListed implements CommandListener {
   }
 
   private void written(Name name, NameState was, NameState is, State before, Command command) {
-    // After the abort of a roll-out, planners rightly ask for their files again.
+    // After the abort of a rollout, planners rightly ask for their files again.
     name.hasRested &=
         !(command instanceof Command.AbortRollOut || command instanceof Command.ReportGate);
     name.isLastWriteByHand =
@@ -227,7 +227,7 @@ public final class AsWantedOrListed implements CommandListener {
           undone.add(value);
           name.keptOut.add(value);
         }
-        // A roll-back also holds back values that have not reached the name yet.
+        // A rollback also holds back values that have not reached the name yet.
         if (command instanceof Command.RollBack || !left.equals(wanted(was).find(type))) {
           List<HandEdit> edits = name.edits.computeIfAbsent(type, _ -> new ArrayList<>());
           if (!canBeOvertaken(before, is)) {
@@ -358,7 +358,7 @@ public final class AsWantedOrListed implements CommandListener {
             .equals(wanted(live).find(RecordType.A).flatMap(set -> set.without(out::contains)));
   }
 
-  /// Whether a freeze, a guard or a roll-back keeps enactors from making the newest waiting plan
+  /// Whether a freeze, a guard or a rollback keeps enactors from making the newest waiting plan
   /// live here. The mere presence of a guard is no excuse: the store must refuse the write if it is
   /// sent.
   private boolean isHeldBack(State state, NameState live) {

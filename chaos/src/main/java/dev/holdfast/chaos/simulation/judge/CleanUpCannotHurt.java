@@ -11,7 +11,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
 
-/// Clean-up changes no answer, and deletes no plan that a target claims or holds, or that is still
+/// Cleanup changes no answer, and deletes no plan that a target claims or holds, or that is still
 /// to be enacted.
 final class CleanUpCannotHurt implements Promise {
 
@@ -34,12 +34,12 @@ final class CleanUpCannotHurt implements Promise {
     int left = step.state().plans().totals().sealed();
     if (left < Math.min(command.keepNewest(), before.plans().totals().sealed())) {
       throw new BreachException(
-          "clean-up cannot hurt",
-          "clean-up left %d sealed plans, asked to keep %d".formatted(left, command.keepNewest()));
+          "cleanup cannot hurt",
+          "cleanup left %d sealed plans, asked to keep %d".formatted(left, command.keepNewest()));
     }
   }
 
-  /// The only change that clean-up may make to a zone is to forget deleted names.
+  /// The only change that cleanup may make to a zone is to forget deleted names.
   private static void judgeForgetting(Zone was, State after) {
     Zone is = after.zones().find(was.name()).orElseThrow();
     was.endpoints()
@@ -47,11 +47,11 @@ final class CleanUpCannotHurt implements Promise {
             is.endpoints(),
             (owner, then, now) -> {
               if (now.isPresent() || !then.orElseThrow().isRetired()) {
-                throw new BreachException("clean-up cannot hurt", "clean-up changed " + owner);
+                throw new BreachException("cleanup cannot hurt", "cleanup changed " + owner);
               }
             });
     if (!is.serial().equals(was.serial()) || is.floor() != was.floor()) {
-      throw new BreachException("clean-up cannot hurt", "clean-up changed zone " + was.name());
+      throw new BreachException("cleanup cannot hurt", "cleanup changed zone " + was.name());
     }
   }
 
@@ -96,7 +96,7 @@ final class CleanUpCannotHurt implements Promise {
 
   private static BreachException gone(Plan.Sealed plan, String because) {
     return new BreachException(
-        "clean-up cannot hurt",
-        "clean-up deleted plan %d, which %s".formatted(plan.generation(), because));
+        "cleanup cannot hurt",
+        "cleanup deleted plan %d, which %s".formatted(plan.generation(), because));
   }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Frozen names and zones do not change. The store may forget a deleted name, which changes no
-/// answer. The freeze of a roll-back stops only plans, imports and retirements.
+/// answer. The freeze of a rollback stops only plans, imports and retirements.
 final class FreezesHold implements Promise {
   private final Set<DomainName> ofRollBacks = new HashSet<>();
 

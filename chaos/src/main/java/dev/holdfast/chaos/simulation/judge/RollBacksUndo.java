@@ -7,7 +7,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 
-/// A roll-back to the previous contents gives other contents than the current ones.
+/// A rollback to the previous contents gives other contents than the current ones.
 final class RollBacksUndo implements Promise {
 
   @Override
@@ -25,7 +25,7 @@ final class RollBacksUndo implements Promise {
     if (Answers.unimpaired(before.zones().at(owner).wanted())
         .equals(Answers.unimpaired(after.zones().at(owner).wanted()))) {
       throw new BreachException(
-          "a roll-back undoes", "%s was rolled back to what it held".formatted(owner));
+          "a rollback undoes", "%s was rolled back to what it held".formatted(owner));
     }
   }
 }

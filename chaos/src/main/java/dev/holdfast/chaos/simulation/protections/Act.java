@@ -63,7 +63,7 @@ record Act(
         && after.at(owner).fence() == command.enactedPlan();
   }
 
-  /// Whether a roll-back is accepted, or is refused only because the store finds nothing to undo.
+  /// Whether a rollback is accepted, or is refused only because the store finds nothing to undo.
   boolean rollsBack() {
     return command instanceof Command.RollBack
         && outcome.refusals().stream().allMatch(Refusal.PlanChangedNothing.class::isInstance);

@@ -97,7 +97,7 @@ final class Commands {
     }
   }
 
-  /// Passes the gates and resumes aborted roll-outs; returns whether there was any roll-out.
+  /// Passes the gates and resumes aborted rollouts; returns whether there was any rollout.
   boolean advanceRollOuts() {
     List<DomainName> zones =
         Catalogue.ZONES.stream().filter(zone -> rollOut(zone).isPresent()).toList();
@@ -160,7 +160,7 @@ final class Commands {
             selection, new Command.Destination.Previous(), List.of(), freezes, type));
   }
 
-  /// Ends the freezes of single names, including those of roll-backs.
+  /// Ends the freezes of single names, including those of rollbacks.
   void unfreezeNames() {
     store
         .state()

@@ -29,7 +29,7 @@ final class EditJudge {
   private final Chronicle chronicle;
   private final Set<DomainName> aborted = new HashSet<>();
 
-  /// What the running or aborted roll-outs have replaced.
+  /// What the running or aborted rollouts have replaced.
   private final Map<Slot, Optional<Stated>> staged = new LinkedHashMap<>();
 
   /// What an abort may restore instead, because a plan was rolled back that may stand for the
@@ -53,7 +53,7 @@ final class EditJudge {
     return byHand.stream().anyMatch(slot -> slot.owner().equals(owner));
   }
 
-  /// Whether a running roll-out has changed this record set, so that its gate sees the present
+  /// Whether a running rollout has changed this record set, so that its gate sees the present
   /// value.
   boolean isRollingOut(Slot slot, View view) {
     return staged.containsKey(slot)
@@ -219,7 +219,7 @@ final class EditJudge {
           && !wouldLoseAddresses(
               act, slot.owner(), it -> staged.getOrDefault(it, it.in(act.before())))) {
         throw Property.CONTAINMENT.broken(
-            "an abort leaves a change of its roll-out",
+            "an abort leaves a change of its rollout",
             act.after().at(slot.owner()),
             slot.type(),
             earlier);
@@ -231,7 +231,7 @@ final class EditJudge {
   private static void judgeRefusals(Act act) {
     for (Refusal refusal : act.outcome().refusals()) {
       if (refusal instanceof Refusal.GuardBroken && !refusal.rule().equals(NeverEmpty.RULE)) {
-        throw Property.UNDO.broken("a guard refuses a roll-back", refusal);
+        throw Property.UNDO.broken("a guard refuses a rollback", refusal);
       }
     }
   }
@@ -267,7 +267,7 @@ final class EditJudge {
         && chronicle.isStatedUpTo(plan, slot, author);
   }
 
-  /// A roll-back changes all its names or none, so one frozen name excuses it.
+  /// A rollback changes all its names or none, so one frozen name excuses it.
   private void judgeRollBack(Act act, Command.RollBack back, long generation) {
     List<Slot> slots =
         planned.keySet().stream()
@@ -285,7 +285,7 @@ final class EditJudge {
       if (!wouldLoseAddresses(act, slot.owner(), undone)
           && !planned.get(slot).replaced.equals(slot.in(act.after()))) {
         throw Property.CONTAINMENT.broken(
-            "a roll-back leaves a change of its plan",
+            "a rollback leaves a change of its plan",
             act.outcome(),
             act.after().at(slot.owner()),
             slot.type(),

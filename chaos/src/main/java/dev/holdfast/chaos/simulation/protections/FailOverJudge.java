@@ -71,7 +71,7 @@ final class FailOverJudge {
     }
   }
 
-  /// The guards on removals hold where a fail-over only takes addresses from every client.
+  /// The guards on removals hold where a failover only takes addresses from every client.
   private void judgeCapacity(Act act, View.Name was, View.Name name) {
     DomainName owner = name.owner();
     GuardSettings guards = world.guards(owner);
@@ -91,7 +91,7 @@ final class FailOverJudge {
     if (100 * lost > guards.maxRemovalPercent().orElseThrow() * (left + lost)
         || 100 * lately.size() > limit.percent() * (left + lately.size())) {
       throw Property.CONTAINMENT.broken(
-          "a fail-over removes more than the guards allow", was, name);
+          "a failover removes more than the guards allow", was, name);
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /// A name can fail over any number of times without needing more memory: a refresh leaves at most
-/// one earlier fail-over in its history. The edits stay, because a roll-back needs them.
+/// one earlier failover in its history. The edits stay, because a rollback needs them.
 final class HistoryJudge {
   /// The revisions that refreshes have made.
   private final Set<Long> refreshes = new HashSet<>();
@@ -24,10 +24,10 @@ final class HistoryJudge {
       Endpoint was = before.zones().at(owner).endpoint().orElseThrow();
       List<Live> history = after.zones().at(owner).endpoint().orElseThrow().history();
       if (history.stream().filter(it -> refreshes.contains(it.change().revision())).count() > 1) {
-        throw Property.ROOM.broken("a history keeps several fail-overs", owner, history.size());
+        throw Property.ROOM.broken("a history keeps several failovers", owner, history.size());
       }
       if (!history.contains(was.lastEdit())) {
-        throw Property.ROOM.broken("a fail-over takes the last edit from a history", owner);
+        throw Property.ROOM.broken("a failover takes the last edit from a history", owner);
       }
     }
   }

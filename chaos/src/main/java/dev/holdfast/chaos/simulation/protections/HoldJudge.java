@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A roll-back or a change by hand holds back only the values that it is about. A corrected commit,
+/// A rollback or a manual change holds back only the values that it is about. A corrected commit,
 /// other record sets and other names go on without `give-back`.
 final class HoldJudge {
   private final Chronicle chronicle;

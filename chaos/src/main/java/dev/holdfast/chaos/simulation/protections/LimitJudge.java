@@ -63,7 +63,7 @@ final class LimitJudge {
   /// The files from which plans have changed names since the last gate, once for each name.
   private final List<PlanFiles> sinceGate = new ArrayList<>();
 
-  /// How many gates of the running roll-out each version of the files has passed.
+  /// How many gates of the running rollout each version of the files has passed.
   private final Map<PlanFiles, Integer> passes = new HashMap<>();
 
   /// The plan that has made the last staged change, unless it has been deleted.
@@ -75,7 +75,7 @@ final class LimitJudge {
   private int largestSize;
   private boolean isAborted;
 
-  /// Whether a person has replaced a change of the roll-out since the last gate.
+  /// Whether a person has replaced a change of the rollout since the last gate.
   private boolean isRepaired;
 
   LimitJudge(World world, EditJudge edits, HoldJudge holds, DomainName zone) {
@@ -320,7 +320,7 @@ final class LimitJudge {
         && !isReturn(plan.openedAt(), owner, plan.files().entries().get(owner));
   }
 
-  /// Fail-overs and undone edits take nothing from the budget. The guard refuses no undo, and no
+  /// Failovers and undone edits take nothing from the budget. The guard refuses no undo, and no
   /// slice of a plan as a whole, because the slice can have names of other zones.
   private void judgeRefusal(Act act, Refusal refusal) {
     if (refusal.rule().equals(MaxEndpointsChanged.RULE)

@@ -90,7 +90,7 @@ final class Operator {
     publish(first);
   }
 
-  /// Most zones get the guards that the manual recommends, and a roll-out policy. The others lack
+  /// Most zones get the guards that the manual recommends, and a rollout policy. The others lack
   /// one protection, which would hide the faults of the rest.
   void protectZones() {
     for (DomainName zone : Catalogue.ZONES) {
@@ -138,7 +138,7 @@ final class Operator {
   }
 
   /// From here on, most actions take names from the files or disturb the planners. Only a few of
-  /// the other actions stay, because a running roll-out prevents every retirement.
+  /// the other actions stay, because a running rollout prevents every retirement.
   void concentrateOnRetirement() {
     List<Runnable> others = List.copyOf(actions);
     actions.clear();
@@ -548,10 +548,10 @@ final class Operator {
     world.pass(Duration.ofMinutes(chance.pick(List.of(2, 30, 62))));
   }
 
-  /// Does what the manual asks of an operator who wants the newest files everywhere. The roll-out
+  /// Does what the manual asks of an operator who wants the newest files everywhere. The rollout
   /// policies, the drains and the dead backends stay.
   ///
-  /// @param givesBack whether to end roll-backs and changes by hand too
+  /// @param givesBack whether to end rollbacks and manual changes too
   void clearTheWay(boolean givesBack) {
     story.log(Commands.CALLER, () -> "clears the way for the newest files");
     agents.publish(files());

@@ -43,7 +43,7 @@ final class RetirementJudge {
   private final Set<DomainName> inFiles = new HashSet<>();
   private final Map<DomainName, Instant> lastInFiles = new HashMap<>();
 
-  /// The names that were live when they left the files, and that only fail-overs have written
+  /// The names that were live when they left the files, and that only failovers have written
   /// afterwards.
   private final Set<DomainName> lost = new TreeSet<>();
 

@@ -34,7 +34,7 @@ final class Run implements Scenario.Play<Situation> {
   /// In a random mix, the reports of several planners seldom span a minute.
   private final boolean disturbsPlanners;
 
-  /// In a random mix, a roll-back seldom meets a plan that has reached only some of its names.
+  /// In a random mix, a rollback seldom meets a plan that has reached only some of its names.
   private final boolean undoes;
 
   private boolean isDisturbed;
@@ -165,7 +165,7 @@ final class Run implements Scenario.Play<Situation> {
     agents.round();
     for (int gates = 0; operator.advanceRollOuts(); gates++) {
       if (gates > MAX_GATES) {
-        throw Property.PROGRESS.broken("a roll-out does not end", gates + " gates");
+        throw Property.PROGRESS.broken("a rollout does not end", gates + " gates");
       }
       agents.round();
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// A value that a roll-back has undone reaches no name until a person lets it, and the roll-back's
+/// A value that a rollback has undone reaches no name until a person lets it, and the rollback's
 /// freeze stops only plans. The judge finds those values in the [Chronicle], and reads neither the
 /// rejections nor the marks of the store. [HoldJudge] checks that nothing else is held back.
 final class UndoJudge {
@@ -23,7 +23,7 @@ final class UndoJudge {
   private final Set<Undone> undone = new LinkedHashSet<>();
   private final Set<Undone> released = new HashSet<>();
 
-  /// The names that a roll-back has frozen.
+  /// The names that a rollback has frozen.
   private final Set<DomainName> frozen = new HashSet<>();
 
   UndoJudge(World world, Chronicle chronicle, EditJudge edits) {
@@ -44,7 +44,7 @@ final class UndoJudge {
           back.names().contains(it.slot.owner())
               || back.plan() > 0 && given.names().contains(it.slot.owner()));
     }
-    // An abort returns to what was live before its roll-out. EditJudge checks that this is no value
+    // An abort returns to what was live before its rollout. EditJudge checks that this is no value
     // of a rolled-back plan.
     release(
         it -> act.retired().contains(it.slot.owner()) || it.value.equals(it.slot.in(act.after())));
@@ -145,14 +145,14 @@ final class UndoJudge {
     boolean isStopped = act.isEnactment() || act.command() instanceof Command.Retire;
     if (isStopped && act.edited().stream().anyMatch(frozen::contains)) {
       throw Property.UNDO.broken(
-          "a plan or a retirement passes the freeze of a roll-back", act.edited(), frozen);
+          "a plan or a retirement passes the freeze of a rollback", act.edited(), frozen);
     }
     for (Refusal refusal : act.outcome().refusals()) {
       if (!isStopped
           && refusal instanceof Refusal.Frozen
           && !world.isFrozen(refusal.endpoint().orElseThrow())) {
         throw Property.UNDO.broken(
-            "the freeze of a roll-back stops an operator", act.command(), refusal);
+            "the freeze of a rollback stops an operator", act.command(), refusal);
       }
     }
     if (act.command() instanceof Command.Refresh) {

@@ -305,7 +305,7 @@ final class World {
     return guards.getOrDefault(Catalogue.zoneOf(owner), GuardSettings.NONE);
   }
 
-  /// The shares of a zone's stages in percent; none if it has no roll-out policy.
+  /// The shares of a zone's stages in percent; none if it has no rollout policy.
   List<Integer> stages(DomainName zone) {
     return stages.getOrDefault(zone, List.of());
   }

@@ -1,4 +1,4 @@
-/// Simulates all protections together: guards, budgets, roll-outs, drains, freezes, roll-backs and
+/// Simulates all protections together: guards, budgets, rollouts, drains, freezes, rollbacks and
 /// retirement, at names with pools, weights, variants, aliases and wildcards. There is one copy of
 /// the state and no Raft, so a run takes milliseconds. The state machine, the choice of names to
 /// refresh, the planner, the enactor's pass, the previews and the drift are production code.
@@ -8,7 +8,7 @@
 ///
 /// | property | judges |
 /// |---|---|
-/// | fail-over | [FailOverJudge], [DeadEditJudge], [ClosingJudge], [PutJudge] |
+/// | failover | [FailOverJudge], [DeadEditJudge], [ClosingJudge], [PutJudge] |
 /// | steadiness | [CauseJudge] |
 /// | verdicts | [VerdictJudge] |
 /// | room | [HistoryJudge], and [VerdictJudge] at rest |

@@ -18,7 +18,7 @@ import java.util.Set;
 /// @param accepted the versions that an operator has accepted since the head last changed
 /// @param written for each name, the files whose plan has changed it last
 /// @param byHand the names that a person has written
-/// @param liveWithout for how long a head that lacks the name has been wholly live
+/// @param liveWithout for how long a head that lacks the name has been fully applied
 record Ledger(
     SequencedMap<Part, Integer> heads,
     Set<Version> known,

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Names keep their addresses and records their targets. A name is retired only after files that
-/// lack it have been wholly live for the delay.
+/// lack it have been fully applied for the delay.
 final class NameJudge {
   private static final List<Layout> LAYOUTS = List.of(Layout.RED, Layout.BLUE);
 
@@ -133,7 +133,7 @@ final class NameJudge {
         .toList();
   }
 
-  /// The store shows this head as wholly live, which ends `holdfast drift --wait`.
+  /// The store shows this head as fully applied, which ends `holdfast drift --wait`.
   void shownAsLive(State state, Ledger.Part part) {
     List<DomainName> names = outstanding(state, part);
     if (!names.isEmpty()) {

@@ -101,8 +101,8 @@ final class Operator {
                     List.of(10, 100), Duration.ofSeconds(10), Gate.http("http://127.0.0.1/")))));
   }
 
-  /// Reports a verdict of the gate, or resumes an aborted roll-out; returns whether there was a
-  /// roll-out.
+  /// Reports a verdict of the gate, or resumes an aborted rollout; returns whether there was a
+  /// rollout.
   boolean moveRollOut(GateAnswer.Verdict verdict) {
     Optional<RollOut> found =
         store

@@ -122,7 +122,7 @@ final class Run implements Scenario.Play<Situation> {
     agents.rest();
     for (int gates = 0; operator.moveRollOut(GateAnswer.Verdict.PASSED); gates++) {
       if (gates > MAX_GATES) {
-        throw Property.PROGRESS.broken("a roll-out does not end", gates + " gates");
+        throw Property.PROGRESS.broken("a rollout does not end", gates + " gates");
       }
       deliverAll();
       agents.rest();

@@ -8,7 +8,7 @@
 /// |---|---|
 /// | no way back | [OrderJudge] |
 /// | newest or listed, progress | [RestJudge] |
-/// | keeps answering, retirement, wholly live | [NameJudge] |
+/// | keeps answering, retirement, fully applied | [NameJudge] |
 ///
 /// Invariant: a judge uses no rule of the product. It has the true order of the pushes, the files
 /// that each caller has read, and what the store answers and shows.

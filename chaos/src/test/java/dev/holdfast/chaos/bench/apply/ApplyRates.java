@@ -57,11 +57,11 @@ public final class ApplyRates {
           new Row(
               "enact of 10 000 endpoints", "EnactBenchmark.enactPlan", Map.of("slice", "10000")),
           new Row(
-              "clean-up of 1 000 plans, a newer one live",
+              "cleanup of 1 000 plans, a newer one live",
               "CleanUpBenchmark.cleanUp",
               Map.of("newest", "LIVE")),
           new Row(
-              "clean-up of 1 000 plans, a newer one sealed",
+              "cleanup of 1 000 plans, a newer one sealed",
               "CleanUpBenchmark.cleanUp",
               Map.of("newest", "SEALED")),
           new Row("sum moved by a put", "SumBenchmark.moveByOnePut", Map.of()),
@@ -70,7 +70,7 @@ public final class ApplyRates {
   /// The rounds of one command in a store of one size.
   ///
   /// @param micros the elapsed time of a command
-  /// @param cpuMicros its processor time
+  /// @param cpuMicros its CPU time
   /// @param bytes the memory that it allocates
   private record Cost(Series micros, Series cpuMicros, Series bytes) {
 
@@ -96,7 +96,7 @@ public final class ApplyRates {
             "command",
             "endpoints in state",
             "per second",
-            "processor time each, µs",
+            "CPU time each, µs",
             "against 1 000",
             "bytes allocated"));
     for (Row row : ROWS) {

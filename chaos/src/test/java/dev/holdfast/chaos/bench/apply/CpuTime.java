@@ -11,7 +11,7 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
-/// Processor time per operation of the whole JVM: it includes garbage collection and excludes the
+/// CPU time per operation of the whole JVM: it includes garbage collection and excludes the
 /// time in which other programs ran.
 public final class CpuTime implements InternalProfiler {
 
@@ -24,7 +24,7 @@ public final class CpuTime implements InternalProfiler {
 
   @Override
   public String getDescription() {
-    return "processor time per operation, of the whole JVM";
+    return "CPU time per operation, of the whole JVM";
   }
 
   @Override

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Creates and deletes short-lived names beside 1 000 live ones, and measures the size of the store
-/// and the time of an uncached query. No clean-up runs.
+/// and the time of an uncached query. No cleanup runs.
 ///
 /// ```
 /// ./mvnw -q -Pbenchmark -pl chaos -am process-test-classes -Dbenchmark=apply.Deletions

@@ -84,7 +84,7 @@ class IncidentReportTest {
   void aHeldPlanThatSurvivesCleanUpFailsIt() {
     assertFails(
         report(new HoldfastCounts(SURVIVED.tally(), 2, 0, 1, 1, 1, 28, 28), FAILED),
-        "Clean-up deleted 1 of the 2");
+        "Cleanup deleted 1 of the 2");
   }
 
   @Test

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Fail-overs that few random runs have. `MutantsIT` runs each script with the bug that it must
+/// Failovers that few random runs have. `MutantsIT` runs each script with the bug that it must
 /// find.
 @ExtendWith(QuietAgents.class)
 public class RareFailOversTest {

@@ -209,7 +209,7 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
     };
   }
 
-  /// The name is given back, because the module has no marks for such a change by hand.
+  /// The name is given back, because the module has no marks for such a manual change.
   private static Sender overtake(Sender store, DomainName owner) {
     RecordSet text =
         RecordSet.of(RecordType.TXT, Sender.TTL_SECONDS, Rdata.of(new byte[] {1, 'x'}));

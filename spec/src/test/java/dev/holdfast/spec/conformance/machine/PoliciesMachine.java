@@ -153,7 +153,7 @@ final class PoliciesMachine implements Counterpart<PoliciesMachine.World> {
     Map<Integer, String> versions = new HashMap<>();
     Stream.concat(Stream.of(endpoint.live()), endpoint.history().stream())
         .forEach(it ->
-            versions.put(versions.size() + 1, it.change().isRefresh() ? "fail-over" : "edit"));
+            versions.put(versions.size() + 1, it.change().isRefresh() ? "failover" : "edit"));
     return versions;
   }
 

@@ -96,7 +96,7 @@ final class RepairsMachine implements Counterpart<Sender> {
             .state()
             .freezes()
             .ofEndpoint(NAME)
-            .map(it -> it.isOfRollBack() ? "roll-back" : "operator")
+            .map(it -> it.isOfRollBack() ? "rollback" : "operator")
             .orElse("none"),
         "hasText",
         name.contents().has(RecordType.TXT),

@@ -205,7 +205,7 @@ record StateBuilder(SpecState seen, InitialState setting) {
           new Plan.Open(
               generation, opened, seen.content().size(), opened.at(), contents, Optional.empty());
       case SEALED -> new Plan.Sealed(generation, opened, CHANGE, contents, Optional.empty());
-      // Plans with equal digests would stand for each other in a roll-back.
+      // Plans with equal digests would stand for each other in a rollback.
       case CLEANED ->
           new Plan.Cleaned(
               generation,

@@ -50,7 +50,7 @@ final class ReaderPool implements AutoCloseable {
   }
 
   /// Adjusts the number of threads for as long as tasks are waiting. More threads than necessary
-  /// would take the processors from the rest of the planner.
+  /// would take the CPUs from the rest of the planner.
   private void supervise() throws InterruptedException {
     queued.acquire();
     do {

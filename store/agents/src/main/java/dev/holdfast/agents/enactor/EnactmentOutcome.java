@@ -29,7 +29,7 @@ public sealed interface EnactmentOutcome {
     }
   }
 
-  /// Whether some endpoints wait for a roll-out, or for their backends.
+  /// Whether some endpoints wait for a rollout, or for their backends.
   default boolean hasToWait() {
     Stream<Refusal> refusals =
         switch (this) {

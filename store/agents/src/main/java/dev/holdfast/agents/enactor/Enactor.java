@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs a pass whenever a plan is sealed, an endpoint is unfrozen, a guard changes, a stage of a
-/// roll-out opens, a new check has a result, or an override for enactors is granted. It also runs
+/// rollout opens, a new check has a result, or an override for enactors is granted. It also runs
 /// one at intervals, because an endpoint may become writable without such an event, for example
 /// when its zone is created or an alarm ends.
 ///
 /// While plans wait for backends, it also polls those names; see [BackendWaits].
 ///
 /// An event only triggers a pass, which reads the state itself. A lost event therefore causes delay
-/// and nothing else. Beside the passes, a [GatePoller] asks the gates of roll-outs.
+/// and nothing else. Beside the passes, a [GatePoller] asks the gates of rollouts.
 public final class Enactor {
 
   private static final Logger log = LoggerFactory.getLogger(Enactor.class);

@@ -10,7 +10,7 @@ import java.util.Map;
 /// @param atomic whether a plan goes live as a whole or not at all. Otherwise each endpoint
 ///   succeeds or is refused on its own
 /// @param sliceSize how many endpoints one call writes, unless the enactor is atomic
-/// @param keepPlans how many of the newest sealed plans clean-up keeps, even if they are not in use
+/// @param keepPlans how many of the newest sealed plans cleanup keeps, even if they are not in use
 /// @param recheck how often the enactor checks for remaining work while no event arrives
 /// @param gateTokens by the URL of a gate, the file with the bearer token for it
 public record EnactorOptions(

@@ -30,14 +30,14 @@ import org.slf4j.LoggerFactory;
 
 /// Makes sealed plans live. A pass begins with the newest plan, and continues with older plans at
 /// the endpoints that no newer plan names. Afterwards, every endpoint has the newest sealed plan
-/// that names it, or a refusal has been logged. Finally the pass requests a clean-up if there may
+/// that names it, or a refusal has been logged. Finally the pass requests a cleanup if there may
 /// be plans to delete.
 ///
-/// An atomic enactor writes the remaining endpoints of each plan in one step. The fail-over of an
+/// An atomic enactor writes the remaining endpoints of each plan in one step. The failover of an
 /// earlier release is the exception: it is always written endpoint by endpoint, so that one refused
 /// name does not keep dead backends in the answers of others.
 ///
-/// A failure of one plan holds up neither other plans nor the clean-up. A pass that fails half-way
+/// A failure of one plan holds up neither other plans nor the cleanup. A pass that fails half-way
 /// needs no repair, because the next one completes it. Several enactors can share a plan: each
 /// writes the slices in a different order, and skips those that are live already.
 public final class EnactorPass {
@@ -74,7 +74,7 @@ public final class EnactorPass {
 
   private boolean mayCleanUp = true;
 
-  /// Whether a new plan has been processed since the last clean-up.
+  /// Whether a new plan has been processed since the last cleanup.
   private boolean hasWorked;
 
   public EnactorPass(SealedPlans plans, EnactorOptions options, StepHook hook) {
@@ -389,12 +389,12 @@ public final class EnactorPass {
     try {
       CleanUpResponse response = plans.cleanUp(options.keepPlans());
       if (response.getCleanedGenerationsCount() > 0) {
-        log.info("Clean-up deleted plans {}.", response.getCleanedGenerationsList());
+        log.info("Cleanup deleted plans {}.", response.getCleanedGenerationsList());
       }
     } catch (NotPermittedException refused) {
       mayCleanUp = false;
       log.info(
-          "This enactor leaves clean-up to others and to the store's limits until it is restarted. {}",
+          "This enactor leaves cleanup to others and to the store's limits until it is restarted. {}",
           refused.getMessage());
     }
   }
@@ -562,7 +562,7 @@ public final class EnactorPass {
         Consumer<List<List<String>>> order) {
       this.isRetry = isRetry;
       this.newest = newest;
-      // An apex must not be the first name of a roll-out. The store sees to that within one slice.
+      // An apex must not be the first name of a rollout. The store sees to that within one slice.
       // Across slices, the names that have others below them go last, the outermost at the end.
       List<String> leaves = new ArrayList<>();
       List<String> parents = new ArrayList<>();

@@ -23,7 +23,7 @@ public sealed interface EnactorStep {
   /// was the write that was refused.
   record Overtaken(long generation) implements EnactorStep {}
 
-  /// The enactor has finished writing, and is about to request a clean-up.
+  /// The enactor has finished writing, and is about to request a cleanup.
   ///
   /// @param generation the newest plan of the pass
   record BeforeCleanUp(long generation) implements EnactorStep {}

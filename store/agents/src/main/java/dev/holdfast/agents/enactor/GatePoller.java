@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks the gates of running roll-outs, and reports their answers to the store, which decides what
+/// Asks the gates of running rollouts, and reports their answers to the store, which decides what
 /// follows from them.
 ///
 /// It has its own thread, so an abort waits for no pass, and each gate is asked in a thread of its
@@ -48,7 +48,7 @@ final class GatePoller implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(GatePoller.class);
 
   /// What was last reported about a zone. The same is not reported again unless it can move the
-  /// roll-out, because each report is an entry in the audit log.
+  /// rollout, because each report is an entry in the audit log.
   private record Report(long rollOut, int stage, RollOutPolicy policy, GateVerdict verdict) {}
 
   private record Trial(RollOutPolicy policy, GateVerdict verdict, long atNanos) {}
@@ -82,7 +82,7 @@ final class GatePoller implements AutoCloseable {
     thread.start();
   }
 
-  /// Makes the poller read the roll-outs at once, because a zone may have got a policy.
+  /// Makes the poller read the rollouts at once, because a zone may have got a policy.
   void wake() {
     news.release();
   }
@@ -94,7 +94,7 @@ final class GatePoller implements AutoCloseable {
     }
   }
 
-  /// @return whether a roll-out may begin or go on without a change of rules
+  /// @return whether a rollout may begin or go on without a change of rules
   private boolean poll() {
     List<ZoneRollOut> zones;
     try {
@@ -102,11 +102,11 @@ final class GatePoller implements AutoCloseable {
       failsToList = false;
     } catch (HoldfastException failure) {
       if (failure instanceof BrokenException broken && broken.code() == Status.Code.UNIMPLEMENTED) {
-        // Nodes of earlier releases have no roll-outs.
+        // Nodes of earlier releases have no rollouts.
         return false;
       }
       if (!failsToList && isOpen) {
-        log.warn("Cannot read the roll-outs, so no gate is asked. {}", failure.getMessage());
+        log.warn("Cannot read the rollouts, so no gate is asked. {}", failure.getMessage());
       }
       failsToList = true;
       return true;
@@ -124,7 +124,7 @@ final class GatePoller implements AutoCloseable {
     return !zones.isEmpty();
   }
 
-  /// The leader confirms the read, because a node that is cut off would hide a roll-out.
+  /// The leader confirms the read, because a node that is cut off would hide a rollout.
   private List<ZoneRollOut> list() {
     return client
         .rollOuts()
@@ -185,7 +185,7 @@ final class GatePoller implements AutoCloseable {
                   .setAnswer(answer.toBuilder().setAskedAt(zone.getReadAt()))
                   .build());
     } catch (RefusedException _) {
-      log.debug("A roll-out of {} has begun while its gate was tried.", zone.getZone());
+      log.debug("A rollout of {} has begun while its gate was tried.", zone.getZone());
     } catch (HoldfastException failure) {
       if (isOpen && failingToReport.add(zone.getZone())) {
         log.warn(
@@ -220,7 +220,7 @@ final class GatePoller implements AutoCloseable {
     } catch (HoldfastException failure) {
       if (failure instanceof RefusedException refused
           && (refused.names(Rule.STALE_VERDICT) || refused.names(Rule.NO_SUCH_ROLLOUT))) {
-        log.debug("The roll-out of {} has moved while its gate was asked.", zone.getZone());
+        log.debug("The rollout of {} has moved while its gate was asked.", zone.getZone());
       } else if (isOpen && failingToReport.add(zone.getZone())) {
         log.warn("Cannot report the gate of {}. {}", zone.getZone(), failure.getMessage());
       }
@@ -239,7 +239,7 @@ final class GatePoller implements AutoCloseable {
   }
 
   private static void log(ZoneRollOut zone, GateAnswer answer, RollOutResult result) {
-    String name = "Roll-out %d of %s".formatted(result.getId(), zone.getZone());
+    String name = "Rollout %d of %s".formatted(result.getId(), zone.getZone());
     int stage = zone.getRollout().getStage();
     if (result.getPhase() == RollOutPhase.ROLL_OUT_PHASE_ABORTED) {
       log.warn(

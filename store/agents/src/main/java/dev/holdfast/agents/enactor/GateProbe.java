@@ -31,7 +31,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Asks the gate of a roll-out. It contacts only the address in the policy: it follows no redirect
+/// Asks the gate of a rollout. It contacts only the address in the policy: it follows no redirect
 /// and uses no proxy.
 final class GateProbe implements AutoCloseable {
 
@@ -129,7 +129,7 @@ final class GateProbe implements AutoCloseable {
     return "HTTP " + status + (shown.isEmpty() ? "" : ": " + shown);
   }
 
-  /// An error of the server and missing data are no evidence about the roll-out, so they are
+  /// An error of the server and missing data are no evidence about the rollout, so they are
   /// unclear.
   private static GateAnswer ofQuery(RollOutPolicy policy, int status, byte[] body, String text) {
     if (status != 200) {

@@ -1,6 +1,6 @@
 package dev.holdfast.agents.enactor;
 
-/// Thrown if clean-up has deleted the plan's contents: newer plans have been enacted, and this one
+/// Thrown if cleanup has deleted the plan's contents: newer plans have been enacted, and this one
 /// is no longer needed.
 public final class PlanGoneException extends RuntimeException {
 

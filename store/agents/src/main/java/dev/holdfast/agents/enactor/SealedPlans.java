@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /// The operations of the store that a pass uses. The methods that read or enact a plan's contents
-/// throw [PlanGoneException] if clean-up has deleted them.
+/// throw [PlanGoneException] if cleanup has deleted them.
 public interface SealedPlans {
 
   /// The generations of the plans that are sealed now, newest first.
@@ -47,7 +47,7 @@ public interface SealedPlans {
     static final Progress UNKNOWN = new Progress(PlanProgress.PLAN_PROGRESS_UNSPECIFIED, List.of());
   }
 
-  /// Whether clean-up may find work: there are more than `keepNewest` sealed plans, or an open plan
+  /// Whether cleanup may find work: there are more than `keepNewest` sealed plans, or an open plan
   /// that may have been given up.
   boolean mayNeedCleanUp(int keepNewest);
 

@@ -368,7 +368,7 @@ public final class HealthChecks implements AutoCloseable {
     } catch (RejectedExecutionException _) {
       throw new InterruptedException("the checks are closed");
     }
-    // Running checks go first: on a busy processor, more of them would only reach their timeouts.
+    // Running checks go first: on a busy CPU, more of them would only reach their timeouts.
     Thread.yield();
   }
 

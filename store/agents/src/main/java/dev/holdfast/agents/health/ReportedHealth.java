@@ -192,7 +192,7 @@ public final class ReportedHealth implements PoolHealth {
     }
   }
 
-  /// New checks for which the store has no space must not delay the fail-over of the others.
+  /// New checks for which the store has no space must not delay the failover of the others.
   private void callWithinLimits() {
     try {
       call();
@@ -361,7 +361,7 @@ public final class ReportedHealth implements PoolHealth {
   }
 
   /// With a request id of its own, a call that reaches a limit fails at once. Otherwise the client
-  /// would wait for room, and so would each fail-over.
+  /// would wait for room, and so would each failover.
   private static RequestHeader header() {
     return RequestHeader.newBuilder().setRequestId(UUID.randomUUID().toString()).build();
   }

@@ -100,7 +100,7 @@ public record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long>
   }
 
   /// Whether a name of release 0.2.0 needs a plan although that would change no record. The store
-  /// takes over its fail-over and its drains only once it has seen what the files define.
+  /// takes over its failover and its drains only once it has seen what the files define.
   public static boolean needsChecksOfFiles(EndpointStatus name, Intent intent) {
     return hasOnlyPools(name)
         && name.waiting()

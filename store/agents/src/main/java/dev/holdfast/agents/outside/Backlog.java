@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /// changes.
 ///
 /// The turns alternate between the newest generation and the generation with the fewest waiting
-/// endpoints. A fail-over is the newest one when it arrives, and is smaller than a large plan that
+/// endpoints. A failover is the newest one when it arrives, and is smaller than a large plan that
 /// follows it. So it overtakes large plans of all zones in both cases.
 final class Backlog {
 

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The names that Holdfast reserves at an outside target. For `api.eu.example.` in the zone
+/// The names that Holdfast reserves at an external provider. For `api.eu.example.` in the zone
 /// `example.`, it is `api.eu._holdfast.example.`. Earlier releases keep the marker of each endpoint
 /// there. [Markers] and probes have their names in the same subtree.
 final class EndpointMarker {

@@ -35,7 +35,7 @@ public interface Target {
   Result write(DomainName zone, List<TargetChange> changes);
 
   /// Whether the target limits the changes a second. An enactor then writes in short turns, so that
-  /// a fail-over does not wait for a large plan.
+  /// a failover does not wait for a large plan.
   default boolean limitsChanges() {
     return false;
   }

@@ -199,7 +199,7 @@ final class TargetGuard {
     List<LiveEndpoint> history = client.recordSets().history(request).getContentsList();
     RecordSets held = difference.target().contents();
     long written = difference.target().generation();
-    // A history keeps only the last fail-overs, and the target may have an earlier one.
+    // A history keeps only the last failovers, and the target may have an earlier one.
     boolean isDropped =
         written > 0 && history.stream().noneMatch(it -> it.getGeneration() == written);
     return history.stream()

@@ -43,7 +43,7 @@ public final class TargetPass {
   private final Map<DomainName, TargetChange> waiting = new LinkedHashMap<>();
 
   /// The records on which target and store last agreed, by owner. With them, the guards let a large
-  /// fail-over pass without a call for each name's history, and also in a zone that keeps none.
+  /// failover pass without a call for each name's history, and also in a zone that keeps none.
   private final Map<DomainName, RecordSets> seenLive = new HashMap<>();
 
   private Optional<TargetZone> copy = Optional.empty();

@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Claims plans for a target and reports which ones it holds, so that clean-up keeps those plans
-/// and `holdfast target show` lists them. The generations of direct changes and roll-backs are not
+/// Claims plans for a target and reports which ones it holds, so that cleanup keeps those plans
+/// and `holdfast target show` lists them. The generations of direct changes and rollbacks are not
 /// reported, because they are not sealed plans.
 final class TargetReports {
 
@@ -194,7 +194,7 @@ final class TargetReports {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /// Runs `call`, and only logs a refusal. Clean-up can delete a plan at any time, and claims and
+  /// Runs `call`, and only logs a refusal. Cleanup can delete a plan at any time, and claims and
   /// reports have limits, but neither may keep a change from the target.
   private static void unlessRefused(Runnable call) {
     try {

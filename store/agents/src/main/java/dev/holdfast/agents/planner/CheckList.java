@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Decides which backends a planner checks: those that the store wants, waits for or may restore in
-/// the planner's zones. So fail-over needs neither the planner's memory nor readable files.
+/// the planner's zones. So failover needs neither the planner's memory nor readable files.
 ///
 /// The pools of the files are checked too. That keeps the planner's votes while the store has no
 /// definitions of them, and lets the log name the file of a backend that fails.

@@ -38,7 +38,7 @@ final class DriftingNames {
   /// of these stops waiting, or for as long as settled names do.
   static final int SAMPLE = 50;
 
-  /// A roll-back can leave a hundred thousand names changed by hand.
+  /// A rollback can leave a hundred thousand names changed by hand.
   private static final int LINES_PER_MINUTE = 100;
 
   private static final Logger log = LoggerFactory.getLogger(DriftingNames.class);

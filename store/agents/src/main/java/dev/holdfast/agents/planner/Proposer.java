@@ -349,7 +349,7 @@ final class Proposer {
     try {
       store.abandon(generation, reason);
     } catch (NotAcceptedException refusal) {
-      log.info("Plan {} stays open until clean-up. {}", generation, refusal.getMessage());
+      log.info("Plan {} stays open until cleanup. {}", generation, refusal.getMessage());
     }
   }
 

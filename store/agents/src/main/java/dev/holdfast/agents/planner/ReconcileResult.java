@@ -59,7 +59,7 @@ record ReconcileResult(Action action, Optional<Drift> drift) {
         || action instanceof Action.Defer);
   }
 
-  /// Whether the name may differ from the files, with no plan or change by hand that accounts for
+  /// Whether the name may differ from the files, with no plan or manual change that accounts for
   /// it.
   boolean leavesUnplanned() {
     return switch (action) {

@@ -122,7 +122,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
                 < known.entered().getOrDefault(name.owner(), Long.MIN_VALUE)
             && name.revision() <= files.version().since();
     // Record sets that the nodes own must not look like an edit of the files, which would end the
-    // change by hand.
+    // manual change.
     RecordSets contents = stated.contents();
     List<RecordType> kept = new ArrayList<>(intent(stated).keptTypes());
     for (RecordType type : name.ownedByNodes()) {
@@ -138,7 +138,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
   /// @param wanted what the name would want once `desired` is live
   private ReconcileResult inFiles(EndpointStatus name, Command.Desired desired, Wanted wanted) {
     Intent intent = intent(desired);
-    // If the files take over a change by hand, a plan of equal contents lets the store note that.
+    // If the files take over a manual change, a plan of equal contents lets the store note that.
     // Otherwise a return of the files to their earlier entry would look like no change at all.
     boolean endsEdit =
         name.provenance() instanceof Provenance.ByHand
@@ -193,7 +193,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
           && plan.intent().keptTypes().equals(intent.keptTypes())
           && (plan.intent().endsHandEdit() || !intent.endsHandEdit());
     }
-    // The store ignores the fail-over of an earlier release at a name with a definition.
+    // The store ignores the failover of an earlier release at a name with a definition.
     boolean isIgnored = EarlierPlanners.isFailOver(plan) && !name.definition().isEmpty();
     return isSame(
         name, wanted, isIgnored ? name.wanted() : name.wanted().overwrittenBy(plan.contents()));

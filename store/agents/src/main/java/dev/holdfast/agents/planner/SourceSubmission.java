@@ -268,7 +268,7 @@ public final class SourceSubmission {
     return !outdated.isEmpty();
   }
 
-  /// A sealed plan that cannot be abandoned is overtaken, and an open one is left to clean-up.
+  /// A sealed plan that cannot be abandoned is overtaken, and an open one is left to cleanup.
   private boolean abandons(long generation, String reason) {
     try {
       store.abandon(generation, reason);

@@ -17,7 +17,7 @@
 /// comparison of all names is the safety net, and counts what only it has found.
 ///
 /// **It checks the backends that the store wants.** The store selects the answers from the reports,
-/// so a fail-over needs no plan.
+/// so a failover needs no plan.
 ///
 /// **Several planners** need no lock. The store keeps the newest version of their files, and
 /// [dev.holdfast.agents.planner.FollowedHeads] lets a planner plan only where it has that version

@@ -105,7 +105,7 @@ class CheckoutCostIT {
         .toList();
   }
 
-  /// Prints the processor time of each step in its own thread.
+  /// Prints the CPU time of each step in its own thread.
   static final class Measurement {
     private static final Map<String, List<Double>> MILLIS = new LinkedHashMap<>();
 

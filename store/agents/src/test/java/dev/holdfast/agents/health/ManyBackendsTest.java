@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// One planner's checks of thousands of backends, which are web servers in another process, so that
-/// the printed processor time is that of the checks alone.
+/// the printed CPU time is that of the checks alone.
 @Tag("long")
 class ManyBackendsTest {
 
@@ -55,18 +55,18 @@ class ManyBackendsTest {
       checks.start(List.copyOf(all), _ -> "Backend");
       await().atMost(Duration.ofMinutes(2)).until(() -> areUp(checks, all));
       long earlier = requests(servers);
-      long before = processorTime();
+      long before = cpuTime();
       await()
           .atMost(Duration.ofMinutes(2))
           .pollInterval(Duration.ofMillis(500))
           .until(() -> requests(servers) >= earlier + BACKENDS);
-      long millis = (processorTime() - before) / 1_000_000;
+      long millis = (cpuTime() - before) / 1_000_000;
       long total = requests(servers);
 
       System.gc();
       long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
       System.out.printf(
-          "%d checks: %d ms of processor time, %d MiB of heap%n", total - earlier, millis, heap);
+          "%d checks: %d ms of CPU time, %d MiB of heap%n", total - earlier, millis, heap);
       // Counted from the start: a late check moves into the next interval, but adds none.
       Callable<Double> perInterval =
           () ->
@@ -94,7 +94,7 @@ class ManyBackendsTest {
     return Long.parseLong(servers.output().readLine());
   }
 
-  private static long processorTime() {
+  private static long cpuTime() {
     return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
         .getProcessCpuTime();
   }

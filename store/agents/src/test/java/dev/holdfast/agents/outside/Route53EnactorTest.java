@@ -68,8 +68,8 @@ class Route53EnactorTest {
     }
   }
 
-  /// The enactor's first wait for the limit of changes lasts until the fail-over is live. Each wait
-  /// then takes more real time, in which the watch can deliver the fail-over.
+  /// The enactor's first wait for the limit of changes lasts until the failover is live. Each wait
+  /// then takes more real time, in which the watch can deliver the failover.
   @Test
   void aFailOverOvertakesALargePlan() throws Exception {
     try (HoldfastClient client = TestCluster.shared().client("route53")) {

@@ -49,7 +49,7 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
-/// Goal: validating resolvers, secondaries and outside targets follow a fail-over, and none of them
+/// Goal: validating resolvers, secondaries and external providers follow a failover, and none of them
 /// answers from a wildcard for a name that has failed closed.
 @Tag("thorough")
 class FailOverAtOtherServersTest {
@@ -151,7 +151,7 @@ class FailOverAtOtherServersTest {
     }
   }
 
-  /// The history has only the last two fail-overs, and each pass here is that of a new enactor.
+  /// The history has only the last two failovers, and each pass here is that of a new enactor.
   @Test
   void anOutsideTargetCatchesUpAfterItHasMissedFailOvers() throws Exception {
     planner.publish(

@@ -844,7 +844,7 @@ class PlannerTest {
     }
   }
 
-  /// Ten names share two backends, and the first stage of a roll-out has room for one of them.
+  /// Ten names share two backends, and the first stage of a rollout has room for one of them.
   @Nested
   @Tag("thorough")
   class InAStagedZone {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A planner against a real node whose data is of format 5, which has no marks for changes by hand.
+/// A planner against a real node whose data is of format 5, which has no marks for manual changes.
 @Tag("thorough")
 class PutsBeforeUpgradeTest {
 

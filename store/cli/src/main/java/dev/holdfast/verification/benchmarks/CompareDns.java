@@ -27,10 +27,10 @@ import picocli.CommandLine.Spec;
       "Compares how fast a node and other name servers answer DNS queries.",
       "Starts one node, and those of the other servers that are installed on this"
           + " machine. All servers hold the same zone and answer with one thread on one"
-          + " processor. The client runs on a second processor, and measures the servers in turn"
+          + " CPU. The client runs on a second CPU, and measures the servers in turn"
           + " for several rounds. Prints the median rate of each server, and the ratio of"
           + " Holdfast's rate to it.",
-      "Needs Linux, two processors and the program taskset. The exit code is 3 if a"
+      "Needs Linux, two CPUs and the program taskset. The exit code is 3 if a"
           + " server does not start or gives a wrong answer."
     },
     footer = {"  holdfast bench dns", "  holdfast bench dns --against gdnsd,nsd --rounds 9"})

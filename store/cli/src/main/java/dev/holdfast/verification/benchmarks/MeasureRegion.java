@@ -78,7 +78,7 @@ public final class MeasureRegion implements Callable<Integer> {
       names = "--drained",
       paramLabel = "N",
       description = {
-        "After the load, add this many names that share an address, and compare a drain and a fail-over of these names with a plan of the same size. 0 leaves this step out.",
+        "After the load, add this many names that share an address, and compare a drain and a failover of these names with a plan of the same size. 0 leaves this step out.",
         "Default: the same as --changed."
       })
   private Optional<Integer> drained = Optional.empty();

@@ -77,7 +77,7 @@ public final class Simulate implements Callable<Integer> {
   @Option(
       names = "--protections",
       description =
-          "Simulate guards, roll-outs, drains, roll-backs and fail-over together, with one copy of the state instead of a cluster. A failing run is printed in full.")
+          "Simulate guards, rollouts, drains, rollbacks and failover together, with one copy of the state instead of a cluster. A failing run is printed in full.")
   private boolean protections;
 
   @Option(

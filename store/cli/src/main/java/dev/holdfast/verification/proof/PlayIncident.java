@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
           + " that failed.",
       "Starts three real nodes on this machine, and beside them a reconstruction of the"
           + " protocol that failed. Both go through the same events: one enactor is delayed,"
-          + " newer plans go live, clean-up deletes old plans, and then the delayed enactor"
+          + " newer plans go live, cleanup deletes old plans, and then the delayed enactor"
           + " continues. The command shows side by side what DNS clients see.",
       "The exit code is 0 only if Holdfast refused the late writes and the old protocol"
           + " failed."
@@ -57,7 +57,7 @@ public final class PlayIncident implements Callable<Integer> {
       names = "--wrong-plan",
       description =
           "Play another incident instead: a plan gives all names of a region a wrong address, first"
-              + " without and then with a staged roll-out. The command prints how many names were wrong"
+              + " without and then with a staged rollout. The command prints how many names were wrong"
               + " for how long. The exit code is 0 only if the stages kept that to one per cent.")
   private boolean wrongPlan;
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
       "Grants a principal a role for the store, for a zone, or for a name and all names"
           + " below it.",
       "A reader may only read, which all roles but backup may do too. A planner may submit"
-          + " plans. An enactor may enact plans, claim and report them for outside targets,"
+          + " plans. An enactor may enact plans, claim and report them for external providers,"
           + " and clean up. An operator may do all of that, and also change records, zones,"
           + " guards, overrides and freezes, and roll back. An admin may do everything, which"
           + " includes managing roles and tokens. The role backup may only save backups."

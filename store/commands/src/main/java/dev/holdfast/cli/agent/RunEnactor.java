@@ -48,7 +48,7 @@ public final class RunEnactor extends ClusterCommand {
   @Option(
       names = "--atomic",
       description =
-          "Enact each plan completely or not at all. Fail-overs are an exception, and so"
+          "Enact each plan completely or not at all. Failovers are an exception, and so"
               + " are endpoints that newer plans name. Default: enact each endpoint that is not"
               + " refused.")
   private boolean atomic;
@@ -72,7 +72,7 @@ public final class RunEnactor extends ClusterCommand {
       paramLabel = "N",
       defaultValue = "5",
       description =
-          "How many of the newest sealed plans the clean-up keeps. Default:" + " ${DEFAULT-VALUE}.")
+          "How many of the newest sealed plans the cleanup keeps. Default:" + " ${DEFAULT-VALUE}.")
   private int keep;
 
   @Option(

@@ -79,7 +79,7 @@ final class BackupText {
         (state.freezes().store().isPresent() ? 1L : 0L)
             + state.freezes().zones().size()
             + state.freezes().endpoints().size());
-    counts.put("outside targets", (long) state.targets().byName().size());
+    counts.put("external providers", (long) state.targets().byName().size());
     counts.put("remembered requests", (long) state.requests().bySequence().size());
     counts.put("audit entries", (long) state.audit().entries().size());
     return counts;

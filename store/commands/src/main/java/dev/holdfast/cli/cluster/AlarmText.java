@@ -33,7 +33,7 @@ final class AlarmText {
       return "";
     }
     return messages.values().stream().map("ALARM: %s%n"::formatted).collect(Collectors.joining())
-        + "Until this is solved, changes that add data are refused. Deletions, roll-backs, reads and DNS work.%n%n"
+        + "Until this is solved, changes that add data are refused. Deletions, rollbacks, reads and DNS work.%n%n"
             .formatted();
   }
 

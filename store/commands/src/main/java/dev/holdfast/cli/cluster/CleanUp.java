@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
     name = "cleanup",
     description = {
       "Deletes the contents of old plans, and forgets old deleted names.",
-      "Live records stay, and roll-backs to earlier records still work. A plan that"
-          + " still waits to be enacted, or that an outside target holds or has claimed, is"
+      "Live records stay, and rollbacks to earlier records still work. A plan that"
+          + " still waits to be enacted, or that an external provider holds or has claimed, is"
           + " kept and listed with the reason."
     },
     footer = {

@@ -1,4 +1,4 @@
-/// Commands on a whole cluster: status of its nodes, and clean-up of old plans.
+/// Commands on a whole cluster: status of its nodes, and cleanup of old plans.
 ///
 /// They call through [dev.holdfast.cli.connect], as all commands on a running cluster do.
 package dev.holdfast.cli.cluster;

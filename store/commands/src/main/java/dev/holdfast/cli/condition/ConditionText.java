@@ -155,7 +155,7 @@ public final class ConditionText {
       case CONDITION_KIND_NORMAL -> "normal";
       case CONDITION_KIND_DEGRADED -> "degraded";
       case CONDITION_KIND_ON_FALLBACK -> "on fallback";
-      case CONDITION_KIND_STATIC -> "static, without fail-over";
+      case CONDITION_KIND_STATIC -> "static, without failover";
       case CONDITION_KIND_UNCHECKED -> "unchecked";
       case CONDITION_KIND_ANSWERS_DRAINED -> "answers with drained backends";
       case CONDITION_KIND_ANSWERS_DEAD -> "answers with dead backends";

@@ -55,7 +55,7 @@ public final class ShowConditions extends ClusterCommand {
   @Option(
       names = "--check",
       description =
-          "Exit with 1 if a name answers with a dead or drained backend, has failed closed, is unchecked, or has lost its pools by a change by hand.")
+          "Exit with 1 if a name answers with a dead or drained backend, has failed closed, is unchecked, or has lost its pools by a manual change.")
   private boolean check;
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Waits until a commit or a later one is wholly live.
+/// Waits until a commit or a later one is fully applied.
 record CommitWait(HoldfastClient client, Console console, LocalClone local) {
 
   /// A node that is down must not hold up every deployment.
@@ -79,7 +79,7 @@ record CommitWait(HoldfastClient client, Console console, LocalClone local) {
   private static String result(
       CheckCommitRequest request, CheckCommitResponse last, Duration limit) {
     if (last.getLive()) {
-      return "%s or a later version is wholly live in %s of %s."
+      return "%s or a later version is fully applied in %s of %s."
           .formatted(
               request.getCommit(),
               Texts.counted(last.getZoneCount(), "zone"),
@@ -89,7 +89,7 @@ record CommitWait(HoldfastClient client, Console console, LocalClone local) {
     return last.getRejected()
         ? "%s does not go live, because its source has gone back from it. 'holdfast source list' shows the version in force."
             .formatted(request.getCommit())
-        : "%s is not wholly live after %s:\n%s\n'holdfast drift' shows the causes."
+        : "%s is not fully applied after %s:\n%s\n'holdfast drift' shows the causes."
             .formatted(request.getCommit(), Durations.print(limit), obstacles(request, last));
   }
 

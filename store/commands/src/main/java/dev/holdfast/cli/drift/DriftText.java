@@ -95,7 +95,7 @@ public final class DriftText {
   }
 
   private static String sources(List<SourceSummary> sources) {
-    Table table = Table.of("SOURCE", "WHOLLY LIVE IN", "VERSION");
+    Table table = Table.of("SOURCE", "Fully applied IN", "VERSION");
     sources.forEach(it ->
         table.row(
             it.getFiles().getSource(),

@@ -89,7 +89,7 @@ public final class ShowDrift extends ClusterCommand {
       names = "--wait",
       paramLabel = "COMMIT",
       description =
-          "Wait until this commit or a later one is wholly live in all zones of its source, or in ZONE. Give at least 7 digits of its id, the number of a version or, in a git clone, a revision such as HEAD. The exit code is 1 if the time runs out, or if the source has gone back from the commit.")
+          "Wait until this commit or a later one is fully applied in all zones of its source, or in ZONE. Give at least 7 digits of its id, the number of a version or, in a git clone, a revision such as HEAD. The exit code is 1 if the time runs out, or if the source has gone back from the commit.")
   private Optional<String> commit = Optional.empty();
 
   @Option(

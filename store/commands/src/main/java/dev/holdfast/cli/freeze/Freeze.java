@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
     description = {
       "Freezes endpoints, a zone or the whole store, so that their records cannot" + " change.",
       "The store refuses every change until you run 'holdfast unfreeze', and no"
-          + " override lifts a freeze. Reads and DNS keep working, but fail-over stops."
+          + " override lifts a freeze. Reads and DNS keep working, but failover stops."
     },
     footer = {
       "  holdfast freeze api.eu.example. --reason 'half of it does not answer, looking'",

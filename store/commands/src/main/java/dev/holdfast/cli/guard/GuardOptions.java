@@ -41,8 +41,8 @@ final class GuardOptions {
       converter = ChangeLimits.class,
       description =
           "One plan or command may change at most this share of the zone's endpoints. With a"
-              + " time such as 1h, all changes within that time count together. Fail-overs and"
-              + " roll-backs are exempt. This guard cannot be combined with --endpoint.")
+              + " time such as 1h, all changes within that time count together. Failovers and"
+              + " rollbacks are exempt. This guard cannot be combined with --endpoint.")
   private Optional<GuardSettings> maxEndpointsChanged = Optional.empty();
 
   @Option(

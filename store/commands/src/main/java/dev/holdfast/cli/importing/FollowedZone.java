@@ -127,7 +127,7 @@ public record FollowedZone(HoldfastClient client, DomainName name) {
     }
     if (signing.getStage() != SigningStage.SIGNING_STAGE_SHARED) {
       log.warn(
-          "Zone {} has the DNSKEY records {} at {}, which the nodes do not publish. Stop the roll-over there, or run 'holdfast zone sign --other-keys'",
+          "Zone {} has the DNSKEY records {} at {}, which the nodes do not publish. Stop the rollover there, or run 'holdfast zone sign --other-keys'",
           name,
           missing,
           primary);

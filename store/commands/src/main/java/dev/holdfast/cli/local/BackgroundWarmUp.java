@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/// Runs `holdfast warm-up` at low priority beside a cluster that has started without a class cache.
+/// Runs `holdfast warm-up` at low priority beside a cluster that has started without an AOT cache.
 ///
 /// The launcher asks each `up` for this until the cache exists, so a warm-up that was stopped or
 /// has failed is repeated.
@@ -30,10 +30,10 @@ record BackgroundWarmUp(DataDirectory directory) {
       if (Boolean.getBoolean("holdfast.cache.wanted") && running().isEmpty()) {
         start();
         err.println(
-            "Making the class cache in the background; commands start faster when it is done.");
+            "Making the AOT cache in the background; commands start faster when it is done.");
       }
     } catch (IOException failed) {
-      err.printf("The class cache is not made: %s. Run 'holdfast warm-up' to make it.%n", failed);
+      err.printf("The AOT cache is not made: %s. Run 'holdfast warm-up' to make it.%n", failed);
     }
     err.flush();
   }

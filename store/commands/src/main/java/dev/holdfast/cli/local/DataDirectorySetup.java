@@ -149,7 +149,7 @@ final class DataDirectorySetup {
         data: data
         secret_file: ../secret
         initialise: %s
-        # A node whose process ends is noticed at once. These times are for one that hangs; short ones cost idle nodes processor time.
+        # A node whose process ends is noticed at once. These times are for one that hangs; short ones cost idle nodes CPU time.
         replication: {election_timeout_min: 1500ms, election_timeout_max: 3s, free_space_min: 64MiB}
         dns: {transfer_to: [127.0.0.0/8, '::1/128'], local_updates: %s}
         members:

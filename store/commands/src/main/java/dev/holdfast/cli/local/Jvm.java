@@ -20,7 +20,7 @@ final class Jvm {
 
   private static final String IGNORE_SIGNALS = "trap '' INT HUP; exec \"$@\"";
 
-  /// By default, glibc keeps up to eight heaps for each processor, and each has unused memory.
+  /// By default, glibc keeps up to eight heaps for each CPU, and each has unused memory.
   private static final Map<String, String> ONE_ARENA = Map.of("MALLOC_ARENA_MAX", "1");
 
   /// The launcher's options for processes that share one small machine. It starts `up` with them

@@ -18,7 +18,7 @@ import java.util.List;
 
 /// The nodes of a warm-up, in a JVM of their own that records its classes for the nodes' cache.
 ///
-/// A node keeps its whole class cache in memory, so the classes of clients, planners and commands
+/// A node keeps its whole AOT cache in memory, so the classes of clients, planners and commands
 /// must stay out of this JVM.
 final class RecordedNodes implements AutoCloseable {
 

@@ -100,7 +100,7 @@ public final class RunExampleBackends implements Callable<Integer> {
   private static void answer(HttpExchange exchange, String address) throws IOException {
     try (exchange) {
       byte[] body = (address + "\n").getBytes(StandardCharsets.US_ASCII);
-      // The manual uses this path as the gate of a roll-out that has to fail.
+      // The manual uses this path as the gate of a rollout that has to fail.
       int status = exchange.getRequestURI().getPath().equals("/failing") ? 503 : 200;
       exchange.sendResponseHeaders(status, body.length);
       exchange.getResponseBody().write(body);

@@ -10,16 +10,16 @@ import java.util.Set;
 /// Decides whether a start still makes progress, however slow the machine is.
 ///
 /// Progress is a state that has not been seen before, or a minute in which a process was busy. A
-/// busy process uses a quarter of a processor, or nearly always waits for a processor or the disk.
+/// busy process uses a quarter of a CPU, or nearly always waits for a CPU or the disk.
 /// A process that only idles or retries does neither.
 final class StallDetector {
 
   static final Duration WINDOW = Duration.ofSeconds(60);
 
-  /// A process that uses this much processor time without reaching a new state is in a loop.
+  /// A process that uses this much CPU time without reaching a new state is in a loop.
   static final Duration MAX_WORK = Duration.ofMinutes(5);
 
-  /// A node that finds no leader uses about a tenth of a processor for its elections.
+  /// A node that finds no leader uses about a tenth of a CPU for its elections.
   private static final Duration MIN_WORK = WINDOW.dividedBy(4);
 
   private static final double MIN_RUNNABLE = 0.8;

@@ -131,7 +131,7 @@ public final class WarmUpRun {
   }
 
   /// Runs typical commands in another JVM, which records the classes that they load. The launcher
-  /// builds a class cache from that record.
+  /// builds an AOT cache from that record.
   private static void recordCommands(Path directory, String server)
       throws IOException, InterruptedException {
     Path home = Path.of(System.getProperty("holdfast.home"));

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "claim",
     description = {
-      "Claims a plan for an outside target, so that the clean-up keeps the plan's" + " contents.",
+      "Claims a plan for an external provider, so that the cleanup keeps the plan's" + " contents.",
       "Claim a plan before you write it to the target with your own tools. Claiming it"
           + " again renews the claim."
     },
@@ -29,7 +29,7 @@ final class ClaimEnactment extends ClusterCommand {
 
   @Parameters(
       paramLabel = "TARGET",
-      description = "The name under which the store lists the outside target.")
+      description = "The name under which the store lists the external provider.")
   private String name;
 
   @Option(

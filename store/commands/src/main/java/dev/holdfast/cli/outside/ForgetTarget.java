@@ -14,15 +14,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "forget",
     description = {
-      "Deletes all claims and reports of an outside target that no longer exists.",
-      "The clean-up may then delete the plans that only this target held."
+      "Deletes all claims and reports of an external provider that no longer exists.",
+      "The cleanup may then delete the plans that only this target held."
     },
     footer = "  holdfast target forget edge-1 --reason 'switched off'")
 final class ForgetTarget extends ClusterCommand {
 
   @Parameters(
       paramLabel = "TARGET",
-      description = "The name under which the store lists the outside target.")
+      description = "The name under which the store lists the external provider.")
   private String name;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// Lists outside targets.
+/// Lists external providers.
 @Command(
     name = "list",
     description =
-        "Lists the outside targets, with the plans that are claimed for them and that"
+        "Lists the external providers, with the plans that are claimed for them and that"
             + " they hold.",
     footer = {"  holdfast target list", "  holdfast target list --output json"})
 final class ListTargets extends ClusterCommand {
@@ -39,7 +39,7 @@ final class ListTargets extends ClusterCommand {
 
   private static String text(List<Target> targets) {
     if (targets.isEmpty()) {
-      return "There are no outside targets.";
+      return "There are no external providers.";
     }
     Table table = Table.of("TARGET", "CLAIMED PLANS", "ENDPOINTS HELD", "OF PLANS");
     targets.forEach(target ->
@@ -65,6 +65,6 @@ final class ListTargets extends ClusterCommand {
   @Override
   public Optional<String> adviceForName() {
     return Optional.of(
-        "The list covers all zones. 'holdfast target show TARGET' lists the names at one outside target.");
+        "The list covers all zones. 'holdfast target show TARGET' lists the names at one external provider.");
   }
 }

@@ -27,7 +27,7 @@ final class ReleaseZones extends ClusterCommand {
 
   @Parameters(
       paramLabel = "TARGET",
-      description = "The name under which the store lists the outside target.")
+      description = "The name under which the store lists the external provider.")
   private String name;
 
   @Mixin private DnsServerOptions server = new DnsServerOptions();

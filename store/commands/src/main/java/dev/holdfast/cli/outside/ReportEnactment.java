@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     description = {
-      "Records that an outside target holds a plan, at the given endpoints or at all of" + " them.",
+      "Records that an external provider holds a plan, at the given endpoints or at all of" + " them.",
       "The store accepts or refuses each endpoint separately. It refuses an endpoint"
           + " for which a newer plan was already reported."
     },
@@ -35,7 +35,7 @@ final class ReportEnactment extends ClusterCommand {
 
   @Parameters(
       paramLabel = "TARGET",
-      description = "The name under which the store lists the outside target.")
+      description = "The name under which the store lists the external provider.")
   private String name;
 
   @Option(

@@ -22,11 +22,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// Shows one outside target.
+/// Shows one external provider.
 @Command(
     name = "show",
     description = {
-      "Shows the claims of an outside target, and which plan was reported for each" + " endpoint.",
+      "Shows the claims of an external provider, and which plan was reported for each" + " endpoint.",
       "If you name a DNS server and its zones, the command instead reads from that"
           + " server what it holds. This also shows direct changes, such as those of 'records"
           + " put', which are never reported."
@@ -41,7 +41,7 @@ final class ShowTarget extends ClusterCommand {
 
   @Parameters(
       paramLabel = "TARGET",
-      description = "The name under which the store lists the outside target.")
+      description = "The name under which the store lists the external provider.")
   private String name;
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();

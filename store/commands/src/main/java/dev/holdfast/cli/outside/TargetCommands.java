@@ -2,11 +2,11 @@ package dev.holdfast.cli.outside;
 
 import picocli.CommandLine.Command;
 
-/// The commands on outside targets.
+/// The commands on external providers.
 @Command(
     name = "target",
     description = {
-      "Manages outside targets: other DNS servers to which enactors write the store's"
+      "Manages external providers: other DNS servers to which enactors write the store's"
           + " records.",
       "These commands show and record which plans a target holds. They also take over"
           + " zones of a target, and hand them back."

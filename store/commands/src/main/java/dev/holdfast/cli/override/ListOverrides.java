@@ -71,7 +71,7 @@ final class ListOverrides extends ClusterCommand {
 
   private static String users(GrantedOverride granted) {
     if (failsClosed(granted)) {
-      return "fail-overs";
+      return "failovers";
     }
     if (!granted.getForEnactors()) {
       return "--override";

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     name = "abandon",
     description = {
       "Gives up an open or sealed plan, and deletes its contents.",
-      "Records that are already live stay live. A plan that an outside target holds or"
+      "Records that are already live stay live. A plan that an external provider holds or"
           + " has claimed cannot be abandoned."
     },
     footer = {

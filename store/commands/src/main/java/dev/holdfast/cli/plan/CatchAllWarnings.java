@@ -28,7 +28,7 @@ final class CatchAllWarnings {
     }
     String listed = String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())));
     return Optional.of(
-        "Only the nodes answer by rules. Secondaries, zone exports and outside targets get the catch-all, and one value of a CNAME, at %s%s"
+        "Only the nodes answer by rules. Secondaries, zone exports and external providers get the catch-all, and one value of a CNAME, at %s%s"
             .formatted(
                 listed,
                 names.size() > MAX_NAMED

@@ -115,7 +115,7 @@ public final class RollBack extends ClusterCommand {
     PlanRollBackScope scope = response.getScope();
     long left = scope.getAddedCount() + scope.getChangedAgainCount() + scope.getUnknownCount();
     return (response.getFrozen()
-            ? " Frozen, also for fail-over; 'holdfast freezes' lists what to unfreeze."
+            ? " Frozen, also for failover; 'holdfast freezes' lists what to unfreeze."
             : "")
         + (left == 0
             ? ""

@@ -130,7 +130,7 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
             .toList(),
         it ->
             (isByHand(it.getValue())
-                    ? "%s keeps a change by hand or a roll-back, until 'holdfast records give-back' and the next submission. %s."
+                    ? "%s keeps a manual change or a rollback, until 'holdfast records give-back' and the next submission. %s."
                     : "%s is left out. %s.")
                 .formatted(it.getKey(), it.getValue().detail()));
   }

@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
       "You can also name the configuration file of an octoDNS repository. The plan then has the zones that this file lists, read as octoDNS reads them.",
       "The plan replaces the records of the endpoints that it names, and leaves all"
           + " other endpoints as they are.",
-      "With --source, the command follows the rules of planners, so that a late or repeated job cannot bring old files back. It refuses files that are not newer than the source's last version, plans only the differences, leaves changes by hand in force, and lets the store retire the names that have left the files."
+      "With --source, the command follows the rules of planners, so that a late or repeated job cannot bring old files back. It refuses files that are not newer than the source's last version, plans only the differences, leaves manual changes in force, and lets the store retire the names that have left the files."
     },
     footer = {
       "  holdfast plan submit eu.example.yaml",
@@ -186,7 +186,7 @@ final class SubmitPlan extends ClusterCommand {
     if (!outdated.zones().isEmpty()) {
       console.note("Warning: " + String.join("\n", outdated.lines()));
       console.note(
-          "They are submitted all the same, as a change by hand. With --source %s, the store refuses such files."
+          "They are submitted all the same, as a manual change. With --source %s, the store refuses such files."
               .formatted(outdated.source()));
     }
   }

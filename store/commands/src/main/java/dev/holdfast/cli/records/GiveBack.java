@@ -21,12 +21,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Ends changes by hand, and the rejections of roll-backs.
+/// Ends manual changes, and the rejections of rollbacks.
 @Command(
     name = "give-back",
     description = {
-      "Lets names follow their plans again after a change by hand or a roll-back.",
-      "The planner then plans what its files have for the names, with their health checks, and also the values that a roll-back has rejected. Freezes,"
+      "Lets names follow their plans again after a manual change or a rollback.",
+      "The planner then plans what its files have for the names, with their health checks, and also the values that a rollback has rejected. Freezes,"
           + " guards and stages apply to that plan. The exit code is 1 if a name has nothing to give back, also with --dry-run."
     },
     footer = {
@@ -42,7 +42,7 @@ public final class GiveBack extends ClusterCommand {
       names = "--plan",
       paramLabel = "GEN",
       description =
-          "Instead of NAME: give back all names at which a roll-back has rejected a value of this plan, and end the roll-back's freezes there.")
+          "Instead of NAME: give back all names at which a rollback has rejected a value of this plan, and end the rollback's freezes there.")
   private Optional<Long> plan = Optional.empty();
 
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -91,7 +91,7 @@ public final class GiveBack extends ClusterCommand {
       return ExitCode.DONE;
     }
     console.note(
-        "These names have no change by hand that overrules a planner, and no rejected value: "
+        "These names have no manual change that overrules a planner, and no rejected value: "
             + Texts.listed(response.getUnchangedList(), false));
     return ExitCode.REFUSED;
   }

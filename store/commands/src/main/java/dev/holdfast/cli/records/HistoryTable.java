@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The versions of one endpoint as a table, newest first. They come from the journal and, where
-/// that has a gap, from the versions that the store keeps for roll-backs.
+/// that has a gap, from the versions that the store keeps for rollbacks.
 final class HistoryTable {
 
   /// @param revision 0 for a gap
-  /// @param edit the generation to roll back; 0 for a fail-over
+  /// @param edit the generation to roll back; 0 for a failover
   private record Row(
       long revision,
       Timestamp at,
@@ -153,7 +153,7 @@ final class HistoryTable {
     }
     if (rows.stream().anyMatch(this::isBeyondRollBack)) {
       lines.add(
-          "A generation in brackets is only in the journal, so a roll-back cannot restore it.");
+          "A generation in brackets is only in the journal, so a rollback cannot restore it.");
     }
     return lines;
   }

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
           + " time and reason.",
       "The generation is that of the plan or other edit that brought the records."
           + " 'holdfast plan rollback --plan GEN' undoes that plan, and 'holdfast plan rollback"
-          + " NAME --to GEN' restores the records. A fail-over is no edit, and has no generation."
+          + " NAME --to GEN' restores the records. A failover is no edit, and has no generation."
     },
     footer = {
       "  holdfast records history api.eu.example.",
@@ -182,7 +182,7 @@ final class ShowHistory extends ClusterCommand {
     List<String> lines = new HistoryTable(history, since, until, limit).lines();
     if (history.getContentsCount() > 0) {
       lines.add(
-          "Its zone keeps %s of each endpoint for roll-backs."
+          "Its zone keeps %s of each endpoint for rollbacks."
               .formatted(Texts.counted(history.getHistoryLimit(), "earlier version")));
     }
     if (history.hasFreeze()) {

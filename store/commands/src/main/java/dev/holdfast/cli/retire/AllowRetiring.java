@@ -44,7 +44,7 @@ final class AllowRetiring extends ClusterCommand {
       defaultValue = "1h",
       converter = Durations.Positive.class,
       description =
-          "How long the version of the plan files that lacks a name must have been wholly live. Default: ${DEFAULT-VALUE}.")
+          "How long the version of the plan files that lacks a name must have been fully applied. Default: ${DEFAULT-VALUE}.")
   private Duration delay;
 
   @Option(

@@ -15,11 +15,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// Aborts a roll-out.
+/// Aborts a rollout.
 @Command(
     name = "abort",
     description = {
-      "Restores what the running roll-out of a zone has changed, and holds the zone's plans.",
+      "Restores what the running rollout of a zone has changed, and holds the zone's plans.",
       "Names that were changed by hand meanwhile stay as they are. The exit code is 1 if an operator's freeze"
           + " or never-empty keeps a name from being restored. Remove the cause, and repeat the"
           + " command."
@@ -54,7 +54,7 @@ public final class AbortRollOut extends ClusterCommand {
         response,
         () ->
             EffectText.after(
-                "Roll-out %d is aborted, and has restored %s."
+                "Rollout %d is aborted, and has restored %s."
                     .formatted(id, RollOutText.names(result.getEndpointCount())),
                 response.getHeader()));
     if (result.getNotRestoredCount() == 0) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "approve",
     description = {
-      "Passes the present stage of a roll-out whose gate is an operator's approval.",
+      "Passes the present stage of a rollout whose gate is an operator's approval.",
       "The stage must have waited for its time. With an override of staged-rollout, the command"
           + " passes the stage at once, whatever the gate is."
     },
@@ -38,7 +38,7 @@ final class ApproveStage extends ClusterCommand {
       names = "--step",
       paramLabel = "N",
       description =
-          "Approve only if the roll-out is still at this step, which 'holdfast rollout show'"
+          "Approve only if the rollout is still at this step, which 'holdfast rollout show'"
               + " prints. Default: the present step.")
   private Optional<Long> step = Optional.empty();
 
@@ -68,9 +68,9 @@ final class ApproveStage extends ClusterCommand {
         response,
         () ->
             result.getPhase() == RollOutPhase.ROLL_OUT_PHASE_DONE
-                ? "Roll-out %d is done, and has changed %s."
+                ? "Rollout %d is done, and has changed %s."
                     .formatted(result.getId(), RollOutText.names(result.getEndpointCount()))
-                : "Roll-out %d goes on with stage %d."
+                : "Rollout %d goes on with stage %d."
                     .formatted(result.getId(), result.getStage()));
     return ExitCode.DONE;
   }

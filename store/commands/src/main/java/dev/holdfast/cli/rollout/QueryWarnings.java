@@ -28,7 +28,7 @@ final class QueryWarnings {
                 + ADVICE)
         .or(() ->
             Optional.of(
-                    "Warning: without traffic a ratio is NaN, which the comparison turns into 0, and that aborts the roll-out."
+                    "Warning: without traffic a ratio is NaN, which the comparison turns into 0, and that aborts the rollout."
                         + ADVICE)
                 .filter(_ -> !comparisons.isEmpty() && bare.contains("/")));
   }

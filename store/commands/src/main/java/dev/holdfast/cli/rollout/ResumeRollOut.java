@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "resume",
     description = {
-      "Lets plans change a zone again after its roll-out was aborted.",
-      "The plans that still wait begin a new roll-out at the first stage. So first correct the"
+      "Lets plans change a zone again after its rollout was aborted.",
+      "The plans that still wait begin a new rollout at the first stage. So first correct the"
           + " plan files, or abandon the wrong plan."
     },
     footer = {"  holdfast rollout resume eu.example. --reason 'the address is corrected'"})
@@ -48,7 +48,7 @@ final class ResumeRollOut extends ClusterCommand {
         response,
         () ->
             EffectText.after(
-                "Roll-out %d is resumed.".formatted(request.getId()), response.getHeader()));
+                "Rollout %d is resumed.".formatted(request.getId()), response.getHeader()));
     return ExitCode.DONE;
   }
 }

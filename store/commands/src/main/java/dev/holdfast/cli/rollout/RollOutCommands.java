@@ -11,9 +11,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "rollout",
     description = {
-      "Lets plans change a zone in stages, and shows and steers these roll-outs.",
+      "Lets plans change a zone in stages, and shows and steers these rollouts.",
       "After each stage, a gate decides whether the next one may begin. If the gate fails, the"
-          + " store restores what the roll-out has changed. Fail-overs and drains never wait."
+          + " store restores what the rollout has changed. Failovers and drains never wait."
     },
     subcommands = {
       SetPolicy.class,
@@ -32,11 +32,11 @@ public final class RollOutCommands {
     return client.rollOuts().get(GetRollOutRequest.newBuilder().setZone(zone).build()).getZone();
   }
 
-  /// The zone with its latest roll-out, for a command that needs one.
+  /// The zone with its latest rollout, for a command that needs one.
   static ZoneRollOut withRollOut(HoldfastClient client, String zone) {
     ZoneRollOut found = read(client, zone);
     if (!found.hasRollout()) {
-      throw CommandException.refused("Zone %s has no roll-out.".formatted(found.getZone()));
+      throw CommandException.refused("Zone %s has no rollout.".formatted(found.getZone()));
     }
     return found;
   }

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Roll-outs as text.
+/// Rollouts as text.
 final class RollOutText {
 
   private static final int BAR_WIDTH = 20;
@@ -62,7 +62,7 @@ final class RollOutText {
   }
 
   static String table(List<ZoneRollOut> zones) {
-    Table table = Table.of("ZONE", "ROLL-OUT", "POLICY");
+    Table table = Table.of("ZONE", "ROLLOUT", "POLICY");
     zones.forEach(zone -> table.row(zone.getZone(), state(zone), policy(zone.getPolicy())));
     return table.toString();
   }
@@ -81,16 +81,16 @@ final class RollOutText {
 
   static String of(ZoneRollOut zone) {
     if (!zone.hasPolicy()) {
-      return "Zone %s has no roll-out policy, so plans change it at once."
+      return "Zone %s has no rollout policy, so plans change it at once."
           .formatted(zone.getZone());
     }
     RollOut rollOut = zone.getRollout();
     List<String> lines = new ArrayList<>();
     lines.add(
         zone.hasRollout()
-            ? "Roll-out %d of zone %s is %s."
+            ? "Rollout %d of zone %s is %s."
                 .formatted(rollOut.getId(), zone.getZone(), state(zone))
-            : "Zone %s has had no roll-out yet.".formatted(zone.getZone()));
+            : "Zone %s has had no rollout yet.".formatted(zone.getZone()));
     lines.add(line("Policy", policy(zone.getPolicy())));
     if (isRunning(zone)) {
       lines.add(line("Live", "%s, at step %d".formatted(bar(zone), rollOut.getStep())));
@@ -210,7 +210,7 @@ final class RollOutText {
         : "the stage passes when an enactor finds that the gate does";
   }
 
-  /// One line for a roll-out that is followed.
+  /// One line for a rollout that is followed.
   static String progress(ZoneRollOut zone) {
     if (!isRunning(zone)) {
       return "Waiting for an enactor to begin with %s; 'holdfast drift' shows what holds it up."

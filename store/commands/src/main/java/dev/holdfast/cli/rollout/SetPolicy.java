@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Sets or removes the roll-out policy of a zone.
+/// Sets or removes the rollout policy of a zone.
 @Command(
     name = "set",
     description = {
@@ -64,7 +64,7 @@ final class SetPolicy extends ClusterCommand {
       paramLabel = "URL",
       converter = Addresses.Url.class,
       description =
-          "A URL that must answer 2xx. A status of 4xx or 5xx aborts the roll-out. With --query,"
+          "A URL that must answer 2xx. A status of 4xx or 5xx aborts the rollout. With --query,"
               + " this is the URL of a Prometheus server.")
   private Optional<URI> url = Optional.empty();
 
@@ -72,19 +72,19 @@ final class SetPolicy extends ClusterCommand {
       names = "--query",
       paramLabel = "PROMQL",
       description =
-          "A Prometheus query that must have a result. Give its bounds with --at-least or --at-most. Without bounds, a value of 0 aborts the roll-out.")
+          "A Prometheus query that must have a result. Give its bounds with --at-least or --at-most. Without bounds, a value of 0 aborts the rollout.")
   private Optional<String> query = Optional.empty();
 
   @Option(
       names = "--at-least",
       paramLabel = "NUMBER",
-      description = "Abort the roll-out if a value of the query is below this number.")
+      description = "Abort the rollout if a value of the query is below this number.")
   private Optional<Double> atLeast = Optional.empty();
 
   @Option(
       names = "--at-most",
       paramLabel = "NUMBER",
-      description = "Abort the roll-out if a value of the query is above this number.")
+      description = "Abort the rollout if a value of the query is above this number.")
   private Optional<Double> atMost = Optional.empty();
 
   @Option(names = "--approval", description = "Let an operator approve each stage.")
@@ -92,7 +92,7 @@ final class SetPolicy extends ClusterCommand {
 
   @Option(
       names = "--off",
-      description = "Remove the roll-out policy. Plans that wait for a stage then go live at once.")
+      description = "Remove the rollout policy. Plans that wait for a stage then go live at once.")
   private boolean off;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -106,7 +106,7 @@ final class SetPolicy extends ClusterCommand {
         || !stages.isEmpty()
         || Stream.of(waitingTime, url, query, atLeast, atMost).anyMatch(Optional::isPresent)) {
       throw CommandException.usage(
-          "--off removes the whole roll-out policy, and takes no other setting.");
+          "--off removes the whole rollout policy, and takes no other setting.");
     }
     console.show(
         client.rollOuts().setPolicy(request.build()),

@@ -21,12 +21,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Lists the staged zones, or shows or follows the roll-out of one.
+/// Lists the staged zones, or shows or follows the rollout of one.
 @Command(
     name = "show",
     description = {
-      "Shows the stage of a zone's roll-out, what is live, and the gate's last answer.",
-      "Without a zone, it lists all zones that have a roll-out policy."
+      "Shows the stage of a zone's rollout, what is live, and the gate's last answer.",
+      "Without a zone, it lists all zones that have a rollout policy."
     },
     footer = {
       "  holdfast rollout show",
@@ -43,7 +43,7 @@ final class ShowRollOut extends ClusterCommand {
   @Option(
       names = "--wait",
       description =
-          "Show the progress until the roll-out has ended and no plan waits for the next one. The"
+          "Show the progress until the rollout has ended and no plan waits for the next one. The"
               + " exit code is 1 if it was aborted.")
   private boolean waits;
 
@@ -73,7 +73,7 @@ final class ShowRollOut extends ClusterCommand {
             .toList();
     console.show(
         ListRollOutsResponse.newBuilder().addAllZones(zones),
-        () -> zones.isEmpty() ? "No zone has a roll-out policy." : RollOutText.table(zones));
+        () -> zones.isEmpty() ? "No zone has a rollout policy." : RollOutText.table(zones));
     return ExitCode.DONE;
   }
 

@@ -1,3 +1,3 @@
-/// The `rollout` commands, which set the roll-out policy of a zone, and show and steer its
-/// roll-outs.
+/// The `rollout` commands, which set the rollout policy of a zone, and show and steer its
+/// rollouts.
 package dev.holdfast.cli.rollout;

@@ -54,7 +54,7 @@ public record DataDirectory(Path path) {
     return StateFile.in(path);
   }
 
-  /// The file that names the process which makes the class cache. That process is no part of the
+  /// The file that names the process which makes the AOT cache. That process is no part of the
   /// cluster, and ends by itself.
   public StateFile warmUpFile() {
     return new StateFile(path.resolve("warm-up").resolve("running"));

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Begins a roll-over.
+/// Begins a rollover.
 @Command(
     name = "roll",
     description = {
@@ -45,7 +45,7 @@ public final class RollKey extends ClusterCommand {
   @Option(
       names = "--compromised",
       description =
-          "Remove the old key as soon as the TTLs of the zone's records allow. If the key is already being replaced, this shortens that roll-over.")
+          "Remove the old key as soon as the TTLs of the zone's records allow. If the key is already being replaced, this shortens that rollover.")
   private boolean compromised;
 
   @Option(
@@ -63,7 +63,7 @@ public final class RollKey extends ClusterCommand {
 
   @Option(
       names = "--cancel",
-      description = "Turn back the roll-over that is under way, in steps that keep the zone valid.")
+      description = "Turn back the rollover that is under way, in steps that keep the zone valid.")
   private boolean cancel;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -103,7 +103,7 @@ public final class RollKey extends ClusterCommand {
     RollKeyResponse response = client.signing().roll(request);
     console.show(response, () -> SigningText.of(response.getSigning()));
     console.note(
-        "Save a backup when the roll-over has ended, because earlier backups lack the new key.");
+        "Save a backup when the rollover has ended, because earlier backups lack the new key.");
     return ExitCode.DONE;
   }
 }

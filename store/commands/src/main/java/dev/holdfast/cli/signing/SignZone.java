@@ -131,7 +131,7 @@ public final class SignZone extends ClusterCommand {
     if (response.getSigning().getStage() == SigningStage.SIGNING_STAGE_STARTING
         && !response.getSigning().getSettings().getIgnoreTargets()) {
       console.note(
-          "Outside targets get no signatures. If one answers for this zone, make it a secondary before the parent gets the DS record.");
+          "External providers get no signatures. If one answers for this zone, make it a secondary before the parent gets the DS record.");
     }
     return ExitCode.DONE;
   }

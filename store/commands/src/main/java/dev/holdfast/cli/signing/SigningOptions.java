@@ -29,7 +29,7 @@ final class SigningOptions {
       paramLabel = "TIME",
       converter = Durations.class,
       description =
-          "The time that is added to every wait in a key roll-over, so that secondaries"
+          "The time that is added to every wait in a key rollover, so that secondaries"
               + " which dns.notify does not list can catch up. Default: 5m.")
   private Optional<Duration> propagation = Optional.empty();
 
@@ -79,7 +79,7 @@ final class SigningOptions {
       names = "--ignore-targets",
       negatable = true,
       description =
-          "Ask the parent for a DS record although outside targets, which get no signatures, hold names of the zone. Use this only if no validating resolver asks those targets.")
+          "Ask the parent for a DS record although external providers, which get no signatures, hold names of the zone. Use this only if no validating resolver asks those targets.")
   private Boolean ignoreTargets;
 
   @Mixin private DsTtlOption dsTtl = new DsTtlOption();

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "keep-history",
     description = {
-      "Sets how many earlier versions each endpoint of a zone keeps for roll-backs.",
+      "Sets how many earlier versions each endpoint of a zone keeps for rollbacks.",
       "A new zone keeps 10. If you lower the number, each endpoint drops its oldest"
           + " versions at its next change."
     },

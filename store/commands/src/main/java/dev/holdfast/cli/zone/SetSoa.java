@@ -90,7 +90,7 @@ final class SetSoa extends ClusterCommand {
   }
 
   /// An import needs a name. Repeating the apex would overtake the plans that wait there, and could
-  /// undo a fail-over, so this states that a name which nobody has stays without records.
+  /// undo a failover, so this states that a name which nobody has stays without records.
   private static PlannedEndpoint absentName(Zone zone) {
     String parent = zone.getName().equals(".") ? "" : zone.getName();
     return PlannedEndpoint.newBuilder().setName("_holdfast-set-soa." + parent).build();

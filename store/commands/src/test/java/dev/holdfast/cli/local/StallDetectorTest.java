@@ -31,7 +31,7 @@ class StallDetectorTest {
   }
 
   @Test
-  void waitsForAProcessThatGetsHardlyAnyProcessorTime() {
+  void waitsForAProcessThatGetsHardlyAnyCpuTime() {
     assertThat(givenUpAt(1, _ -> true, _ -> "silent")).isEmpty();
   }
 

@@ -43,7 +43,7 @@ public final class DatagramBatch {
   private static final int CONTROL_DATA = 16;
   private static final int IPV6_INTERFACE = 32;
 
-  /// The first octets of `fe80::/64`, as a little-endian processor reads them.
+  /// The first octets of `fe80::/64`, as a little-endian CPU reads them.
   private static final short LINK_LOCAL = (short) 0x80fe;
 
   /// `struct iovec`: the memory address and the length of a datagram's content.
@@ -65,11 +65,11 @@ public final class DatagramBatch {
   private static final int IPV6_ADDRESS = 8;
 
   /// The third 32-bit word of an IPv4-mapped IPv6 address (`::ffff:0:0/96`), as a little-endian
-  /// processor reads it.
+  /// CPU reads it.
   private static final int MAPPED = 0xffff_0000;
 
   /// The distance between two datagrams in memory is an odd number of cache lines. Otherwise the
-  /// first lines of all datagrams would compete for the same few sets of the processor's cache.
+  /// first lines of all datagrams would compete for the same few sets of the CPU's cache.
   private static final int REQUEST = DatagramResponder.MAX_REQUEST_OCTETS + 64;
 
   private static final int RESPONSE = 21 * 64;

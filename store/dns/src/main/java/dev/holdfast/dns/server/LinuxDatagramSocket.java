@@ -23,7 +23,7 @@ final class LinuxDatagramSocket implements DatagramSocket {
 
   private static final Logger LOG = LoggerFactory.getLogger(LinuxDatagramSocket.class);
 
-  /// The pause after a failed system call, so that a lasting failure does not occupy a processor.
+  /// The pause after a failed system call, so that a lasting failure does not occupy a CPU.
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   static final int IPPROTO_IP = 0;

@@ -127,7 +127,7 @@ public final class Signer {
     return warning;
   }
 
-  /// The threads on which signatures are computed, one for each processor.
+  /// The threads on which signatures are computed, one for each CPU.
   public Executor threads() {
     return threads;
   }

@@ -28,7 +28,7 @@ public final class SecondaryNotifier implements AutoCloseable {
 
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /// The interval while there are no secondaries, which saves processor time.
+  /// The interval while there are no secondaries, which saves CPU time.
   private static final long IDLE_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   /// The delay between a change and its NOTIFY. Followers serve a change a little later than the

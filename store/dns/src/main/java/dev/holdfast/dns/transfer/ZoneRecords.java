@@ -39,7 +39,7 @@ final class ZoneRecords implements Iterator<OwnedSet> {
     this.endpoints = zone.endpoints().entrySet().iterator();
   }
 
-  /// Reads the next names in several passes, so that the processor fetches the objects of all of
+  /// Reads the next names in several passes, so that the CPU fetches the objects of all of
   /// them from memory in parallel. Reading one name after the other takes a third longer in a large
   /// zone.
   ///

@@ -79,7 +79,7 @@ public final class FreezeTransitions {
         : Transition.of(state, new Outcome.Refused(refusals));
   }
 
-  /// The freezes in force on exactly what is named. That of a roll-back gives way to an operator's.
+  /// The freezes in force on exactly what is named. That of a rollback gives way to an operator's.
   private static List<Freeze> found(Freezes freezes, Command.Held held) {
     return switch (held) {
       case Command.Held.WholeStore() -> freezes.ofStore().stream().toList();

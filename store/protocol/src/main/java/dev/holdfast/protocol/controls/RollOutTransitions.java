@@ -31,7 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// SetRollOutPolicy, ReportGate, ApproveStage, AbortRollOut and ResumeRollOut, as in `RollOut.tla`.
-/// `StageLimit` has the part of a roll-out that happens in a write.
+/// `StageLimit` has the part of a rollout that happens in a write.
 public final class RollOutTransitions {
 
   /// An alias can be restored only after its target. Each round restores one more link of a chain.
@@ -61,7 +61,7 @@ public final class RollOutTransitions {
     return Transition.of(state.with(state.zones().with(changed)), set);
   }
 
-  /// Whether enactors should try the zone's gate, because no roll-out has used it yet. A trial
+  /// Whether enactors should try the zone's gate, because no rollout has used it yet. A trial
   /// decides nothing.
   public static boolean takesTrials(State state, Zone zone) {
     return state.has(Feature.GATE_CHECKS)
@@ -151,7 +151,7 @@ public final class RollOutTransitions {
     return moved(state, zone, rollOut.passed(policy, change), true);
   }
 
-  /// Whether the newest plan of the roll-out's source would still change names of the zone.
+  /// Whether the newest plan of the rollout's source would still change names of the zone.
   private static boolean hasMore(State state, Zone zone, RollOut rollOut) {
     return state.plans().sealedNewestFirst().stream()
         .filter(plan ->

@@ -1,4 +1,4 @@
-/// What operators set to keep changes safe: freezes, guards, overrides, drains, roll-outs and
+/// What operators set to keep changes safe: freezes, guards, overrides, drains, rollouts and
 /// access.
 ///
 /// The commands here store the settings, and `write` applies them to each change. Answers follow a

@@ -59,7 +59,7 @@ public final class DrainedNames {
   }
 
   /// Changes the names under one new generation. Freezes and guards apply to each name as they do
-  /// in a fail-over, and a name that they refuse is left to the planners.
+  /// in a failover, and a name that they refuse is left to the planners.
   ///
   /// @param stored has stored the drain. It is the result if no name of such a planner changes
   public static Transition rewrittenForOldPlanners(Transition stored, Drain drain) {

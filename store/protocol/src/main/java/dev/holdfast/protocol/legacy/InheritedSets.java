@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 /// checks, no policies and only the weights that are in an answer.
 ///
 /// The names of their pools mark these record sets, so the mark also reaches histories, the copies
-/// of a roll-out and planners. Both names are stored, and must not change.
+/// of a rollout and planners. Both names are stored, and must not change.
 public final class InheritedSets {
 
   private static final String CHECKED = "(inherited)";

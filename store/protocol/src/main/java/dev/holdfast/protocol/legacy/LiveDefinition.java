@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Defines what is live at the names of release 0.2.0, where no plan can do that: an edit waits, or
-/// the records come from an undo or a change by hand. Without a definition, a name does not fail
+/// the records come from an undo or a manual change. Without a definition, a name does not fail
 /// over.
 ///
 /// Values, rules and TTL come from the store, so nothing gets past a guard. That release has stored
@@ -127,7 +127,7 @@ public final class LiveDefinition {
     return Optional.of(wanted.definition()).filter(it -> !it.equals(name.definition()));
   }
 
-  /// Lets an abort or a roll-back keep the name's check, if it restores records of release 0.2.0.
+  /// Lets an abort or a rollback keep the name's check, if it restores records of release 0.2.0.
   public Edit ofUndo(NameState name, Edit undo) {
     Wanted wanted = undo.wanted();
     for (PooledSet model : name.definition().pooled()) {
@@ -191,7 +191,7 @@ public final class LiveDefinition {
             .anyMatch(it -> it.health() == Fact.Health.UP);
   }
 
-  /// Empty for a change by hand, which must not get the other values of the pools back.
+  /// Empty for a manual change, which must not get the other values of the pools back.
   private static Optional<PooledSet> unchecked(NameState name, RecordType type) {
     return name.definition()
         .pooled(type)
@@ -204,7 +204,7 @@ public final class LiveDefinition {
     return name.provenance() instanceof Provenance.ByHand edit && edit.types().contains(type);
   }
 
-  /// The definition in the newest waiting plan, or else in the mark of a change by hand.
+  /// The definition in the newest waiting plan, or else in the mark of a manual change.
   private Optional<Definition> ofFiles(NameState name) {
     if (plans.isEmpty()) {
       plans =

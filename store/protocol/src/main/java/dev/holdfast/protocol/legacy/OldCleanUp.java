@@ -10,14 +10,14 @@ import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import java.util.Optional;
 
-/// Clean-up in the logs of formats 1 and 2.
+/// Cleanup in the logs of formats 1 and 2.
 public final class OldCleanUp {
 
   private OldCleanUp() {}
 
-  /// Before `CLEAN_UP_OF_LIVE_PLANS`, clean-up also keeps plans that are live or in a history.
+  /// Before `CLEAN_UP_OF_LIVE_PLANS`, cleanup also keeps plans that are live or in a history.
   ///
-  /// @param outside the reason that an outside target gives to keep the plan
+  /// @param outside the reason that an external provider gives to keep the plan
   public static Optional<Outcome.Spared> neededFor(
       NameLookup names, Coverage coverage, Plan.Sealed plan, Optional<Outcome.Spared> outside) {
     Optional<Outcome.Spared> need = outside;

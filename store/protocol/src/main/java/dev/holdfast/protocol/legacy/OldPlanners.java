@@ -33,7 +33,7 @@ import java.util.Set;
 
 /// The rules for planners of release 0.2.0 and earlier, which state no definitions. Such a planner
 /// selects answers itself, and fails over with a *health plan*. From format 6 on it also states
-/// [Pools], by which the store verifies that a health plan is only a fail-over.
+/// [Pools], by which the store verifies that a health plan is only a failover.
 public final class OldPlanners {
 
   private OldPlanners() {}
@@ -86,7 +86,7 @@ public final class OldPlanners {
         && name.endpoint().filter(it -> it.live().change().generation() == 0).isPresent();
   }
 
-  /// The store cannot verify the fail-overs of such a planner, and accepts any change of addresses.
+  /// The store cannot verify the failovers of such a planner, and accepts any change of addresses.
   public static boolean isFailOverWithoutPools(State state, Writer writer, EndpointUpdate update) {
     return isFromBeforePools(state, writer)
         && ((Writer.OfPlan) writer).origin().source() == PlanOrigin.Source.HEALTH
@@ -95,7 +95,7 @@ public final class OldPlanners {
             .allMatch(RecordType::isAddress);
   }
 
-  /// Wider pools count, because a later fail-over could otherwise publish values that no guard has
+  /// Wider pools count, because a later failover could otherwise publish values that no guard has
   /// judged. Contents from before format 6 came without their pools, so those may follow freely.
   public static boolean widens(NameState name, Pools pools) {
     return !isFromBeforePools(name) && name.pools().widens(pools);
@@ -128,7 +128,7 @@ public final class OldPlanners {
     return plan.isOfHealth() && name.pools().allows(name.wanted().contents(), next.contents());
   }
 
-  /// Adds the addresses that a fail-over brings back, and the spares that it gives up for them. The
+  /// Adds the addresses that a failover brings back, and the spares that it gives up for them. The
   /// guards on removals count neither.
   public static void addReturn(EndpointUpdate failOver, Set<Rdata> back, Set<Rdata> spares) {
     NameState before = failOver.before();
@@ -154,7 +154,7 @@ public final class OldPlanners {
     }
     List<Refusal> refusals =
         PlanPreview.ofSlice(state, plan, List.of(name.owner()), now).at(name.owner()).refusals();
-    // A frozen name takes no fail-over either, so its plan is not worth replacing.
+    // A frozen name takes no failover either, so its plan is not worth replacing.
     return refusals.stream().anyMatch(it -> !it.rule().equals(RollOutPolicy.RULE))
         && refusals.stream().allMatch(Refusal.GuardBroken.class::isInstance);
   }

@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/// Roll-backs in the logs of formats before 8. They reject no value.
+/// Rollbacks in the logs of formats before 8. They reject no value.
 public final class OldRollBacks {
 
   private OldRollBacks() {}
@@ -192,7 +192,7 @@ public final class OldRollBacks {
     return Optional.empty();
   }
 
-  /// Clean-up takes the contents of live plans too, so the zones have to be searched for those.
+  /// Cleanup takes the contents of live plans too, so the zones have to be searched for those.
   private static void visit(State state, Plan plan, BiConsumer<DomainName, Endpoint> visitor) {
     switch (plan) {
       case Plan.Open _ -> {}
@@ -216,7 +216,7 @@ public final class OldRollBacks {
     }
   }
 
-  /// Before `ROLL_BACK_OF_CHANGES`, the roll-back of a plan restores all endpoints at which the
+  /// Before `ROLL_BACK_OF_CHANGES`, the rollback of a plan restores all endpoints at which the
   /// plan is live, whether it changed them or not.
   public static List<DomainName> liveFrom(State state, long generation) {
     if (PlanChanges.isKnownCleaned(state, generation)) {

@@ -120,7 +120,7 @@ public record Pools(List<Pool> inOrder) {
     return true;
   }
 
-  /// Whether `next` would allow a fail-over that these pools do not allow.
+  /// Whether `next` would allow a failover that these pools do not allow.
   public boolean widens(Pools next) {
     return !equals(next)
         && !next.inOrder.stream()

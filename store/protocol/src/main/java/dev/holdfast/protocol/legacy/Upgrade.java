@@ -33,7 +33,7 @@ public final class Upgrade {
     return next;
   }
 
-  /// `state` with only the last fail-over in each history, which frees a store that they have
+  /// `state` with only the last failover in each history, which frees a store that they have
   /// filled.
   private static State withTrimmedHistories(State state) {
     List<EndpointUpdate> trimmed = new ArrayList<>();

@@ -9,10 +9,10 @@
 /// | Present reports decide on health. | [BackendHealth] | `verdicts` |
 /// | Planners order their files. | [PlannersWithoutSource] | `HeadMoves` |
 /// | Planners vote on orphans. | [OldOrphanReports], [OldOrphanVotes] | `MarkedNames` |
-/// | A roll-back rejects nothing. | [OldRollBacks] | `undo` |
-/// | Changes by hand have no marks. | [OldManualChanges] | `Provenances` |
+/// | A rollback rejects nothing. | [OldRollBacks] | `undo` |
+/// | Manual changes have no marks. | [OldManualChanges] | `Provenances` |
 /// | Guards count in simpler ways. | [OldWriteRules] | `WriteGuards` |
-/// | Clean-up keeps live plans. | [OldCleanUp] | `CleanUpTransitions` |
+/// | Cleanup keeps live plans. | [OldCleanUp] | `CleanUpTransitions` |
 /// | Refusals are stored as texts. | [OldRefusalTexts] | `Refusal` |
 ///
 /// [Upgrade] converts the state when a newer format begins.

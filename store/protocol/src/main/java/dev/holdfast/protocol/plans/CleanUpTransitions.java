@@ -25,8 +25,8 @@ import java.util.Optional;
 /// out of date.
 ///
 /// Live contents and histories are stored by value, so deleting a plan changes no answer and no
-/// roll-back. Clean-up keeps the plans that enactors still have to read: the newest plan of an
-/// endpoint where it is not live yet, and plans that an outside target holds or has claimed.
+/// rollback. Cleanup keeps the plans that enactors still have to read: the newest plan of an
+/// endpoint where it is not live yet, and plans that an external provider holds or has claimed.
 public final class CleanUpTransitions {
 
   private static final int SAMPLED = 200;
@@ -126,7 +126,7 @@ public final class CleanUpTransitions {
         .toList();
   }
 
-  /// Only the plan's own endpoints and outside targets are checked, so the cost does not grow with
+  /// Only the plan's own endpoints and external providers are checked, so the cost does not grow with
   /// the store.
   static Optional<Outcome.Spared> neededFor(
       State state, NameLookup names, Coverage coverage, Plan.Sealed plan) {

@@ -101,7 +101,7 @@ public record FilesPreview(
                     .isEmpty());
   }
 
-  /// The plans of planners and of sources leave changes by hand in force, and can take an edit back
+  /// The plans of planners and of sources leave manual changes in force, and can take an edit back
   /// for free. Any other plan does neither.
   private static PlanOrigin origin(
       State state, Set<DomainName> owners, Optional<String> source, long digest) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 /// The endpoints that a plan has changed, as far as their histories show it. A plan does not change
 /// an endpoint that it only restates, although the endpoint takes its generation.
 ///
-/// @param current those with a record set that no edit has changed since. A roll-back restores
+/// @param current those with a record set that no edit has changed since. A rollback restores
 ///   these
 /// @param replaced those that something else has changed since
 /// @param unknown those that the plan may have changed before format version 6, and that a later
@@ -47,7 +47,7 @@ public record PlanChanges(
     return found;
   }
 
-  /// The endpoints that a roll-back may restore; none if its plan is not known.
+  /// The endpoints that a rollback may restore; none if its plan is not known.
   public static List<DomainName> selected(State state, Command.RollBack command) {
     return switch (command.selection()) {
       case Command.Selection.Endpoints(var endpoints) -> endpoints;
@@ -58,7 +58,7 @@ public record PlanChanges(
     };
   }
 
-  /// The refusal of a roll-back whose plan is open or missing.
+  /// The refusal of a rollback whose plan is open or missing.
   public static Optional<Refusal> whyUnknown(State state, long generation) {
     return !isKnownCleaned(state, generation)
             && PlanLookup.sealed(state, generation)

@@ -176,7 +176,7 @@ public final class PlanEdits {
         .findFirst();
   }
 
-  /// The names that the plan may concern. After clean-up, the zones have to be searched for them.
+  /// The names that the plan may concern. After cleanup, the zones have to be searched for them.
   public Stream<NameState> names() {
     NameLookup lookup = new NameLookup(state.zones());
     return whole()
@@ -201,7 +201,7 @@ public final class PlanEdits {
         .toList();
   }
 
-  /// The edit that has brought the present value. A roll-back or an abort has only returned to it.
+  /// The edit that has brought the present value. A rollback or an abort has only returned to it.
   private Optional<SetEdit> origin(Endpoint endpoint, RecordType type) {
     return origin(endpoint, type, endpoint.live().wanted());
   }
@@ -269,7 +269,7 @@ public final class PlanEdits {
                       .filter(it -> it.generation() >= firstGeneration())
                       .isPresent());
     }
-    // The plan of a person also overwrites the changes by hand that a planner's plan leaves alone.
+    // The plan of a person also overwrites the manual changes that a planner's plan leaves alone.
     for (Plan repeat : plans.subList(0, plans.size() - 1)) {
       if (repeat instanceof Plan.Sealed sealed
           && !sealed.origin().followsFiles()

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 ///
 /// When a limit is reached, the step that needs the space first tries to free it: it abandons idle
 /// open plans, and cleans sealed plans that nothing needs. Planning therefore does not depend on a
-/// clean-up job.
+/// cleanup job.
 final class PlanQuota {
 
   /// One pass over the sealed plans frees a tenth of the limit, so that the next pass is needed

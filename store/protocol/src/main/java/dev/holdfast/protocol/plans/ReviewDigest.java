@@ -14,7 +14,7 @@ import java.util.Collection;
 ///
 /// SHA-256 over the plan's generation (8 octets) and digest, then for each endpoint in the order of
 /// the scope its name in wire form and its fence (8 octets; 0 where nothing was ever live). The
-/// fence identifies what an endpoint wants, so a fail-over voids no review.
+/// fence identifies what an endpoint wants, so a failover voids no review.
 public final class ReviewDigest {
 
   private ReviewDigest() {}

@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /// ClaimEnactment, ReportEnactment, ForgetTarget.
 ///
-/// Claims and reports only protect plans from clean-up. A target has its own fence, so a late, lost
+/// Claims and reports only protect plans from cleanup. A target has its own fence, so a late, lost
 /// or wrong report never changes an answer.
 public final class TargetTransitions {
 
@@ -53,7 +53,7 @@ public final class TargetTransitions {
   }
 
   /// The targets with the claims that count against the limit. Where it is reached, expired claims
-  /// are deleted, so that no clean-up is needed first.
+  /// are deleted, so that no cleanup is needed first.
   private static Targets counted(State state) {
     Targets targets = state.targets();
     return state.has(Feature.SIZE_LIMITS) && targets.claims() >= state.most(Limit.CLAIMS)

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The names whose refresh is due, in one batch for each cause. The smallest batches go first, so a
-/// fail-over waits for one slice of a large one and not for all of it.
+/// failover waits for one slice of a large one and not for all of it.
 final class RefreshQueue {
 
   private static final class Batch {

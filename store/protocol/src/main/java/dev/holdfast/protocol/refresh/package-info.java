@@ -1,4 +1,4 @@
-/// Lets answers follow the facts, without a plan. Fail-over, drain, undrain and ALIAS are all this
+/// Lets answers follow the facts, without a plan. Failover, drain, undrain and ALIAS are all this
 /// one mechanism.
 ///
 /// [AnswerIndex] finds the names whose answers are out of date, the leader proposes them in slices,

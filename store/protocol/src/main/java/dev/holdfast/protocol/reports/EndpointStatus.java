@@ -34,11 +34,11 @@ import java.util.function.Function;
 ///   allow one change to remove at this moment, beside the spares that it gives up
 /// @param ownedByNodes the types whose record sets the nodes make or drop here, whatever a plan has
 /// @param isApex whether a zone begins at this name
-/// @param pools within which a fail-over may move the endpoint
+/// @param pools within which a failover may move the endpoint
 /// @param leastAddresses the setting of `min-addresses`, or 0
 /// @param zone the apex of the zone that the name is in
 /// @param isStaged whether plans change its zone in stages
-/// @param restorablePools those that an abort of the zone's roll-out would bring back
+/// @param restorablePools those that an abort of the zone's rollout would bring back
 /// @param countsPlans whether its zone judges plans as a whole, by a guard or by stages
 /// @param source that decides the records of the name; empty if it is in no head
 /// @param editedAt when the waiting plan was opened or, without one, when the name was last edited
@@ -68,7 +68,7 @@ public record EndpointStatus(
   /// @param pools those that the endpoint has once the plan is live
   /// @param isHeld whether a guard would refuse it here at this moment. Only a plan that may keep a
   ///   name from failing over, or that its zone's guard judges as a whole, is examined, and a
-  ///   fail-over in a staged zone. Waiting for a stage does not count
+  ///   failover in a staged zone. Waiting for a stage does not count
   public record Waiting(
       long generation,
       long openedAt,

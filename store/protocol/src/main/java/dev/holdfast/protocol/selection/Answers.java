@@ -131,7 +131,7 @@ public final class Answers {
               !isResolved || aliases.stream().anyMatch(this::isOutdated)));
     }
 
-    /// Whether the addresses of an outside target are only the last that were found.
+    /// Whether the addresses of an external provider are only the last that were found.
     private boolean isOutdated(Alias alias) {
       if (lookup.of(name.owner(), alias).where() != AliasLookup.Where.REPORTS) {
         return false;

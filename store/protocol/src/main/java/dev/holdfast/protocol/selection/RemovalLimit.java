@@ -173,7 +173,7 @@ public final class RemovalLimit {
       List<Rdata> spare =
           bestFirst(
               old.answered().stream().filter(it -> !selected.contains(it) && !kept.contains(it)));
-      // A fail-over to a larger pool must not raise the minimum for the way back.
+      // A failover to a larger pool must not raise the minimum for the way back.
       boolean isUsual =
           hasWorkingAnswers
               && selected.equals(pooled.usual(variant).rdata())

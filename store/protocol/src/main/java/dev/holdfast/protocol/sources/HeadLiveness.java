@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// Finds out whether a head is wholly live: no part of it is unsealed, waits, or was abandoned,
+/// Finds out whether a head is fully applied: no part of it is unsealed, waits, or was abandoned,
 /// overtaken or undone.
 ///
 /// The store does not have the files. So when something interferes with a plan, the store only puts
 /// the head in doubt, and a planner then compares the zone again.
 public final class HeadLiveness {
 
-  /// Why a head is not wholly live.
+  /// Why a head is not fully applied.
   public enum Obstacle {
     NO_FILES,
     NOT_PLANNED,
@@ -50,7 +50,7 @@ public final class HeadLiveness {
     this.sources = after.sources();
   }
 
-  /// The result is empty if the head is wholly live.
+  /// The result is empty if the head is fully applied.
   public static Optional<Obstacle> obstacle(State state, SourceZone stored) {
     return obstacle(
         stored,
@@ -77,7 +77,7 @@ public final class HeadLiveness {
     return waits ? Optional.of(Obstacle.PLAN_WAITS) : Optional.empty();
   }
 
-  /// The plans of others count too, because clean-up deletes a plan of the source that they cover.
+  /// The plans of others count too, because cleanup deletes a plan of the source that they cover.
   private static boolean waitsIn(State state, Plan.Sealed plan, SourceZone stored) {
     NameLookup names = new NameLookup(state.zones());
     for (DomainName owner : plan.contents().endpoints().tailMap(stored.zone(), true).keySet()) {
@@ -205,7 +205,7 @@ public final class HeadLiveness {
         : stored;
   }
 
-  /// Whether the roll-back has ended, while another change by hand stays.
+  /// Whether the rollback has ended, while another manual change stays.
   private boolean isCorrected(NameState was, NameState is) {
     return after.rejections().at(is.owner()).isEmpty()
         && was.provenance() instanceof Provenance.ByHand then

@@ -46,7 +46,7 @@ public final class OrphanScan {
       };
     }
 
-    /// The name is retired at this time, if the head stays wholly live.
+    /// The name is retired at this time, if the head stays fully applied.
     record Due(Instant at) implements Fate {}
 
     /// The name is on its way to be retired, but something holds that up at present.

@@ -110,7 +110,7 @@ public final class RetirementTransitions {
   }
 
   /// Removes the marks of names that are gone or are in other files. That must wait until the head
-  /// is wholly live, because a waiting plan may still create such a name.
+  /// is fully applied, because a waiting plan may still create such a name.
   private static SourceZone withoutNeedlessMarks(State state, SourceZone stored) {
     SortedTable<DomainName, SourceZone.Mark> marks = stored.marks();
     int kept = 0;

@@ -5,7 +5,7 @@
 /// - [dev.holdfast.protocol.sources.VersionOrder] decides whether a version may become the head.
 /// - [dev.holdfast.protocol.sources.HeadMoves] moves heads, and marks the names that have left the
 ///   files.
-/// - [dev.holdfast.protocol.sources.HeadLiveness] finds out whether a head is wholly live.
+/// - [dev.holdfast.protocol.sources.HeadLiveness] finds out whether a head is fully applied.
 /// - [dev.holdfast.protocol.sources.OrphanScan] decides what becomes of each marked name.
 ///
 /// Invariant: of two plans of one source and zone, the one that was sealed later has the greater

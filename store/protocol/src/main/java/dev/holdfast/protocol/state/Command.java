@@ -129,10 +129,10 @@ public sealed interface Command {
   }
 
   /// Makes contents from the endpoints' histories live again, under a new generation. Either all
-  /// endpoints change or none does. A roll-back needs neither a plan nor an enactor.
+  /// endpoints change or none does. A rollback needs neither a plan nor an enactor.
   ///
   /// @param freeze whether to freeze the endpoints afterwards, so that the next plan cannot undo
-  ///   the roll-back unnoticed
+  ///   the rollback unnoticed
   /// @param type the only record set to roll back at each endpoint; absent for all
   @Stored(5)
   record RollBack(
@@ -188,7 +188,7 @@ public sealed interface Command {
 
     public CleanUp {
       if (keepNewest < 1) {
-        throw new IllegalArgumentException("clean-up keeps at least 1 sealed plan");
+        throw new IllegalArgumentException("cleanup keeps at least 1 sealed plan");
       }
       Limits.checkDuration("the age of open plans to clean up", openOlderThan);
       deletedOlderThan.ifPresent(
@@ -202,7 +202,7 @@ public sealed interface Command {
   @Since(Feature.ABANDONING_PLANS)
   record AbandonPlan(long generation) implements Command {}
 
-  /// Keeps a plan from clean-up while an enactor pushes it to an outside target.
+  /// Keeps a plan from cleanup while an enactor pushes it to an external provider.
   ///
   /// @param validFor how long the claim lasts, from 1 second to [Limits#MAX_CLAIM]. A second
   ///   claim of the same plan renews it
@@ -214,7 +214,7 @@ public sealed interface Command {
     }
   }
 
-  /// Records that an outside target holds a plan's contents at some endpoints.
+  /// Records that an external provider holds a plan's contents at some endpoints.
   @Stored(15)
   record ReportEnactment(String target, long generation, List<DomainName> endpoints)
       implements Command {
@@ -223,7 +223,7 @@ public sealed interface Command {
     }
   }
 
-  /// Removes an outside target that no longer exists.
+  /// Removes an external provider that no longer exists.
   @Stored(16)
   record ForgetTarget(String target) implements Command {
     public ForgetTarget {
@@ -325,7 +325,7 @@ public sealed interface Command {
   @Since(Feature.SOURCES)
   record ForgetSource(String source, Optional<DomainName> zone) implements Command {}
 
-  /// If a head is wholly live, starts the delay of its marked names, and deletes those that are
+  /// If a head is fully applied, starts the delay of its marked names, and deletes those that are
   /// due. Only the leader proposes it.
   @Stored(48)
   @Since(Feature.SOURCES)
@@ -404,10 +404,10 @@ public sealed interface Command {
     }
   }
 
-  /// Ends the changes by hand and the rejections at names. Their planner then plans them as it
+  /// Ends the manual changes and the rejections at names. Their planner then plans them as it
   /// would any edit.
   ///
-  /// @param plan whose roll-back ends at all names, with its freezes; 0 for none
+  /// @param plan whose rollback ends at all names, with its freezes; 0 for none
   @Stored(41)
   @Since(Feature.DEFINITIONS)
   record GiveBack(List<DomainName> names, @Since(Feature.ONE_UNDO) long plan) implements Command {
@@ -417,23 +417,23 @@ public sealed interface Command {
     }
   }
 
-  /// Sets how plans may change a zone. A running roll-out goes on at its first stage.
+  /// Sets how plans may change a zone. A running rollout goes on at its first stage.
   ///
-  /// @param policy absent to switch the stages off, which also ends a running roll-out
+  /// @param policy absent to switch the stages off, which also ends a running rollout
   @Stored(35)
   @Since(Feature.ROLL_OUTS)
   record SetRollOutPolicy(DomainName zone, Optional<RollOutPolicy> policy) implements Command {}
 
-  /// Reports what the gate of a running roll-out has answered. A pass after the waiting time opens
-  /// the next stage, and a failure aborts the roll-out.
+  /// Reports what the gate of a running rollout has answered. A pass after the waiting time opens
+  /// the next stage, and a failure aborts the rollout.
   ///
   /// @param step that the enactor read before it asked the gate; 0 for a trial before the first
-  ///   roll-out
+  ///   rollout
   @Stored(36)
   @Since(Feature.ROLL_OUTS)
   record ReportGate(DomainName zone, long step, GateAnswer answer) implements Command {}
 
-  /// Passes the stage of a roll-out whose gate is an operator's approval. With an override, it
+  /// Passes the stage of a rollout whose gate is an operator's approval. With an override, it
   /// passes any stage at once.
   ///
   /// @param step that the operator has seen
@@ -441,7 +441,7 @@ public sealed interface Command {
   @Since(Feature.ROLL_OUTS)
   record ApproveStage(DomainName zone, long step, List<Long> overrides) implements Command {}
 
-  /// Restores what a roll-out has changed, and holds the zone's plans.
+  /// Restores what a rollout has changed, and holds the zone's plans.
   @Stored(38)
   @Since(Feature.ROLL_OUTS)
   record AbortRollOut(DomainName zone, long rollOut) implements Command {}
@@ -606,7 +606,7 @@ public sealed interface Command {
 
   /// The complete contents that a plan gives an endpoint. Empty contents retire the endpoint.
   ///
-  /// @param pools the values among which fail-overs may move the endpoint, if it has any
+  /// @param pools the values among which failovers may move the endpoint, if it has any
   record Desired(
       DomainName owner,
       RecordSets contents,

@@ -64,7 +64,7 @@ public sealed interface KeyChange {
   /// Begins to replace the key that has the flags of `next`.
   ///
   /// @param compromised whether to wait no longer than the TTLs of the zone's records require. If
-  ///   the key is being rolled already, that roll-over is shortened and `next` is not used
+  ///   the key is being rolled already, that rollover is shortened and `next` is not used
   @Stored(3)
   record RollKey(
       DomainName zone, SigningKey next, @Since(Feature.MANUAL_KEY_STEPS) boolean compromised)
@@ -80,7 +80,7 @@ public sealed interface KeyChange {
       @Since(value = Feature.DS_CHECKS, dispensable = true) List<Long> overrides)
       implements KeyChange, OfZone {}
 
-  /// Turns back the roll-over of a key, or that of the algorithm.
+  /// Turns back the rollover of a key, or that of the algorithm.
   @Stored(8)
   @Since(Feature.MANUAL_KEY_STEPS)
   record CancelRollover(DomainName zone, boolean ksk) implements KeyChange, OfZone {}

@@ -67,7 +67,7 @@ public enum Limit {
       "drains of one caller that is no operator of the whole store",
       WayOn.UNDRAIN),
 
-  /// Outside targets.
+  /// External providers.
   TARGETS(Rule.TOO_MANY_TARGETS, 64, "outside targets", WayOn.FORGET),
 
   /// Claims in force or not yet forgotten, of all targets together.

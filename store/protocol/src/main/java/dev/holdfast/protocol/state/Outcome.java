@@ -309,11 +309,11 @@ public sealed interface Outcome {
     }
   }
 
-  /// A roll-out after a verdict, an abort or a resume.
+  /// A rollout after a verdict, an abort or a resume.
   ///
   /// @param stage counted from 1
   /// @param hasPassed whether this command passed a stage
-  /// @param endpoints how many the roll-out has changed or, after an abort, restored
+  /// @param endpoints how many the rollout has changed or, after an abort, restored
   /// @param generation of the restored endpoints
   /// @param notRestored the endpoints that a freeze or `never-empty` keeps as they are
   @Stored(37)
@@ -408,18 +408,18 @@ public sealed interface Outcome {
     }
   }
 
-  /// An old plan that clean-up kept.
+  /// An old plan that cleanup kept.
   record SparedPlan(long generation, Spared because) {}
 
-  /// Why clean-up kept a plan.
+  /// Why cleanup kept a plan.
   enum Spared {
     /// Some endpoint answers from it.
     @Stored(1)
     LIVE,
-    /// Some outside target holds it.
+    /// Some external provider holds it.
     @Stored(4)
     HELD,
-    /// An enactor is about to push it to an outside target.
+    /// An enactor is about to push it to an external provider.
     @Stored(5)
     CLAIMED,
     /// Some endpoint could be rolled back to it.

@@ -126,7 +126,7 @@ public sealed interface Refusal {
   @Stored(16)
   record NotInPlan(DomainName name, long plan) implements Refusal, OfEndpoint {}
 
-  // Roll-backs.
+  // Rollbacks.
 
   /// @param kept the generations that the endpoint has, newest first; none if it does not exist
   @Stored(17)
@@ -493,7 +493,7 @@ public sealed interface Refusal {
   @Since(Feature.WORKING_ANSWERS)
   record DeadAnswer(DomainName name, List<String> dead) implements Refusal, OfEndpoint {}
 
-  /// The plan would bring a value that the roll-back of `plan` has rejected.
+  /// The plan would bring a value that the rollback of `plan` has rejected.
   @Stored(151)
   @Since(Feature.ONE_UNDO)
   record Rejected(DomainName name, String type, long plan, String author)

@@ -13,7 +13,7 @@ public final class Rule {
   public static final String PLAN_NOT_SEALED = "plan-not-sealed";
   public static final String PLAN_CLEANED = "plan-cleaned";
 
-  /// An outside target holds the plan, or has claimed it.
+  /// An external provider holds the plan, or has claimed it.
   public static final String PLAN_NEEDED = "plan-needed";
 
   public static final String CHUNK_GAP = "chunk-gap";
@@ -40,10 +40,10 @@ public final class Rule {
   public static final String NO_SUCH_DRAIN = "no-such-drain";
   public static final String TOO_MANY_DRAINS = "too-many-drains";
 
-  /// The zone has no roll-out in the phase that the command is for.
+  /// The zone has no rollout in the phase that the command is for.
   public static final String NO_SUCH_ROLLOUT = "no-such-rollout";
 
-  /// A verdict must be about the present state of the roll-out, and come from its gate.
+  /// A verdict must be about the present state of the rollout, and come from its gate.
   public static final String STALE_VERDICT = "stale-verdict";
 
   /// The policy of a zone stays while an abort holds its plans.
@@ -70,7 +70,7 @@ public final class Rule {
   public static final String NOT_IN_HISTORY = "not-in-history";
   public static final String NOT_LIVE = "not-live";
 
-  /// No plan may bring a value that a roll-back has rejected.
+  /// No plan may bring a value that a rollback has rejected.
   public static final String ROLLED_BACK = "rolled-back";
 
   public static final String NO_SUCH_ZONE = "no-such-zone";

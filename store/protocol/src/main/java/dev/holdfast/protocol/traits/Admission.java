@@ -6,11 +6,11 @@ package dev.holdfast.protocol.traits;
 public enum Admission {
   /// The command adds data.
   WITHOUT_ALARM,
-  /// The command adds data that a fail-over needs. During an alarm, it uses a limited reserve.
+  /// The command adds data that a failover needs. During an alarm, it uses a limited reserve.
   FROM_RESERVE,
   /// The command only changes settings, repairs damage or removes data.
   DURING_ALARMS,
-  /// The command is part of a fail-over, or an operator needs it to free memory. Its heap has been
+  /// The command is part of a failover, or an operator needs it to free memory. Its heap has been
   /// set aside, or is small and limited.
   ALWAYS;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.protocol.traits;
 
-/// The priority of a request for the log. Repairs go first, because an operator's roll-back must
+/// The priority of a request for the log. Repairs go first, because an operator's rollback must
 /// not wait behind the plan that made it necessary. A small change does not wait behind all parts
 /// of a large plan either.
 public enum Priority {
@@ -8,7 +8,7 @@ public enum Priority {
   FAST,
   /// A refresh goes next. It has a queue of its own, which callers cannot fill.
   REFRESH,
-  /// A report of backends goes before ordinary requests, because a fail-over may wait for it.
+  /// A report of backends goes before ordinary requests, because a failover may wait for it.
   REPORT,
   /// An ordinary request shares an entry with other requests.
   BULK,

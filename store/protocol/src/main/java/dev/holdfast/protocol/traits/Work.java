@@ -42,7 +42,7 @@ public sealed interface Work {
 
   record RollingBack(Command.RollBack command) implements Work {}
 
-  /// Restores what the roll-out of a zone has changed.
+  /// Restores what the rollout of a zone has changed.
   record Aborting(DomainName zone) implements Work {}
 
   /// Lets the store select other answers for names, or retire them.

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/// What a roll-back restores, name by name. It leaves out the names that would stay as they are.
+/// What a rollback restores, name by name. It leaves out the names that would stay as they are.
 public final class EarlierValues {
 
   private final State state;
@@ -155,7 +155,7 @@ public final class EarlierValues {
     return refusals;
   }
 
-  /// Why the roll-back of a plan finds nothing to do.
+  /// Why the rollback of a plan finds nothing to do.
   List<Refusal> refusalsOfPlan() {
     return added.isEmpty()
         ? List.of(new Refusal.PlanChangedNothing())

@@ -46,7 +46,7 @@ public final class GiveBackTransition {
     return step.conclude(change);
   }
 
-  /// Other changes by hand at the name stay.
+  /// Other manual changes at the name stay.
   private void endRollBack(DomainName owner, List<Rejection> ended) {
     given.add(owner);
     rejections = rejections.without(owner, ended::contains);

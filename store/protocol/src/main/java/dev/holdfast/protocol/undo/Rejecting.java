@@ -33,7 +33,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Finds the values that one roll-back rejects: where it undoes them, and where they are still to
+/// Finds the values that one rollback rejects: where it undoes them, and where they are still to
 /// come. Without the second part, the repair of a first stage would let the gate pass, and the
 /// wrong value would reach all other names.
 final class Rejecting {
@@ -51,7 +51,7 @@ final class Rejecting {
   private final List<Plan.Sealed> sealed;
   private Rejections rejections;
 
-  /// The undone values in each zone with a running roll-out.
+  /// The undone values in each zone with a running rollout.
   private final SortedMap<DomainName, Set<Value>> inRollOuts = new TreeMap<>();
 
   private final SortedSet<DomainName> unreached = new TreeSet<>();
@@ -74,7 +74,7 @@ final class Rejecting {
         (apex, values) -> sealed.forEach(waiting -> rejectInRollOut(apex, values, waiting)));
   }
 
-  /// Planners of release 0.2.0 make plans for their fail-overs too.
+  /// Planners of release 0.2.0 make plans for their failovers too.
   private static boolean isEdit(Plan plan) {
     return plan.origin().source() != PlanOrigin.Source.HEALTH;
   }
@@ -107,7 +107,7 @@ final class Rejecting {
   }
 
   private void rejectInRollOut(DomainName apex, Set<Value> undone, Plan.Sealed waiting) {
-    // Clean-up may have taken the contents of a plan that a planner has repeated.
+    // Cleanup may have taken the contents of a plan that a planner has repeated.
     boolean isRepeat = plan.filter(it -> PlanEdits.haveSameFiles(it.plan(), waiting)).isPresent();
     NameLookup names = new NameLookup(state.zones());
     waiting.contents().endpoints().tailMap(apex, true).keySet().stream()
@@ -146,7 +146,7 @@ final class Rejecting {
     return rejections;
   }
 
-  /// The unreached names that take the roll-back's generation and mark, so that no plan goes on
+  /// The unreached names that take the rollback's generation and mark, so that no plan goes on
   /// waiting there. A correction that waits must not be overtaken.
   Stream<NameState> restated() {
     return unreached.stream()

@@ -62,7 +62,7 @@ public final class RollBackTransition {
         || earlier.withoutAdded().size() == earlier.all().size()) {
       return whole;
     }
-    // A roll-back that a freeze keeps from restoring anything must not report success.
+    // A rollback that a freeze keeps from restoring anything must not report success.
     if (earlier.withoutAdded().isEmpty()
         && whole.outcome().refusals().stream().anyMatch(Refusal.Frozen.class::isInstance)) {
       return whole;
@@ -111,7 +111,7 @@ public final class RollBackTransition {
         written.events());
   }
 
-  /// The reason of the freeze mentions the roll-back, for those whose plans it refuses.
+  /// The reason of the freeze mentions the rollback, for those whose plans it refuses.
   public static State frozen(State state, Collection<DomainName> endpoints, Change change) {
     String reason = change.reason().isEmpty() ? "rolled back" : "rolled back: " + change.reason();
     Change plain = new Change(change.author(), reason, change.at(), change.revision());

@@ -23,7 +23,7 @@ import java.util.Optional;
 /// Takes the values of a plan that is rolled back out of what an abort would restore. A correction
 /// may have replaced such a value already, and its failing gate must not bring the value back.
 record RollOutCopies(PlanEdits plan, Command.RollBack command, String caller) {
-  /// Returns the same object if no roll-out has a copy with a value of the plan.
+  /// Returns the same object if no rollout has a copy with a value of the plan.
   State revised(State state) {
     Zones zones = state.zones();
     for (Zone zone : state.zones().all()) {

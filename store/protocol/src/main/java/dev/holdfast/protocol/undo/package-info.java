@@ -1,4 +1,4 @@
-/// Roll-backs: [EarlierValues] finds what to restore, [Rejecting] finds the values that no plan may
+/// Rollbacks: [EarlierValues] finds what to restore, [Rejecting] finds the values that no plan may
 /// bring afterwards, and [RollBackTransition] writes both in one step.
 ///
 /// This package builds on `plans`, `controls` and the `Undo` of `write`, which aborts use too. A

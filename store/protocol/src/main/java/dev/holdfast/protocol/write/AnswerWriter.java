@@ -299,7 +299,7 @@ public final class AnswerWriter {
   private Proposal proposal(NameState name, RecordSets contents, Removals removals, Label label) {
     Endpoint before = name.endpoint().orElseThrow();
     if (state.has(Feature.FAIL_OVER_ROOM)) {
-      // No plan has paid for the memory of fail-overs. The live answer is about to join the
+      // No plan has paid for the memory of failovers. The live answer is about to join the
       // history.
       before = before.keepingFailOvers(before.live().change().isRefresh() ? 0 : 1);
     }

@@ -111,7 +111,7 @@ enum ChangeKind {
   }
 
   /// Only another version can take an edit back. A repair from the same files cannot, and neither
-  /// can the plan after `give-back`, even if further changes by hand lie in between.
+  /// can the plan after `give-back`, even if further manual changes lie in between.
   private static boolean mayReturn(Plan.Sealed plan, Provenance provenance) {
     if (plan.stated().flatMap(PlanOrigin::sourceFiles).isEmpty()) {
       return plan.isOfDefiningPlanner();

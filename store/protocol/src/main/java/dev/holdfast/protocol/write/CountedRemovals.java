@@ -42,7 +42,7 @@ final class CountedRemovals {
 
   /// The removals of a name after a change; empty if they stay as they are.
   ///
-  /// @param returned how many addresses a fail-over brings back
+  /// @param returned how many addresses a failover brings back
   Optional<Removals> after(NameState name, int returned, GuardedChange change) {
     if (!state.has(Feature.NET_REMOVALS) || change.settings().velocity().isEmpty()) {
       return Optional.empty();

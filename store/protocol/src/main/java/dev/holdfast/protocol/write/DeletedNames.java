@@ -24,17 +24,17 @@ import java.util.Optional;
 /// names that were never deleted.
 public final class DeletedNames {
 
-  /// How many deleted names of a zone are kept for roll-backs. A zone with more live names keeps as
+  /// How many deleted names of a zone are kept for rollbacks. A zone with more live names keeps as
   /// many as it has of those.
   public static final int KEPT = 10_000;
 
-  /// How long a deleted name is kept at most, once clean-up finds [#MANY] of them in a zone.
+  /// How long a deleted name is kept at most, once cleanup finds [#MANY] of them in a zone.
   public static final Duration KEPT_FOR = Duration.ofDays(7);
 
-  /// Clean-up searches a zone by itself only if it has this many deleted names.
+  /// Cleanup searches a zone by itself only if it has this many deleted names.
   public static final int MANY = 1_000;
 
-  /// How long a deleted name is kept at least if the store has outside targets. They report only
+  /// How long a deleted name is kept at least if the store has external providers. They report only
   /// plans, so the store cannot know when they have seen a direct deletion.
   public static final Duration FOR_TARGETS = Duration.ofDays(1);
 
@@ -44,7 +44,7 @@ public final class DeletedNames {
   private final List<Plan.Sealed> sealed;
 
   /// The generation of the oldest plan that may still get more names, or that an enactor may be
-  /// writing to an outside target.
+  /// writing to an external provider.
   private final long oldestUnknown;
 
   private DeletedNames(State state) {
@@ -111,7 +111,7 @@ public final class DeletedNames {
     return zone.with(new Sweep(state.clock(), zone.deleted()));
   }
 
-  /// Names that one plan or command has deleted are kept or forgotten together, so that a roll-back
+  /// Names that one plan or command has deleted are kept or forgotten together, so that a rollback
   /// restores all of them or none.
   ///
   /// @param newest how many of the newest deleted names are kept at least, unless they are old

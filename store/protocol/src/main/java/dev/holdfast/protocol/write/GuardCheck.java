@@ -281,7 +281,7 @@ final class GuardCheck {
       Optional<Guard.Violation> found =
           switch (guard) {
             case MaxRemoval _, Velocity _ -> guard.judge(rest).filter(_ -> !returning.isUndo());
-            // No fail-over may bring an address that was never judged.
+            // No failover may bring an address that was never judged.
             case AllowedNetworks _ -> guard.judge(change.withAlso(definition.addresses()));
             case MinAddresses _ when returning.isUndo() ->
                 guard.judge(change.withAlso(definition.addresses()));

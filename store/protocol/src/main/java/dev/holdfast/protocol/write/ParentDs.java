@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The DS of a signed zone whose parent is in this store. It follows the zone's CDS, and no plan,
-/// import or roll-back of the parent changes it.
+/// import or rollback of the parent changes it.
 public final class ParentDs {
 
   private ParentDs() {}

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Keeps the [PlanEffect] of each sealed plan on each zone that has the guard
-/// `max-endpoints-changed` or a roll-out policy.
+/// `max-endpoints-changed` or a rollout policy.
 ///
 /// A plan is counted once, when it is sealed or when the guard is set. Every later write corrects
 /// the counts at the names that it touches. So the guard can judge the whole plan in each slice,

@@ -173,7 +173,7 @@ final class Proposals {
     if (state.has(Feature.WORKING_ANSWERS)) {
       contents = Placeholder.ifEmpty(contents, definition);
     }
-    // A plan that passes the fence may be older than a fail-over. The answer's generation must
+    // A plan that passes the fence may be older than a failover. The answer's generation must
     // rise.
     boolean isOlder =
         name.endpoint().isPresent() && name.endpoint().get().live().generation() >= generation;

@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps plans from bringing a value that a roll-back has rejected, and ends the rejections that
+/// Keeps plans from bringing a value that a rollback has rejected, and ends the rejections that
 /// the writes of one command settle.
 ///
 /// A plan that follows files leaves a rejected record set alone, so that the name's other record
@@ -24,7 +24,7 @@ import java.util.Optional;
 record RejectedValues(Rejections rejections, Writer writer, long generation) {
 
   /// Takes the rejected values out of what files want, and marks their record sets as changed by
-  /// hand. The roll-back could not set that mark if the name was frozen, or if no plan with the
+  /// hand. The rollback could not set that mark if the name was frozen, or if no plan with the
   /// value waited there.
   Edit allowed(NameState name, Edit edit) {
     return writer instanceof Writer.OfPlan it ? allowed(rejections, it.plan(), name, edit) : edit;
@@ -64,7 +64,7 @@ record RejectedValues(Rejections rejections, Writer writer, long generation) {
         .map(it -> new Refusal.Rejected(owner, it.type().toString(), it.plan(), it.by().author()));
   }
 
-  /// The fail-over of an earlier release's planner is no edit.
+  /// The failover of an earlier release's planner is no edit.
   private boolean isPlan() {
     return writer instanceof Writer.Import
         || writer instanceof Writer.OfPlan it && it.origin().source() != PlanOrigin.Source.HEALTH;

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /// Checks the writes of one command against the stages of their zones, and records them in the
-/// zones' roll-outs. This is the action `EnactPlan` of `RollOut.tla`.
+/// zones' rollouts. This is the action `EnactPlan` of `RollOut.tla`.
 ///
 /// Only plans and imports are staged. A direct write and a change that an override permits pass at
 /// once, and an abort does not undo them.
@@ -55,7 +55,7 @@ final class StageLimit {
     this.writer = writer;
   }
 
-  /// The plan and the version of the files by which a roll-out recognises its own changes.
+  /// The plan and the version of the files by which a rollout recognises its own changes.
   private RollOut.Source source() {
     return new RollOut.Source(
         generation, writer instanceof Writer.OfPlan it ? it.origin().files().digest() : 0);
@@ -120,7 +120,7 @@ final class StageLimit {
         .isPresent();
   }
 
-  /// An operator who repairs a name during a roll-out must not lose that repair to the abort.
+  /// An operator who repairs a name during a rollout must not lose that repair to the abort.
   private boolean outlastsAbort() {
     Writer.Row rules = writer.rules();
     return rules.staged() == Writer.Staged.NO && rules.byHand() != Writer.ByHand.NO;
@@ -186,7 +186,7 @@ final class StageLimit {
             : new Guard.Violation.StageFull(stage + 1, policy.percents().size(), room, changed));
   }
 
-  /// `zones` with the recorded writes in their roll-outs.
+  /// `zones` with the recorded writes in their rollouts.
   Zones recorded(Zones zones, Change change) {
     Zones after = zones;
     for (Map.Entry<DomainName, Writes> entry : byZone.entrySet()) {

@@ -6,7 +6,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import java.util.SequencedMap;
 
-/// The write of every undo: of the roll-back of a name or of a plan, and of an abort.
+/// The write of every undo: of the rollback of a name or of a plan, and of an abort.
 public final class Undo {
 
   private Undo() {}

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// `GuardsPass` for one command: the guards on endpoints ([GuardCheck]), the limit on a zone's
-/// changes ([ChangeLimit]), the stages of a roll-out ([StageLimit]), and the check of DS records
+/// changes ([ChangeLimit]), the stages of a rollout ([StageLimit]), and the check of DS records
 /// ([KnownDs]). Each method returns only the refusals that no override lifts.
 final class WriteGuards {
 

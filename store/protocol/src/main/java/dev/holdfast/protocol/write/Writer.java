@@ -42,10 +42,10 @@ public sealed interface Writer {
   /// The deletion of orphans. [RetirementLimit] has its budget.
   record Retiring() implements Writer {}
 
-  /// A roll-back. It only restores contents that the guards have let through before.
+  /// A rollback. It only restores contents that the guards have let through before.
   record RollBack() implements Writer {}
 
-  /// The abort of a roll-out. A failing gate causes it, so nobody is there to grant an override.
+  /// The abort of a rollout. A failing gate causes it, so nobody is there to grant an override.
   record Abort() implements Writer {}
 
   /// The nodes, when answers follow the facts.
@@ -54,7 +54,7 @@ public sealed interface Writer {
   /// The nodes, when they keep the records of DNSSEC valid.
   record Signer() implements Writer {}
 
-  /// A roll-back before format 8. Only the package `legacy` uses it.
+  /// A rollback before format 8. Only the package `legacy` uses it.
   record OldRollBack() implements Writer {}
 
   /// A drain at the names of release 0.2.0. Only the package `legacy` uses it.
@@ -90,7 +90,7 @@ public sealed interface Writer {
     return this instanceof RollBack || this instanceof OldRollBack || this instanceof Abort;
   }
 
-  /// Whether the writer may change a name that a roll-back has frozen.
+  /// Whether the writer may change a name that a rollback has frozen.
   default boolean repairs() {
     return undoes() || this instanceof Direct;
   }
@@ -100,14 +100,14 @@ public sealed interface Writer {
 
   /// Whether `max-endpoints-changed` and its budget count the changes.
   enum Counted {
-    /// They count, except for the fail-overs of a health plan that [ChangeKind] has verified.
+    /// They count, except for the failovers of a health plan that [ChangeKind] has verified.
     YES,
-    /// They do not count, and the guards on removals judge them as fail-overs.
+    /// They do not count, and the guards on removals judge them as failovers.
     AS_FAIL_OVER,
     NO
   }
 
-  /// Whether counted changes wait for the stages of a roll-out, and are undone by its abort.
+  /// Whether counted changes wait for the stages of a rollout, and are undone by its abort.
   enum Staged {
     YES,
     NO

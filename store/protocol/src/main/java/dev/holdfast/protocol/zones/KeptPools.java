@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Decides which pools and ALIAS records outlast a direct write. A caller can change a TTL only by
-/// repeating the values, and must not lose the name's fail-over by that.
+/// repeating the values, and must not lose the name's failover by that.
 final class KeptPools {
 
   private KeptPools() {}

@@ -6,7 +6,7 @@ import dev.holdfast.record.DomainName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Goal: a small fail-over does not wait for a large one.
+/// Goal: a small failover does not wait for a large one.
 class RefreshQueueTest {
   private final RefreshQueue queue = new RefreshQueue();
 

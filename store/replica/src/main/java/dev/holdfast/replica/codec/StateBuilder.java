@@ -243,7 +243,7 @@ final class StateBuilder {
     ZoneInProgress in = zones.get(head.zone());
     if (in == null || !in.zone().isStaged()) {
       throw new CodecException(
-          "a roll-out is of zone %s, which has no policy for it".formatted(head.zone()));
+          "a rollout is of zone %s, which has no policy for it".formatted(head.zone()));
     }
     rollOuts.put(head.zone(), new RollOutInProgress(head.progress(), new ByOwner<>()));
   }
@@ -252,7 +252,7 @@ final class StateBuilder {
     RollOutInProgress in = rollOuts.get(copy.zone());
     if (in == null || !copy.owner().isWithin(copy.zone())) {
       throw new CodecException(
-          "the copy of %s is of no roll-out of zone %s".formatted(copy.owner(), copy.zone()));
+          "the copy of %s is of no rollout of zone %s".formatted(copy.owner(), copy.zone()));
     }
     in.copies()
         .add(

@@ -44,7 +44,7 @@ final class StateItems {
   private final ItemEncoder form = new ItemEncoder();
 
   /// Whether definitions are items of their own. Earlier formats have a definition within each
-  /// content of its endpoint, so that each fail-over encodes it again.
+  /// content of its endpoint, so that each failover encodes it again.
   private final boolean separatesDefinitions;
 
   /// Whether a reported content of the current endpoint has a definition. If none has, both
@@ -245,7 +245,7 @@ final class StateItems {
     sink.item(sign, form);
   }
 
-  /// Reports the definitions that `endpoint` has and `other` lacks. An edit and the fail-overs
+  /// Reports the definitions that `endpoint` has and `other` lacks. An edit and the failovers
   /// after it have the same fence, and share one item.
   private void definitions(
       int sign,

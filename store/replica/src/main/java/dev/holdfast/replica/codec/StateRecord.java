@@ -300,7 +300,7 @@ sealed interface StateRecord {
       @Since(Feature.FREEZE_PURPOSES) Optional<ZoneFreeze.Purpose> purpose)
       implements StateRecord {}
 
-  /// An outside target without what it holds.
+  /// An external provider without what it holds.
   ///
   /// @param claims by generation
   @Stored(10)
@@ -325,7 +325,7 @@ sealed interface StateRecord {
 
   record Claimed(long generation, Instant expiresAt, Change by) {}
 
-  /// What an outside target holds at an endpoint.
+  /// What an external provider holds at an endpoint.
   @Stored(11)
   record Report(String target, DomainName owner, long generation, Change by)
       implements StateRecord {}
@@ -403,7 +403,7 @@ sealed interface StateRecord {
   @Since(Feature.WHOLE_PLAN_GUARD)
   record Effect(long generation, DomainName zone, PlanEffect effect) implements StateRecord {}
 
-  /// The latest roll-out of a zone without its copies, which follow it.
+  /// The latest rollout of a zone without its copies, which follow it.
   @Stored(24)
   @Since(Feature.ROLL_OUTS)
   record RollOutHead(DomainName zone, RollOut.Progress progress) implements StateRecord {}

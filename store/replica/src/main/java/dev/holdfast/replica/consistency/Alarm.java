@@ -1,6 +1,6 @@
 package dev.holdfast.replica.consistency;
 
-/// A reason to refuse changes that need more room. Fail-over, deletions, roll-back, freezes, reads
+/// A reason to refuse changes that need more room. Failover, deletions, rollback, freezes, reads
 /// and DNS go on: see [AlarmGate].
 ///
 /// @param node whose alarm it is; one voter's alarm counts for the whole cluster, because each must

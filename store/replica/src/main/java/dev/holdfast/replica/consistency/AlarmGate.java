@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 /// Decides which commands an alarm refuses.
 ///
 /// Only the alarms of voters count, because the cluster commits entries without its learners. An
-/// alarm refuses the commands that add data, except those of a fail-over and the reports of outside
-/// targets. Any planner can call its plan a fail-over, so these exceptions share a reserve: the
+/// alarm refuses the commands that add data, except those of a failover and the reports of outside
+/// targets. Any planner can call its plan a failover, so these exceptions share a reserve: the
 /// store may grow by a tenth while alarms last, and at least by [#MIN_RESERVE].
 public final class AlarmGate {
 
@@ -69,7 +69,7 @@ public final class AlarmGate {
     return isAdmitted ? Optional.empty() : alarm;
   }
 
-  /// Staging has counted the contents, and clean-up deletes them only once they are live.
+  /// Staging has counted the contents, and cleanup deletes them only once they are live.
   private static boolean isStaged(Command command) {
     return command instanceof Command.SealPlan || command instanceof Command.EnactPlan;
   }
@@ -83,7 +83,7 @@ public final class AlarmGate {
     if (!hasLogged) {
       hasLogged = true;
       LOG.error(
-          "Fail-over is refused too: it has used its reserve of {} MiB during the alarm. {}",
+          "Failover is refused too: it has used its reserve of {} MiB during the alarm. {}",
           reserve >> 20,
           alarm.orElseThrow());
     }

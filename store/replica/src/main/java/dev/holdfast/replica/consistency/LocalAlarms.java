@@ -71,7 +71,7 @@ public final class LocalAlarms {
     if (over || raised.containsKey(alarm.kind()) && !wellUnder) {
       if (raised.put(alarm.kind(), alarm) == null) {
         LOG.error(
-            "While a voter has this alarm, changes that add data are refused, except fail-over: {}",
+            "While a voter has this alarm, changes that add data are refused, except failover: {}",
             alarm);
       }
     } else if (raised.remove(alarm.kind()) != null) {

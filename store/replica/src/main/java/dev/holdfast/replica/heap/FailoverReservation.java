@@ -20,14 +20,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The octets of heap that are set aside for the fail-overs of a name. The edit that brings a
+/// The octets of heap that are set aside for the failovers of a name. The edit that brings a
 /// definition, or that enlarges the target of an ALIAS, needs this room, so a refresh needs none.
 ///
 /// Names mostly share their answers, but each is charged for its own, because a drain, a guard or a
 /// static record can make any of them differ. For one thread.
 final class FailoverReservation {
 
-  /// A name keeps its answer and one earlier fail-over. A snapshot that is being written, or the
+  /// A name keeps its answer and one earlier failover. A snapshot that is being written, or the
   /// last measurement of the heap, holds an older state with two more.
   private static final int ANSWERS = 4;
 

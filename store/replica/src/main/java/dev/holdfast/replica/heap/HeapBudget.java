@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /// Admits only requests that every voter's heap can hold. The budget is the smallest configured
 /// maximum heap of all voters, not the memory that happens to be free at the leader.
 ///
-/// The state counts with its [FailoverReservation], so a fail-over is admitted [Admission#ALWAYS].
+/// The state counts with its [FailoverReservation], so a failover is admitted [Admission#ALWAYS].
 ///
 /// Each admitted request counts with the most it may need until the state is measured again. That
 /// happens in the background, every [#MEASURE_EVERY] and whenever such requests have reserved half
@@ -31,7 +31,7 @@ public final class HeapBudget {
   /// The share of a heap that state and requests may use. The collector needs the rest.
   private static final double USABLE = 0.85;
 
-  /// The share for repairs such as roll-backs, which are refused only if they would crash a node.
+  /// The share for repairs such as rollbacks, which are refused only if they would crash a node.
   private static final double USABLE_IN_NEED = 0.95;
 
   /// The reports of one caller may take one of this many parts of a heap.
@@ -89,7 +89,7 @@ public final class HeapBudget {
 
   /// Measures the state.
   ///
-  /// @return its octets of heap, with the room for fail-overs
+  /// @return its octets of heap, with the room for failovers
   public long look() {
     long includes = applied();
     // Without the lock: after large changes this takes a second, and every request would wait.

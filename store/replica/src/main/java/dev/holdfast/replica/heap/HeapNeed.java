@@ -65,7 +65,7 @@ record HeapNeed(long now, long later, int endpoints) {
     };
   }
 
-  /// This need with more room for fail-overs, which a sealed plan takes only when it goes live.
+  /// This need with more room for failovers, which a sealed plan takes only when it goes live.
   HeapNeed plus(Command command, long room) {
     return command instanceof Command.SealPlan
         ? new HeapNeed(now, later + room, endpoints)
@@ -80,7 +80,7 @@ record HeapNeed(long now, long later, int endpoints) {
     return state.zones().find(apex).map(Zone::endpoints).map(it -> it.size()).orElse(0);
   }
 
-  /// The endpoints that an abort of the zone's roll-out restores.
+  /// The endpoints that an abort of the zone's rollout restores.
   private static int restorable(DomainName apex, State state) {
     return state.zones().find(apex).flatMap(Zone::rollOut).map(it -> it.copies().size()).orElse(0);
   }

@@ -24,7 +24,7 @@ public record HeapShortage(String node, long heap, long limit, long needed, bool
       return "%d MiB with this report; run fewer planners or checks, or give the node more with -Xmx"
           .formatted(needed >> 20);
     }
-    return "%d MiB with this request, what it stages live, and the room for fail-overs; send fewer endpoints, delete, clean up plans that were left open too, or give the node more with -Xmx"
+    return "%d MiB with this request, what it stages live, and the room for failovers; send fewer endpoints, delete, clean up plans that were left open too, or give the node more with -Xmx"
         .formatted(needed >> 20);
   }
 

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Bounds the answers that health, drains and lookups can give names, from what is wanted alone. So
-/// no fail-over changes a bound. For one thread.
+/// no failover changes a bound. For one thread.
 final class LargestAnswers {
 
   /// The most that a record set can hold.

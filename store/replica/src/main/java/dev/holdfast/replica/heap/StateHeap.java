@@ -62,7 +62,7 @@ public final class StateHeap {
   /// Selected answers that [FailoverReservation] does not cover, such as the first one of an ALIAS.
   private final Answers lasting = new Answers();
 
-  /// The answers that fail-overs have given the present definitions.
+  /// The answers that failovers have given the present definitions.
   private final Answers failOvers = new Answers();
 
   private long roomForAnswers;
@@ -72,7 +72,7 @@ public final class StateHeap {
   private final Map<String, Long> reports = new HashMap<>();
 
   /// @param used octets that the state takes
-  /// @param reserved octets that fail-overs may add to that
+  /// @param reserved octets that failovers may add to that
   /// @param reports octets of both that belong to each planner's report
   record Measure(long used, long reserved, Map<String, Long> reports) {
     static final Measure NONE = new Measure(0, 0, Map.of());

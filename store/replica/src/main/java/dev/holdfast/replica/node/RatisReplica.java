@@ -199,7 +199,7 @@ public final class RatisReplica implements Replica {
   }
 
   /// A planner sends new and known checks together. The results of the known ones are written
-  /// before the refusal, so that they still lead to fail-overs.
+  /// before the refusal, so that they still lead to failovers.
   private CompletableFuture<Committed> refuse(Request request, HeapBudget.Room.Lacking lacking) {
     HeapShortageException refusal = new HeapShortageException(lacking.shortage());
     if (lacking.knownChecks().isEmpty()) {

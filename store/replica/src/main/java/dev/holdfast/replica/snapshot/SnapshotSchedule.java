@@ -4,9 +4,9 @@ import dev.holdfast.replica.ReplicaConfig;
 import java.time.Duration;
 
 /// Decides when the next snapshot is due: when a restart would take too long to apply again what
-/// came after the last one. It counts requests, their octets, and the processor time of applying
+/// came after the last one. It counts requests, their octets, and the CPU time of applying
 /// them, because one small request may make a million names live. Time spent waiting for a
-/// processor does not count: a restart does not repeat it.
+/// CPU does not count: a restart does not repeat it.
 ///
 /// When the store is idle, a quarter of these limits is enough, because a snapshot disturbs no one
 /// then.
@@ -40,7 +40,7 @@ final class SnapshotSchedule {
     this.nodes = nodes;
   }
 
-  /// @param nanos that applying took of a processor
+  /// @param nanos that applying took of a CPU
   synchronized void applied(int moreRequests, long moreOctets, long nanos) {
     requests += moreRequests;
     octets += moreOctets;
@@ -51,7 +51,7 @@ final class SnapshotSchedule {
   /// Whether a snapshot is due. Called regularly: the store is idle if nothing was applied since
   /// the last call. If one is due, the counts begin again.
   ///
-  /// @param lastTook the processor time of writing the last snapshot
+  /// @param lastTook the CPU time of writing the last snapshot
   synchronized boolean take(Duration lastTook) {
     long applying = Math.max(APPLYING.toNanos(), SNAPSHOTS_PER_APPLYING * lastTook.toNanos());
     boolean due =

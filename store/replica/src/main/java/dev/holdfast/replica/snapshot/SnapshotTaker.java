@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Checks every second whether a snapshot is due and writes it, beside the apply thread: a state is
-/// immutable, so the next entries can be applied meanwhile. It writes slowly, to leave processor
+/// immutable, so the next entries can be applied meanwhile. It writes slowly, to leave CPU
 /// time for requests. Only a snapshot that is complete and on disk is reported to Raft, which then
 /// drops its log up to it.
 public final class SnapshotTaker implements AutoCloseable {
@@ -56,7 +56,7 @@ public final class SnapshotTaker implements AutoCloseable {
   /// The state for the next snapshot; null before the first entry.
   private volatile Applied newest;
 
-  /// Processor time of writing the last snapshot, without pauses. For the writer alone.
+  /// CPU time of writing the last snapshot, without pauses. For the writer alone.
   private Duration lastWork = Duration.ZERO;
 
   private final AtomicReference<Optional<Snapshot>> finished;
@@ -107,7 +107,7 @@ public final class SnapshotTaker implements AutoCloseable {
 
   /// Counts an applied entry.
   ///
-  /// @param nanos processor time of applying it
+  /// @param nanos CPU time of applying it
   public void applied(
       LogPosition at,
       State state,

@@ -49,7 +49,7 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
   private static final Duration ALARMS_COUNT = Duration.ofSeconds(10);
 
   /// How many rounds a node has known a leader for when it counts its state for the first time.
-  /// Until then it leaves the processors to nodes that started with it and do not answer yet.
+  /// Until then it leaves the CPUs to nodes that started with it and do not answer yet.
   private static final int FIRST_COUNT = 10;
 
   /// How much longer the pause between rounds is while all copies are equal and nothing changes.

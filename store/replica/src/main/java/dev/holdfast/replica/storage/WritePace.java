@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 
-/// Limits the processor time of large writes, to leave some for serving: the writer pauses between
+/// Limits the CPU time of large writes, to leave some for serving: the writer pauses between
 /// pieces. It can also be cancelled there.
 public final class WritePace {
 
@@ -24,7 +24,7 @@ public final class WritePace {
     this.hurried = hurried;
   }
 
-  /// A third of a processor, on an idle machine.
+  /// A third of a CPU, on an idle machine.
   public static WritePace easy() {
     return new WritePace(false);
   }

@@ -95,7 +95,7 @@ final class DerivedWrites {
         || name.provenance() instanceof Provenance.InDoubt;
   }
 
-  /// During a roll-out, a roll-back also revises the copies, and restates the other names that wait
+  /// During a rollout, a rollback also revises the copies, and restates the other names that wait
   /// for the undone value.
   private static boolean isInRollOut(NameState name) {
     return name.zone()
@@ -104,7 +104,7 @@ final class DerivedWrites {
         .isPresent();
   }
 
-  /// Whether the roll-back of a plan concerns more than the changes that this plan has made itself.
+  /// Whether the rollback of a plan concerns more than the changes that this plan has made itself.
   private static boolean mayRejectMore(State before, Plan plan) {
     if (plan instanceof Plan.Open) {
       return false;
@@ -135,7 +135,7 @@ final class DerivedWrites {
     return name.endpoint().filter(DerivedWrites::wasSelected).isPresent();
   }
 
-  /// The history counts, because a roll-back may restore it, and refreshes leave it first.
+  /// The history counts, because a rollback may restore it, and refreshes leave it first.
   private static boolean wasSelected(Endpoint endpoint) {
     return !endpoint.live().basis().equals(Basis.NONE)
         || endpoint.history().stream().anyMatch(past -> !past.basis().equals(Basis.NONE));

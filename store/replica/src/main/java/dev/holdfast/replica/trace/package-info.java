@@ -23,8 +23,8 @@
 ///   has `changed_by`. An endpoint has `fence` if that differs from its generation.
 /// - In `start`, each endpoint has `changed_by`, and an override for enactors has the plans in
 ///   `used_by`. The arguments `for_enactors` and `wanted_only` appear only where they are true.
-/// - A roll-back has the argument `rejects`, which is true from format 8 on. The names that such
-///   roll-backs have frozen are `by_roll_back` in `start`, and `unfrozen` after a give-back.
+/// - A rollback has the argument `rejects`, which is true from format 8 on. The names that such
+///   rollbacks have frozen are `by_roll_back` in `start`, and `unfrozen` after a give-back.
 /// - `end` has `reason` (`closed`, `full`, `fell-behind`) and `events`.
 ///
 /// Record sets are not recorded. A content has a `digest` (32 hexadecimal digits) and what guards

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// Calling a plan a fail-over is no way to fill a disk.
+/// Calling a plan a failover is no way to fill a disk.
 class AlarmGateTest {
 
   private static final List<Alarm> ALARMS = List.of(new Alarm("a", Alarm.Kind.DISK_SPACE, 2, 1));
@@ -59,7 +59,7 @@ class AlarmGateTest {
     assertThat(admits(Request.of("enactor", Story.enact(1)), 1)).isTrue();
 
     measure(SIZE);
-    assertThat(admits(OPEN, 1)).as("after a clean-up").isTrue();
+    assertThat(admits(OPEN, 1)).as("after a cleanup").isTrue();
   }
 
   @Test

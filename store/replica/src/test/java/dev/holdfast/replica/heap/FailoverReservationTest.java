@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Goal: an edit needs the room for its fail-overs, and a fail-over needs none.
+/// Goal: an edit needs the room for its failovers, and a failover needs none.
 class FailoverReservationTest {
   private static final long MIB = 1 << 20;
 

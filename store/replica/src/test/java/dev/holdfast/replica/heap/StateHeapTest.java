@@ -44,7 +44,7 @@ class StateHeapTest {
 
     StateHeap carried = new StateHeap();
     carried.moveTo(plans.state());
-    // A newer plan, so that clean-up may take the first one's contents.
+    // A newer plan, so that cleanup may take the first one's contents.
     long next = plans.seal(0, 1);
     plans.apply(
         new Command.EnactPlan(next, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));

@@ -41,7 +41,7 @@ final class RequestedEffects {
   /// @param access the roles under which the effect was computed
   private record Kept(Request.Key key, long revision, Access access, Effect effect) {}
 
-  /// A large roll-back takes longer than a client waits for one attempt. Its next attempt comes
+  /// A large rollback takes longer than a client waits for one attempt. Its next attempt comes
   /// within this time.
   private static final Duration RETRY_WAIT = Duration.ofMinutes(1);
 

@@ -354,7 +354,7 @@ final class Keys {
           ValueTypes.orNone("unlimited", ValueTypes.count(1, 1_000_000)),
           "unlimited",
           "The maximum number of calls per second that one caller may make at this node."
-              + " Further calls fail with RESOURCE_EXHAUSTED. Roll-backs, freezes, overrides,"
+              + " Further calls fail with RESOURCE_EXHAUSTED. Rollbacks, freezes, overrides,"
               + " reports of backends and"
               + " `Status` are not limited, so that they work during an incident.");
   static final Key<Integer> WATCH_REVISIONS =
@@ -371,7 +371,7 @@ final class Keys {
           "100000",
           "The maximum total number of endpoints and plans in the changes that the node"
               + " keeps for watches. Each KiB of an endpoint counts as one more entry, and so do"
-              + " each 128 bytes of a fail-over's answer that names do not share. The"
+              + " each 128 bytes of a failover's answer that names do not share. The"
               + " latest change is always kept.");
 
   static final Key<Optional<Duration>> BACKUP_MAX_AGE =

@@ -80,7 +80,7 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
     return response.setChangedCount(result.effect().getChangedCount()).build();
   }
 
-  /// A caller who may only read gets the roll-back of an operator with every role, as far as it may
+  /// A caller who may only read gets the rollback of an operator with every role, as far as it may
   /// read that.
   public PreviewRollBackResponse of(RollBackRequest request) {
     Command command = PlanRequests.rollBack(request);

@@ -41,7 +41,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 
-/// Sets the roll-out policies of zones, and shows and steers their roll-outs.
+/// Sets the rollout policies of zones, and shows and steers their rollouts.
 public final class RollOutService extends RollOutServiceGrpc.RollOutServiceImplBase {
 
   /// The methods that the leader carries out.

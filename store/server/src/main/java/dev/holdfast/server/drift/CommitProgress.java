@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds out whether a commit or number, or a later one, is wholly live. A deployment goes on when
+/// Finds out whether a commit or number, or a later one, is fully applied. A deployment goes on when
 /// it is, so each doubt counts against it. For one thread.
 public final class CommitProgress {
 

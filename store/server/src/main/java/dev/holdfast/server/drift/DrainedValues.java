@@ -99,7 +99,7 @@ final class DrainedValues {
 
   /// The longest TTL with which the name may have given out a drained value that it no longer has.
   ///
-  /// A history keeps only the last fail-over, and a zone may keep none. So every value that a
+  /// A history keeps only the last failover, and a zone may keep none. So every value that a
   /// definition could have answered with counts.
   int earlierTtl(NameState name) {
     Endpoint endpoint = name.endpoint().orElseThrow();

@@ -121,7 +121,7 @@ public final class DriftScan {
   ///   planner or a source
   /// @param newest the newest plan of anybody, which is the one that enactors write there
   /// @param obvious a cause that needs no dry run
-  /// @param ofRollOut present if the zone's roll-out decides when the newest plan goes live
+  /// @param ofRollOut present if the zone's rollout decides when the newest plan goes live
   record Wait(
       Instant since,
       long planned,
@@ -293,14 +293,14 @@ public final class DriftScan {
 
   private static String detail(List<Rejection> rejections) {
     Change by = rejections.getLast().by();
-    return "%s is rejected after a roll-back by %s%s"
+    return "%s is rejected after a rollback by %s%s"
         .formatted(
             DriftMessages.rejected(rejections),
             by.author(),
             by.reason().isEmpty() ? "" : ": " + by.reason());
   }
 
-  /// Whether the entry of one of its names shows why a head is not wholly live.
+  /// Whether the entry of one of its names shows why a head is not fully applied.
   private boolean isExplained(SourceZone stored) {
     return from(stored.zone(), ranges.within(stored.zone()))
         .takeWhile(entry -> entry.name().isWithin(stored.zone()))
@@ -449,7 +449,7 @@ public final class DriftScan {
     return oldest(_ -> true);
   }
 
-  /// As [#waitingSince], for names that are not held by a freeze, a rejection or a roll-out.
+  /// As [#waitingSince], for names that are not held by a freeze, a rejection or a rollout.
   public Instant unfrozenWaitingSince() {
     return oldest(it ->
         it.ofRollOut().isEmpty()
@@ -628,7 +628,7 @@ public final class DriftScan {
       // Most new names do not count for a stage.
       return DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR;
     }
-    // A roll-out that has not begun refuses most of a slice, but it waits for an enactor.
+    // A rollout that has not begun refuses most of a slice, but it waits for an enactor.
     return planned.waits().ofRollOut().orElse(DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR);
   }
 

@@ -37,7 +37,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The heads in one state, and whether each is wholly live.
+/// The heads in one state, and whether each is fully applied.
 public final class HeadScan {
 
   /// One source in one zone, whether or not it has a head there.

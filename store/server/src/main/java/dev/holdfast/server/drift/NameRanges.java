@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 /// The index of waiting names as of one state. Any thread may read it.
 public final class NameRanges {
 
-  /// The last roll-back that has rejected values of `plan` at a name.
+  /// The last rollback that has rejected values of `plan` at a name.
   public record RollBack(long plan, Change by) {}
 
-  /// The names with rejected values of one plan, and the last of their roll-backs.
+  /// The names with rejected values of one plan, and the last of their rollbacks.
   public record Rejected(Merged<DomainName> names, Change by) {}
 
   private final State state;

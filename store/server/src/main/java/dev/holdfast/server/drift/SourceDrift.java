@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// not go live. For one thread.
 final class SourceDrift {
 
-  /// Each new version is not wholly live for a moment, and that is no drift.
+  /// Each new version is not fully applied for a moment, and that is no drift.
   private static final Duration USUAL_WAIT = Duration.ofMinutes(1);
 
   /// @param planner its key; empty if the finding is about the head itself
@@ -84,7 +84,7 @@ final class SourceDrift {
             : "");
   }
 
-  /// @param isExplained whether the entry of some name shows why a head is not wholly live
+  /// @param isExplained whether the entry of some name shows why a head is not fully applied
   Stream<Finding> ofHeads(Predicate<SourceZone> isExplained) {
     return heads
         .withFiles()

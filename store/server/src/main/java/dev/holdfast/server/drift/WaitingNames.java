@@ -97,7 +97,7 @@ public final class WaitingNames {
     this.rangeSize = rangeSize;
   }
 
-  /// Whether `plan` would bring a value to the name that a roll-back has rejected.
+  /// Whether `plan` would bring a value to the name that a rollback has rejected.
   public static boolean isRejected(State state, Plan.Sealed plan, NameState name) {
     List<Rejection> rejections = state.rejections().at(name.owner());
     return !rejections.isEmpty()

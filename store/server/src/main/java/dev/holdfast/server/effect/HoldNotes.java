@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The notes on what may change names after an act: marks of changes by hand, rejections, freezes,
-/// roll-outs and waiting plans.
+/// The notes on what may change names after an act: marks of manual changes, rejections, freezes,
+/// rollouts and waiting plans.
 final class HoldNotes {
   private final AppliedCommand act;
   private final State before;

@@ -10,7 +10,7 @@ enum Note {
   STOPS_FAILING_OVER(
       EffectKind.EFFECT_KIND_STOPS_FAILING_OVER,
       Level.WARNING,
-      "Fail-over ends at %s: the pools or the ALIAS are gone, so health checks and drains no longer change the answer."),
+      "Failover ends at %s: the pools or the ALIAS are gone, so health checks and drains no longer change the answer."),
   LOSES_WILDCARD(
       EffectKind.EFFECT_KIND_LOSES_WILDCARD,
       Level.WARNING,
@@ -55,7 +55,7 @@ enum Note {
   NOTHING_TO_UNDO(
       EffectKind.EFFECT_KIND_NOTHING_CHANGES,
       Level.PLAIN,
-      "Nothing changes, because the earlier records and pools are the same as the live ones. A fail-over is no edit; to keep a backend out, run 'holdfast drain ADDRESS'."),
+      "Nothing changes, because the earlier records and pools are the same as the live ones. A failover is no edit; to keep a backend out, run 'holdfast drain ADDRESS'."),
   UNKNOWN(
       EffectKind.EFFECT_KIND_UNKNOWN,
       Level.PLAIN,
@@ -67,9 +67,9 @@ enum Note {
   POOL_STAYS(
       EffectKind.EFFECT_KIND_POOL_STAYS,
       Level.PLAIN,
-      "The pools or the ALIAS stay at %s, so fail-over goes on. To pin the addresses, put them with --static."),
+      "The pools or the ALIAS stay at %s, so failover goes on. To pin the addresses, put them with --static."),
   FAILS_OVER_AGAIN(
-      EffectKind.EFFECT_KIND_FAILS_OVER_AGAIN, Level.PLAIN, "Fail-over begins again at %s."),
+      EffectKind.EFFECT_KIND_FAILS_OVER_AGAIN, Level.PLAIN, "Failover begins again at %s."),
   GAINS_WILDCARD(
       EffectKind.EFFECT_KIND_GAINS_WILDCARD, Level.PLAIN, "A wildcard begins to answer for %s."),
   HELD_BY_HAND(
@@ -85,7 +85,7 @@ enum Note {
   NOT_IN_ABORT(
       EffectKind.EFFECT_KIND_REJECTED,
       Level.PLAIN,
-      "An abort of the roll-out no longer brings the plan's values back to %s."),
+      "An abort of the rollout no longer brings the plan's values back to %s."),
   REJECTED(
       EffectKind.EFFECT_KIND_REJECTED,
       Level.PLAIN,
@@ -105,7 +105,7 @@ enum Note {
   FROZEN_FOR_PLANS(
       EffectKind.EFFECT_KIND_FROZEN_FOR_PLANS,
       Level.PLAIN,
-      "A freeze keeps all plans from %s until 'holdfast unfreeze'. Fail-over and changes by hand go on."),
+      "A freeze keeps all plans from %s until 'holdfast unfreeze'. Failover and manual changes go on."),
   UNFROZEN(EffectKind.EFFECT_KIND_UNFROZEN, Level.PLAIN, "The freeze of %s ends."),
   STILL_FROZEN(
       EffectKind.EFFECT_KIND_STILL_FROZEN,
@@ -114,7 +114,7 @@ enum Note {
   ROLL_OUT_RESTARTS(
       EffectKind.EFFECT_KIND_ROLL_OUT_RESTARTS,
       Level.PLAIN,
-      "The roll-out of zone %s returns to its first stage, because its gate has not judged the changes that are still to come."),
+      "The rollout of zone %s returns to its first stage, because its gate has not judged the changes that are still to come."),
   ZONE_HELD(
       EffectKind.EFFECT_KIND_ZONE_HELD,
       Level.PLAIN,
@@ -122,11 +122,11 @@ enum Note {
   RESUMED(
       EffectKind.EFFECT_KIND_ROLL_OUT_GOES_ON,
       Level.PLAIN,
-      "Plans may change zone %s again, in a new roll-out that begins with the first stage."),
+      "Plans may change zone %s again, in a new rollout that begins with the first stage."),
   STAGE_PASSED(
       EffectKind.EFFECT_KIND_ROLL_OUT_GOES_ON,
       Level.PLAIN,
-      "The roll-out of zone %s passes its stage."),
+      "The rollout of zone %s passes its stage."),
   PLAN_WAITS(
       EffectKind.EFFECT_KIND_PLAN_WAITS,
       Level.PLAIN,

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The endpoints that a plan has changed, by what its roll-back has done with them.
+/// The endpoints that a plan has changed, by what its rollback has done with them.
 public record RollBackScope(
     List<DomainName> restored,
     List<DomainName> added,
@@ -26,7 +26,7 @@ public record RollBackScope(
   private static final int NAMES_LISTED = 100;
 
   /// The result is empty unless `command` rolls a plan back. After a refusal, it has what the
-  /// roll-back has tried.
+  /// rollback has tried.
   ///
   /// @param after the state after the command, or a later one
   public static Optional<RollBackScope> of(Command command, Outcome outcome, State after) {

@@ -16,7 +16,7 @@ import dev.holdfast.source.SourceFiles;
 import dev.holdfast.v1.LastEdit;
 import java.util.Optional;
 
-/// The last edit of one record set, and the last fail-over after it, from the history in the state.
+/// The last edit of one record set, and the last failover after it, from the history in the state.
 record EditFacts(State state, Route.Hop hop, FactCollector findings) {
 
   void add() {
@@ -87,7 +87,7 @@ record EditFacts(State state, Route.Hop hop, FactCollector findings) {
         findings);
   }
 
-  /// A trial of the roll-back would cost as much as the plan has names.
+  /// A trial of the rollback would cost as much as the plan has names.
   private boolean canRollBack(long plan) {
     if (PlanChanges.isAdded(hop.owner(), plan)) {
       return NewNames.wildcardOver(hop.owner(), plan).isPresent();

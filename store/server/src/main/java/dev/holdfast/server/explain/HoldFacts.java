@@ -63,7 +63,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
         "The freeze of %s stops %s. It was set %s"
             .formatted(
                 freeze.area(),
-                freeze.isOfRollBack() ? "plans, but not fail-overs" : "all changes and fail-overs",
+                freeze.isOfRollBack() ? "plans, but not failovers" : "all changes and failovers",
                 Phrases.by(freeze.by())));
     if (freeze.isOfRollBack()) {
       findings.next(
@@ -136,7 +136,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
     }
   }
 
-  /// Only a reader of the whole zone may see who has aborted its roll-out, and why.
+  /// Only a reader of the whole zone may see who has aborted its rollout, and why.
   private void addRollOut(NameState name, RollOut rollOut) {
     if (rollOut.isAborted()) {
       String by =
@@ -148,12 +148,12 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
               .orElse("");
       findings.trouble(
           Kind.ABORT,
-          "Zone %s holds its plans, because roll-out %d was aborted%s"
+          "Zone %s holds its plans, because rollout %d was aborted%s"
               .formatted(hop.apex(), rollOut.id(), by));
     } else if (rollOut.isRunning() && rollOut.copies().containsKey(name.owner().plain())) {
       findings.fact(
           Kind.STAGE,
-          "Roll-out %d has changed this name, and is in stage %d. 'holdfast rollout abort %s' would undo it"
+          "Rollout %d has changed this name, and is in stage %d. 'holdfast rollout abort %s' would undo it"
               .formatted(rollOut.id(), rollOut.stage().index() + 1, hop.apex()));
     }
   }

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.stream.Collectors;
 
-/// The last edit and the last fail-over of one record set before an earlier time, from the journal.
+/// The last edit and the last failover of one record set before an earlier time, from the journal.
 record PastFacts(PastRecords records, Route.Hop hop, FactCollector findings) {
 
   void add() {

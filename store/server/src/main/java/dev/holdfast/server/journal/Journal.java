@@ -31,7 +31,7 @@ public final class Journal implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
   /// The thread collects steps for this long, because waking it for each would slow the writes
-  /// down. In a longer time their data would leave the processor's cache, and more of it would
+  /// down. In a longer time their data would leave the CPU's cache, and more of it would
   /// outlive a collection.
   private static final Duration BATCH = Duration.ofMillis(10);
 
@@ -365,7 +365,7 @@ public final class Journal implements AutoCloseable {
     return failure.or(() ->
         wasOverloaded()
             ? Optional.of(
-                "the journal has left out entries, because changes came faster than it could write them; give the node more processors or heap")
+                "the journal has left out entries, because changes came faster than it could write them; give the node more CPUs or heap")
             : Optional.empty());
   }
 

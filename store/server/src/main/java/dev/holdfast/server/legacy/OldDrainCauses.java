@@ -97,7 +97,7 @@ public final class OldDrainCauses {
   }
 
   /// A change of the files may wait for good, and the planner then drains the name by another plan.
-  /// Only a name that was changed by hand may need a plan that is no fail-over.
+  /// Only a name that was changed by hand may need a plan that is no failover.
   private boolean mayDrain(Plan.Sealed plan, DomainName listedAs, NameState name) {
     PlanOrigin origin = plan.origin();
     if (!(origin.source() == PlanOrigin.Source.HEALTH
@@ -139,7 +139,7 @@ public final class OldDrainCauses {
     List<Rdata> pooled = pools(name, type).flatMap(List::stream).toList();
     Optional<Provenance.ByHand> edit = handEdit(name).filter(it -> it.types().contains(type));
     if (!pooled.isEmpty() && edit.isPresent()) {
-      // A planner replaces a change by hand only if its own choice of addresses changes.
+      // A planner replaces a manual change only if its own choice of addresses changes.
       if (edit.get().planned().find(type).filter(it -> drained.hasAny(it.answered())).isEmpty()) {
         return Optional.of(Finding.changedByHand(name));
       }

@@ -63,7 +63,7 @@ public final class MemoryRelease {
   private void shrink() throws InterruptedException {
     dropCaches.run();
     Usage before = usage();
-    // The collector takes processor time itself, so only allocations show a new load here.
+    // The collector takes CPU time itself, so only allocations show a new load here.
     if (heap.shrink(() -> usage().allocatedMuchSince(before))) {
       Usage after = usage();
       schedule.shrunk(after);

@@ -9,7 +9,7 @@ final class ReleaseSchedule {
   /// A load has ended after this time without it.
   private static final Duration REST = Duration.ofSeconds(5);
 
-  /// A load allocates more than this in a second, or takes more than this share of a processor.
+  /// A load allocates more than this in a second, or takes more than this share of a CPU.
   private static final long BUSY_BYTES_PER_SECOND = 8L << 20;
 
   private static final double BUSY_PROCESSOR = 0.25;
@@ -19,8 +19,8 @@ final class ReleaseSchedule {
 
   private static final long GROWTH_BYTES = 32L << 20;
 
-  /// After shrinking, this multiple of its processor time passes before the next attempt. So even
-  /// with frequent short loads on a large store, shrinking takes at most 2 % of a processor.
+  /// After shrinking, this multiple of its CPU time passes before the next attempt. So even
+  /// with frequent short loads on a large store, shrinking takes at most 2 % of a CPU.
   private static final int PAUSE_FACTOR = 50;
 
   /// The counters of the process at one moment.

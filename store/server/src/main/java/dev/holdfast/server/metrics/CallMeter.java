@@ -87,11 +87,11 @@ public final class CallMeter implements ServerInterceptor {
         .increment();
   }
 
-  /// Notes how long the name servers of an outside target took to answer with a change.
+  /// Notes how long the name servers of an external provider took to answer with a change.
   public void targetAnswered(String target, Duration delay) {
     Timer.builder("holdfast.target.delay")
         .description(
-            "Time from a change until the name servers of an outside target answer with"
+            "Time from a change until the name servers of an external provider answer with"
                 + " it. Only enactors for Route 53 report it")
         .tag("target", target)
         .register(registry)

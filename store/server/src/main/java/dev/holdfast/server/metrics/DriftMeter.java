@@ -49,7 +49,7 @@ public final class DriftMeter {
     gauge(
         "holdfast.plan.unfrozen.waiting.seconds",
         "Age of the oldest sealed plan that would still change a name that is neither"
-            + " frozen nor held by a roll-out, or 0 if there is no such plan",
+            + " frozen nor held by a rollout, or 0 if there is no such plan",
         Tags.empty(),
         result -> age(result.unfrozenWaitingSince(), result));
   }

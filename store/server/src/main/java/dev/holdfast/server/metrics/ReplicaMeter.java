@@ -97,7 +97,7 @@ public final class ReplicaMeter {
         registry);
     gauge(
         "holdfast.plans",
-        "Plans in the store, including old ones whose contents clean-up has deleted",
+        "Plans in the store, including old ones whose contents cleanup has deleted",
         replica,
         r -> r.applied().state().plans().byGeneration().size(),
         registry);
@@ -157,7 +157,7 @@ public final class ReplicaMeter {
       Gauge.builder("holdfast.alarm", replica, r -> raised(r, kind))
           .description(
               "Members that have raised this alarm. The alarm of a voter refuses changes"
-                  + " that add data, but fail-over goes on")
+                  + " that add data, but failover goes on")
           .tag("rule", kind.rule())
           .register(registry);
     }
@@ -215,14 +215,14 @@ public final class ReplicaMeter {
         registry);
     gauge(
         "holdfast.targets",
-        "Outside targets, which are other DNS servers to which enactors write",
+        "External providers, which are other DNS servers to which enactors write",
         replica,
         r -> r.applied().state().targets().all().size(),
         registry);
     gauge(
         "holdfast.claims",
-        "Claims that enactors for outside targets have on plans. An expired claim"
-            + " counts until the next clean-up",
+        "Claims that enactors for external providers have on plans. An expired claim"
+            + " counts until the next cleanup",
         replica,
         r -> r.applied().state().targets().claims(),
         registry);

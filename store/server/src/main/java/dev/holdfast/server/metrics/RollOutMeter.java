@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleBiFunction;
 
-/// Measures the roll-outs of the zones that have a policy, with one row for each such zone.
+/// Measures the rollouts of the zones that have a policy, with one row for each such zone.
 public final class RollOutMeter {
 
   private record OfZones(MultiGauge gauge, ToDoubleBiFunction<RollOut, RollOutPolicy> value) {}
@@ -34,19 +34,19 @@ public final class RollOutMeter {
     RollOutMeter meter = new RollOutMeter(replica, metrics.registry());
     meter.gauge(
         "holdfast.rollout.stage",
-        "Stage of the zone's running roll-out, counted from 1, or 0 if none is running",
+        "Stage of the zone's running rollout, counted from 1, or 0 if none is running",
         (it, _) -> it.isRunning() ? it.stage().index() + 1 : 0);
     meter.gauge(
         "holdfast.rollout.live.endpoints",
-        "Endpoints that the running roll-out has changed, or that its abort could not restore",
+        "Endpoints that the running rollout has changed, or that its abort could not restore",
         (it, _) -> it.copies().size());
     meter.gauge(
         "holdfast.rollout.aborted",
-        "1 if the zone holds its plans because a roll-out was aborted. Otherwise 0",
+        "1 if the zone holds its plans because a rollout was aborted. Otherwise 0",
         (it, _) -> it.isAborted() ? 1 : 0);
     meter.gauge(
         "holdfast.rollout.gate.passing",
-        "1 if the gate's last answer in the running roll-out was a pass. Otherwise 0",
+        "1 if the gate's last answer in the running rollout was a pass. Otherwise 0",
         (it, _) -> it.isRunning() && isPassing(it) ? 1 : 0);
     meter.gauge(
         "holdfast.rollout.gate.overdue.seconds",

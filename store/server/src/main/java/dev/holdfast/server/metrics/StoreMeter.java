@@ -23,7 +23,7 @@ public final class StoreMeter {
             "holdfast.deleted.names",
             replica,
             r -> r.applied().state().zones().all().stream().mapToLong(Zone::deleted).sum())
-        .description("Deleted names that the store remembers until clean-up forgets them")
+        .description("Deleted names that the store remembers until cleanup forgets them")
         .register(registry);
     freezes("store", freezes -> freezes.store().isPresent() ? 1 : 0, replica, registry);
     freezes("zone", freezes -> freezes.zones().size(), replica, registry);

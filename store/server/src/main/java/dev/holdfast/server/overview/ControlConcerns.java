@@ -33,7 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The concerns about roll-outs, rejected values, freezes and signing.
+/// The concerns about rollouts, rejected values, freezes and signing.
 record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
 
   /// Enactors ask a gate far more often than this.
@@ -94,7 +94,7 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
             .add(
                 CONCERN_KIND_ROLL_OUT,
                 SEVERITY_WARNING,
-                "The roll-out in %s is aborted".formatted(zone.name()))
+                "The rollout in %s is aborted".formatted(zone.name()))
             .setSince(TimeMessages.message(end.by().at()))
             .setGeneration(rollOut.stage().source().plan())
             .setCause(
@@ -123,7 +123,7 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
   private void running(Zone zone, RollOut rollOut) {
     RollOutPolicy policy = zone.settings().rollOutPolicy().orElseThrow();
     Duration left = Duration.between(viewer.now(), rollOut.dueAt(policy));
-    String subject = "The roll-out in " + zone.name();
+    String subject = "The rollout in " + zone.name();
     Concern.Builder concern;
     if (left.isPositive()) {
       concern =
@@ -173,7 +173,7 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
         .addAllActions(viewer.permitted(abort(zone, rollOut)));
   }
 
-  /// One concern for each plan, however many roll-backs have rejected its values.
+  /// One concern for each plan, however many rollbacks have rejected its values.
   private void rejected() {
     index
         .rejected(viewer.readable())
@@ -182,7 +182,7 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
                 .add(
                     CONCERN_KIND_DRIFT,
                     SEVERITY_WARNING,
-                    "A roll-back has rejected values of plan %d at %s"
+                    "A rollback has rejected values of plan %d at %s"
                         .formatted(
                             plan, Concerns.counted(rejected.names().size(), "name", "names")))
                 .setSince(TimeMessages.message(rejected.by().at()))
@@ -233,7 +233,7 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
                 .setTitle(title + " against plans")
                 .setNextStep(
                     Advice.of(
-                            "Fail-over goes on, and operators can change these names. Even a corrected plan waits for 'holdfast unfreeze NAME'.")
+                            "Failover goes on, and operators can change these names. Even a corrected plan waits for 'holdfast unfreeze NAME'.")
                         .with("NAME", names.first())
                         .text());
           }

@@ -85,7 +85,7 @@ record DriftConcerns(Viewer viewer, DriftScan survey, Concerns concerns) {
     return plans;
   }
 
-  /// Adds nothing for names that a roll-out or a roll-back holds, because each has its own concern.
+  /// Adds nothing for names that a rollout or a rollback holds, because each has its own concern.
   private Optional<Concern.Builder> add(
       ConcernKind kind, String title, DriftCause cause, Merged<DriftScan.Entry> entries) {
     if (cause == DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE

@@ -70,7 +70,7 @@ record Participants(Viewer viewer, Concerns concerns) {
                 SEVERITY_WARNING,
                 "Changes that add data are refused",
                 alarm.getMessage(),
-                "Make room. Deletions, roll-backs and DNS keep working."));
+                "Make room. Deletions, rollbacks and DNS keep working."));
     answers.stream()
         .flatMap(status -> status.getDifferingNodeIdsList().stream())
         .distinct()
@@ -286,7 +286,7 @@ record Participants(Viewer viewer, Concerns concerns) {
         && !viewer.state().planners().byKey().isEmpty()) {
       concerns
           .add(CONCERN_KIND_ENACTOR, SEVERITY_WARNING, "No enactor is connected")
-          .setCause("Edits of the files do not go live. Fail-over and drains work.")
+          .setCause("Edits of the files do not go live. Failover and drains work.")
           .setNextStep("Start 'holdfast enactor'.");
     }
     if (viewer.seesAll()) {
@@ -314,7 +314,7 @@ record Participants(Viewer viewer, Concerns concerns) {
             .setNextStep("Read the log of that enactor."));
     return of(
         target.getName(),
-        expired.isPresent() ? "outside target, late" : "outside target",
+        expired.isPresent() ? "external provider, late" : "external provider",
         expired.isEmpty());
   }
 }

@@ -1,5 +1,5 @@
 /// The services for the life of a plan. [PlanService] opens, seals, compares, enacts and rolls back
-/// plans, [TargetService] records which plans outside targets hold, and [CleanUpService] deletes
+/// plans, [TargetService] records which plans external providers hold, and [CleanUpService] deletes
 /// old plans. The package `planner` has the other calls of planners.
 ///
 /// Invariant: a diff or a preview runs the state machine's own write on a copy of the state, and

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The warnings about dead and unchecked backends that a roll-back or an abort restores. An edit
+/// The warnings about dead and unchecked backends that a rollback or an abort restores. An edit
 /// would wait for such backends, but an undo never waits.
 public final class RestoredBackends {
   private static final int LISTED = 10;

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Lets the leader retire the names that have left the plan files. It has a thread of its own, so
-/// that no fail-over waits for it.
+/// that no failover waits for it.
 public final class Retirer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Retirer.class);

@@ -103,7 +103,7 @@ public final class Services {
   /// @param commit the commit of its sources
   /// @param bookmarkInterval how long a watch may be silent
   /// @param refusedRules receives the rule of every refusal
-  /// @param targetDelays receives how long an outside target took to answer with a change
+  /// @param targetDelays receives how long an external provider took to answer with a change
   /// @param dnsReplies of this node since its start, by response code
   public record Dependencies(
       Replica replica,

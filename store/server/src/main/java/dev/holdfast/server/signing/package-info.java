@@ -1,5 +1,5 @@
 /// A node's part in signing: it reads the cluster's secret, checks that it can sign, and as the
-/// leader renews signatures and takes the steps of roll-overs.
+/// leader renews signatures and takes the steps of rollovers.
 ///
 /// [SigningService] has the calls with which operators sign zones and roll their keys.
 ///

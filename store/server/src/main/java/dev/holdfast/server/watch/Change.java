@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// @param endpoints the endpoints that got new contents
 /// @param gone the endpoints that were removed with their zone
 /// @param plans the events of plans
-/// @param rules whether freezes or guards have changed, a roll-out has made room, an override for
+/// @param rules whether freezes or guards have changed, a rollout has made room, an override for
 ///   enactors was granted, or a check has its first result
 public record Change(
     long revision, List<Enacted> endpoints, List<Gone> gone, List<PlanEvent> plans, boolean rules) {
@@ -38,7 +38,7 @@ public record Change(
   /// An endpoint counts as one more entry for each KiB of its contents.
   private static final int OCTETS_PER_ENTRY = 1 << 10;
 
-  /// Histories keep the contents of edits anyway. The answers of earlier fail-overs stay in memory
+  /// Histories keep the contents of edits anyway. The answers of earlier failovers stay in memory
   /// only for watches, so they count for more.
   private static final int OCTETS_PER_FAIL_OVER_ENTRY = 1 << 7;
 
@@ -138,7 +138,7 @@ public record Change(
     return isNew.get();
   }
 
-  /// Whether a roll-out has passed a stage or was resumed, so that plans can go on.
+  /// Whether a rollout has passed a stage or was resumed, so that plans can go on.
   private static boolean opensStage(Zone before, Zone after) {
     if (before.rollOut().isEmpty() || after.rollOut().isEmpty()) {
       return false;

@@ -198,7 +198,7 @@ final class ZoneImports {
     return true;
   }
 
-  /// A failure here does not matter to the import: clean-up deletes the plan later.
+  /// A failure here does not matter to the import: cleanup deletes the plan later.
   private void abandon(long generation) {
     changes.begin(new Command.AbandonPlan(generation), Outcome.PlanAbandoned.class);
   }

@@ -130,7 +130,7 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
             .find(command.zone())
             .filter(Zone::isStaged)
             .map(zone ->
-                "The roll-out policy of zone %s was deleted with it. If you create the zone again, set the policy again with 'holdfast rollout set'."
+                "The rollout policy of zone %s was deleted with it. If you create the zone again, set the policy again with 'holdfast rollout set'."
                     .formatted(zone.name()))
             .stream()
             .toList();

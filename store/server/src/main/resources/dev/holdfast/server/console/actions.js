@@ -8,7 +8,7 @@ const { div, input, label, option, p, select } = tags;
 const SHOWN = 20;
 const HOUR = 3600;
 
-// What enactors write once the roll-out lets them.
+// What enactors write once the rollout lets them.
 async function coming({ rollout: { pendingPlans: [newest] = [] } = {} }) {
   if (!newest) {
     return null;
@@ -26,8 +26,8 @@ async function coming({ rollout: { pendingPlans: [newest] = [] } = {} }) {
 }
 
 const nextStage = ({ zone, policy, rollout }) => (rollout.phase === 'ROLL_OUT_PHASE_DONE'
-  ? `The roll-out in ${zone} ends, and can no longer be aborted.`
-  : `The roll-out in ${zone} goes on in stage ${rollout.stage}, for up to ${policy.stagePercents[rollout.stage - 1]} % of the names.`);
+  ? `The rollout in ${zone} ends, and can no longer be aborted.`
+  : `The rollout in ${zone} goes on in stage ${rollout.stage}, for up to ${policy.stagePercents[rollout.stage - 1]} % of the names.`);
 
 const approved = async preview => [p({}, nextStage(preview.rollout)), await coming(preview)];
 
@@ -51,7 +51,7 @@ const rollBackFields = ({ leaveUnfrozen, overrideIds = [] }, { refusals }, types
 // By the field of an OperatorAction. `chosen` turns the dialog's `fields` into a part of the request.
 const ACTIONS = {
   approve: { title: 'Approve', method: 'RollOutService/ApproveStage', subject: ({ zone }) => `the stage in ${zone}`, more: approved },
-  abort: { title: 'Abort', method: 'RollOutService/AbortRollOut', subject: ({ zone }) => `the roll-out in ${zone}` },
+  abort: { title: 'Abort', method: 'RollOutService/AbortRollOut', subject: ({ zone }) => `the rollout in ${zone}` },
   resume: { title: 'Resume', method: 'RollOutService/ResumeRollOut', subject: ({ zone }) => `the plans for ${zone}`, more: coming },
   drain: { title: 'Drain', method: 'DrainService/Drain', subject: ({ networks }) => networks.join(', '), more: obstacles },
   undrain: { title: 'Undrain', method: 'DrainService/Undrain', subject: ({ id }) => `the addresses of drain ${id}` },
@@ -84,7 +84,7 @@ async function prepare(action, types) {
 
 const titleOf = action => ACTIONS[Object.keys(action)[0]].title;
 
-// `types` are the record types of which a roll-back can pick one.
+// `types` are the record types of which a rollback can pick one.
 export const actionButton = (action, set, { text = titleOf(action), types } = {}) => offer(text + ' …', () => prepare(action, types), set);
 
 // A concern can have several drains, whose buttons then carry their numbers.

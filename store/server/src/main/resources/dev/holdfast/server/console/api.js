@@ -87,7 +87,7 @@ export async function all(method, request, field, most = Infinity) {
 export const unlessMissing = read => read.catch(error => (error.code === NOT_FOUND ? undefined : Promise.reject(error)));
 
 // The plan with this generation, or undefined if the store has none or the caller may not read it. Direct changes and
-// roll-backs have a generation but no plan, and the store forgets old plans.
+// rollbacks have a generation but no plan, and the store forgets old plans.
 export async function findPlan(generation) {
   try {
     // With `waitingOnly`, the node does not go through the plan's endpoints to count them.

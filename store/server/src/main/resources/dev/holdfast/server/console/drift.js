@@ -24,11 +24,11 @@ const CAUSES = {
   DRIFT_CAUSE_FILES_DIVERGED: 'files have diverged',
   DRIFT_CAUSE_FILES_NOT_COMPARABLE: 'files not comparable',
   DRIFT_CAUSE_FILES_CONTESTED: 'files are contested',
-  DRIFT_CAUSE_FILES_NOT_LIVE: 'files not wholly live',
+  DRIFT_CAUSE_FILES_NOT_LIVE: 'files not fully applied',
   DRIFT_CAUSE_ROLLED_BACK: 'rolled back',
   DRIFT_CAUSE_FROZEN: 'frozen',
   DRIFT_CAUSE_WAITING_FOR_STAGE: 'waiting for a stage',
-  DRIFT_CAUSE_ROLLOUT_ABORTED: 'roll-out aborted',
+  DRIFT_CAUSE_ROLLOUT_ABORTED: 'rollout aborted',
   DRIFT_CAUSE_REFUSED_BY_GUARD: 'refused by a guard',
   DRIFT_CAUSE_NO_SUCH_ZONE: 'no such zone',
   DRIFT_CAUSE_NOT_EXAMINED: 'waiting, cause not examined',
@@ -96,7 +96,7 @@ function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [
       grid('Drifting names', ['name', 'since', 'why', 'detail', 'plan', 'planner'], entries.map(name), nothing(counts))),
     steps.size > 0 && part('Next steps', ul({}, [...steps].map(([cause, step]) => li({}, strong({}, why(cause)), ': ', step)))),
     part('Planners', grid('Reports of planners', ['planner', 'state', 'last report', 'zones', 'notes'], planners.map(planner), 'None')),
-    sources.length > 0 && part('Sources', grid('Versions of sources', ['source', 'wholly live in', 'version'], sources.map(source))),
+    sources.length > 0 && part('Sources', grid('Versions of sources', ['source', 'fully applied in', 'version'], sources.map(source))),
   ];
 }
 

@@ -131,7 +131,7 @@ const RULE_SOURCES = { SOURCE_ALWAYS: 'always on', SOURCE_ZONE: 'set for the zon
 
 const frozen = ({ endpoint, zone, onlyPlans, frozenBy, frozenAt, reason }) => p({ class: 'problem frozen' },
   `Frozen ${onlyPlans ? 'against plans ' : endpoint ? '' : zone ? 'with its zone ' : 'with the whole store '}by ${frozenBy}: ${reason}. Since `, when(frozenAt),
-  onlyPlans ? ' no plan changes this name. The freeze does not stop fail-over.' : ' this name neither changes nor fails over.');
+  onlyPlans ? ' no plan changes this name. The freeze does not stop failover.' : ' this name neither changes nor fails over.');
 
 function buttons({ name, rules: { guards, freezes }, explained, set }) {
   const own = freezes.find(freeze => freeze.endpoint);

@@ -1,4 +1,4 @@
-// The past of one name: the edits that a roll-back can restore, from the store, and every change, from the journal.
+// The past of one name: the edits that a rollback can restore, from the store, and every change, from the journal.
 import { actionButton } from './actions.js';
 import { LOCAL, all, findPlan, unlessMissing } from './api.js';
 import { chosenSpan, filterForm, spanFields } from './filters.js';
@@ -6,9 +6,9 @@ import { author, changedRecords, failOverCause, followJournal, journalTable, oth
 import { badge, grid, lines, loaded, part, planLink, planReason, tags, wantedLines, when } from './parts.js';
 const { a, div, p } = tags;
 
-const UNDOS = { RollBack: 'roll-back', AbortRollOut: 'abort' };
+const UNDOS = { RollBack: 'rollback', AbortRollOut: 'abort' };
 
-// A fail-over is no edit: it leaves what is wanted as it is, so there is nothing to restore.
+// A failover is no edit: it leaves what is wanted as it is, so there is nothing to restore.
 export async function readEdits(name) {
   const { entries = [] } = await unlessMissing(all('RecordSetService/GetHistory', { name, read: LOCAL }, 'contents')) || {};
   return Promise.all(entries.filter(one => !selection(one)).map(async edit => ({ ...edit, plan: await findPlan(edit.editGeneration || edit.generation) })));
@@ -16,7 +16,7 @@ export async function readEdits(name) {
 
 export const followHistory = (name, done) => followJournal({ names: [name], changesOnly: true, ...chosenSpan() }, done);
 
-// The answer of a pool or an ALIAS is left out, because the store selects it anew after a roll-back.
+// The answer of a pool or an ALIAS is left out, because the store selects it anew after a rollback.
 function wanted({ recordSets = [], definition = {} }) {
   const selected = [...definition.pooled || [], ...definition.aliases || []].map(({ type }) => type);
   const texts = [...lines(recordSets.filter(({ type }) => !selected.includes(type))), ...wantedLines(definition)];

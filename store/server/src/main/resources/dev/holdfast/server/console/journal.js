@@ -19,7 +19,7 @@ const GAP_CAUSES = {
 };
 
 const SELECTIONS = {
-  CHANGE_CAUSE_HEALTH: 'fail-over',
+  CHANGE_CAUSE_HEALTH: 'failover',
   CHANGE_CAUSE_DRAIN: 'drain',
   CHANGE_CAUSE_UNDRAIN: 'end of a drain',
   CHANGE_CAUSE_DRAIN_EXPIRY: 'expiry of a drain',

@@ -180,10 +180,10 @@ const OUTCOMES = {
 };
 
 // The refusals that need nobody, by their rules.
-const ROUTINE = { 'staged-rollout': 'waits for the roll-out', 'stale-generation': 'overtaken by a newer change' };
+const ROUTINE = { 'staged-rollout': 'waits for the rollout', 'stale-generation': 'overtaken by a newer change' };
 
 // The record sets that a plan leaves as they are.
-export const rejection = ({ rejected }) => rejected && div({ class: 'quiet' }, `rejected by a roll-back: ${rejected}`);
+export const rejection = ({ rejected }) => rejected && div({ class: 'quiet' }, `rejected by a rollback: ${rejected}`);
 
 // What a change would do at an endpoint, with each rule that refuses it.
 export const verdict = ({ outcome, refusals = [] }) => (refusals.length === 1 && ROUTINE[refusals[0].rule])

@@ -71,7 +71,7 @@ export function view({ text, search, zones, error, rates = {} }) {
     loaded(zones, error, ({ entries, more }) => [
       cut(silent.length, `The queries of these nodes are missing, because they do not answer: ${silent.join(', ')}.`),
       cut(more, `The first ${entries.length} zones are shown. Type more of the name to see others.`),
-      grid('Zones', ['zone', 'names', 'guards', 'budget left', 'roll-out', 'signing', 'queries'],
+      grid('Zones', ['zone', 'names', 'guards', 'budget left', 'rollout', 'signing', 'queries'],
         entries.map(one => row(one, zoneRates(rates, one.zone.name))), 'No zone'),
     ]));
 }

@@ -84,7 +84,7 @@ record StatedNames(PlannedContents files, Set<DomainName> zones) {
                 .toList());
   }
 
-  /// All targets of the name's CNAME, also those in pools for fail-over.
+  /// All targets of the name's CNAME, also those in pools for failover.
   private List<DomainName> cnameTargets(DomainName owner) {
     return files.definition(owner).has(RecordType.CNAME)
         ? files.definition(owner).targets()

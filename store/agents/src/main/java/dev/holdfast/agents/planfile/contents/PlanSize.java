@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Checks contents against the store's limits for one plan. This happens before a plan is opened,
-/// because the staged part of a refused plan counts against its caller until clean-up.
+/// because the staged part of a refused plan counts against its caller until cleanup.
 public final class PlanSize {
 
   private PlanSize() {}

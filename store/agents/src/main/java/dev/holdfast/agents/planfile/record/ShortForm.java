@@ -32,7 +32,7 @@ final class ShortForm {
       Pattern.compile(
           "(?i)health|check|monitor|probe|pool|rules|backend|servers|members|upstream|fallback|fail.?over|spare|backup");
 
-  /// With a longer TTL, a fail-over reaches most clients too late to help them.
+  /// With a longer TTL, a failover reaches most clients too late to help them.
   private static final int LONG_TTL_SECONDS = 300;
 
   private ShortForm() {}

@@ -29,7 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Requests and responses of the roll-out service.
+/// Requests and responses of the rollout service.
 public final class RollOutMessages {
 
   private static final int NAMES_LISTED = 10;

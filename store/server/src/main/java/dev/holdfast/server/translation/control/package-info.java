@@ -1,4 +1,4 @@
-/// Translates the requests and responses of access control, drains, freezes, guards and roll-outs.
+/// Translates the requests and responses of access control, drains, freezes, guards and rollouts.
 ///
 /// The services use this package, and it uses none of them. The invariant of
 /// [dev.holdfast.server.translation] applies.

@@ -83,7 +83,7 @@ public final class ConditionMessages {
       case NO_DEFINITION ->
           "Run an upgraded planner with the name's plan file. If one runs, 'holdfast drift' shows why its plan is not live. Until then, the store cannot let the name fail over.";
       case FROZEN ->
-          "Fail-over goes on when the freeze ends. 'holdfast freezes NAME' shows the freeze.";
+          "Failover goes on when the freeze ends. 'holdfast freezes NAME' shows the freeze.";
       case GUARD ->
           lacksPermissionToFailClosed(condition)
               ? "To let the name fail closed, run 'holdfast override grant --rule fail-closed --at NAME --reason TEXT'."
@@ -102,7 +102,7 @@ public final class ConditionMessages {
       return "Start a planner for the zone, or read the log of the one that runs. Nobody checks some of the backends.";
     }
     if (condition.kind() == Kind.STATIC) {
-      return "A change by hand has replaced the pools or the ALIAS. To let the name fail over again, run 'holdfast records give-back NAME'.";
+      return "A manual change has replaced the pools or the ALIAS. To let the name fail over again, run 'holdfast records give-back NAME'.";
     }
     if (condition.kind() == Kind.UNCHECKED) {
       return "Check that the target of the ALIAS has addresses. For a target outside the store, 'holdfast health NAME' shows the planners' lookups.";

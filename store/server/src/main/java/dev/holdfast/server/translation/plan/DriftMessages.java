@@ -48,11 +48,11 @@ public final class DriftMessages {
       case DRIFT_CAUSE_FILES_DIVERGED -> "files have diverged";
       case DRIFT_CAUSE_FILES_NOT_COMPARABLE -> "files not comparable";
       case DRIFT_CAUSE_FILES_CONTESTED -> "files are contested";
-      case DRIFT_CAUSE_FILES_NOT_LIVE -> "files not wholly live";
+      case DRIFT_CAUSE_FILES_NOT_LIVE -> "files not fully applied";
       case DRIFT_CAUSE_FROZEN -> "frozen";
       case DRIFT_CAUSE_ROLLED_BACK -> "rolled back";
       case DRIFT_CAUSE_WAITING_FOR_STAGE -> "waiting for a stage";
-      case DRIFT_CAUSE_ROLLOUT_ABORTED -> "roll-out aborted";
+      case DRIFT_CAUSE_ROLLOUT_ABORTED -> "rollout aborted";
       case DRIFT_CAUSE_REFUSED_BY_GUARD -> "refused by a guard";
       case DRIFT_CAUSE_NO_SUCH_ZONE -> "no such zone";
       case DRIFT_CAUSE_NOT_EXAMINED -> "waiting, cause not examined";
@@ -100,7 +100,7 @@ public final class DriftMessages {
               + " waits until all names of the plan are allowed. 'holdfast plan enact PLAN' enacts"
               + " the plan by hand.";
       case DRIFT_CAUSE_ROLLED_BACK ->
-          "Correct the plan or its file, and end the roll-back's freeze if 'holdfast freezes' lists one. If the plan was right, run 'holdfast records give-back --plan PLAN'.";
+          "Correct the plan or its file, and end the rollback's freeze if 'holdfast freezes' lists one. If the plan was right, run 'holdfast records give-back --plan PLAN'.";
       case DRIFT_CAUSE_FROZEN ->
           "The change goes on when the freeze ends. 'holdfast freezes NAME' shows the freeze, and"
               + " 'holdfast unfreeze' ends it.";
@@ -140,7 +140,7 @@ public final class DriftMessages {
   /// The state of a head in a few words.
   public static String text(HeadState state) {
     return switch (state) {
-      case HEAD_STATE_LIVE -> "wholly live";
+      case HEAD_STATE_LIVE -> "fully applied";
       case HEAD_STATE_NO_FILES -> "no files";
       case HEAD_STATE_NOT_PLANNED -> "not wholly planned";
       case HEAD_STATE_ROLLED_BACK -> "names rolled back";

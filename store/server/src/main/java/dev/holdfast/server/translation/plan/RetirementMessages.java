@@ -126,7 +126,7 @@ public final class RetirementMessages {
       case HEAD_NOT_LIVE -> "once the rest of its files has been live for the delay";
       case HIDDEN_WILDCARD ->
           "only together with the other missing names that hide a wildcard from it";
-      case ROLL_OUT -> "once the zone's roll-out is done";
+      case ROLL_OUT -> "once the zone's rollout is done";
     };
   }
 }

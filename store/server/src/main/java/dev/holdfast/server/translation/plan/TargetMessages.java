@@ -10,7 +10,7 @@ import dev.holdfast.v1.HeldGeneration;
 import dev.holdfast.v1.Target;
 import java.time.Instant;
 
-/// The state of outside targets, as messages.
+/// The state of external providers, as messages.
 public final class TargetMessages {
 
   private TargetMessages() {}

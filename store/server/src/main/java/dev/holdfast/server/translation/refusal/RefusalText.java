@@ -126,9 +126,9 @@ public final class RefusalText {
           text("the record sets of plan %d were deleted at %s", it.plan(), time(it.at()))
               .then("Open a new plan, or roll back to what history holds");
       case Refusal.PlanHeld it ->
-          text("an outside target holds plan %d", it.plan()).then(RELEASE_PLAN);
+          text("an external provider holds plan %d", it.plan()).then(RELEASE_PLAN);
       case Refusal.PlanClaimed it ->
-          text("an outside target has claimed plan %d", it.plan()).then(RELEASE_PLAN);
+          text("an external provider has claimed plan %d", it.plan()).then(RELEASE_PLAN);
       case Refusal.ChunkGap it ->
           text(
                   "plan %d needs chunk %d next, and got chunk %d",
@@ -139,7 +139,7 @@ public final class RefusalText {
               .then("Open a new plan that names each endpoint once");
       case Refusal.PlanEmpty it ->
           text("plan %d has no endpoints", it.plan())
-              .then("Stage its record sets, or leave it to clean-up");
+              .then("Stage its record sets, or leave it to cleanup");
       case Refusal.DigestMismatch it ->
           text("plan %d has digest %s, not %s", it.plan(), it.staged(), it.given())
               .then(
@@ -226,7 +226,7 @@ public final class RefusalText {
                   "The plan goes live by itself when they work. To let it pass before that, run 'holdfast override grant --rule dead-answer --at %s --for 1h --reason TEXT --for-enactors'"
                       .formatted(it.name()));
 
-      // Roll-backs.
+      // Rollbacks.
       case Refusal.Rejected it ->
           text(
                   "%s would get the %s records of plan %d, which %s has rolled back",
@@ -293,14 +293,14 @@ public final class RefusalText {
           text("override %d expired at %s", it.override(), time(it.expiredAt()))
               .then("Grant a new one");
 
-      // Roll-outs.
+      // Rollouts.
       case Refusal.NoRunningRollOut it ->
-          text("no such roll-out is running in zone %s", it.zone()).then(showRollOut(it.zone()));
+          text("no such rollout is running in zone %s", it.zone()).then(showRollOut(it.zone()));
       case Refusal.NoAbortedRollOut it ->
-          text("no such aborted roll-out holds zone %s", it.zone()).then(showRollOut(it.zone()));
+          text("no such aborted rollout holds zone %s", it.zone()).then(showRollOut(it.zone()));
       case Refusal.StaleVerdict it ->
           text(
-                  "the verdict is about step %d, and the roll-out of zone %s is at step %d",
+                  "the verdict is about step %d, and the rollout of zone %s is at step %d",
                   it.step(), it.zone(), it.presentStep())
               .then(showRollOut(it.zone()));
       case Refusal.NeedsApproval it ->
@@ -314,7 +314,7 @@ public final class RefusalText {
               .until(time(it.dueAt().plusSeconds(60).minusNanos(1)))
               .then("Approve it then, or grant %s an override".formatted(it.zone()));
       case Refusal.NotResumed it ->
-          text("zone %s holds its plans, because roll-out %d was aborted", it.zone(), it.rollout())
+          text("zone %s holds its plans, because rollout %d was aborted", it.zone(), it.rollout())
               .then("Run 'holdfast rollout resume %s' first".formatted(it.zone()));
 
       // Freezes.
@@ -322,7 +322,7 @@ public final class RefusalText {
           text("%s is %s", it.freeze().area(), frozenBy(it.freeze()))
               .withoutRule()
               .then(
-                  "Fail-over and changes by hand go on. When the plan is corrected, end the freeze with 'holdfast unfreeze'");
+                  "Failover and manual changes go on. When the plan is corrected, end the freeze with 'holdfast unfreeze'");
       case Refusal.Frozen it when isOfExactly(it.freeze(), it.name()) ->
           text("%s is %s", it.name(), frozenBy(it.freeze())).withoutRule().then(ASK_AUTHOR);
       case Refusal.Frozen it ->
@@ -454,7 +454,7 @@ public final class RefusalText {
                   "Add --now to leave the zone to that signer, or first run 'holdfast zone sign"
                       + " --alone'");
       case Refusal.NoRollover it ->
-          text("%s has no such roll-over, or its old key is already withdrawn", it.zone())
+          text("%s has no such rollover, or its old key is already withdrawn", it.zone())
               .then("'holdfast zone signing' shows the keys");
       case Refusal.DsNotAwaited it ->
           text("%s asks its parent for %s, and nothing else", it.zone(), it.text().limit())
@@ -666,20 +666,20 @@ public final class RefusalText {
                   .then("Wait until then, or grant %s an override".formatted(name));
           case Violation.StageFull it ->
               text(
-                      "zone %s is in stage %d of %d of a roll-out, which allows %d changes and has had %d",
+                      "zone %s is in stage %d of %d of a rollout, which allows %d changes and has had %d",
                       name, it.stage(), it.stages(), it.room(), it.changed())
                   .then(
                       "Enactors go on when the gate has passed; 'holdfast rollout show %s' shows it"
                           .formatted(name));
           case Violation.LargerThanStage it ->
               text(
-                      "%d endpoints of zone %s would change in one step; stage %d of its roll-outs allows %d",
+                      "%d endpoints of zone %s would change in one step; stage %d of its rollouts allows %d",
                       it.endpoints(), name, it.stage(), it.room())
                   .then(
                       "Enact the plan endpoint by endpoint, or grant %s an override"
                           .formatted(name));
           case Violation.RollOutAborted it ->
-              text("zone %s holds its plans, because roll-out %d was aborted", name, it.rollout())
+              text("zone %s holds its plans, because rollout %d was aborted", name, it.rollout())
                   .then(
                       "Correct or abandon the plan, and then run 'holdfast rollout resume %s'"
                           .formatted(name));

@@ -35,7 +35,7 @@ public final class UnsignedServers {
         .filter(target -> !isIgnored && holdsNamesOf(target, zones, zone))
         .findFirst()
         .map(target ->
-            "outside target %s holds names of the zone, and gets no signatures. Forget the target, or run 'holdfast zone sign --ignore-targets' if no validating resolver asks it"
+            "external provider %s holds names of the zone, and gets no signatures. Forget the target, or run 'holdfast zone sign --ignore-targets' if no validating resolver asks it"
                 .formatted(target.name()));
   }
 
