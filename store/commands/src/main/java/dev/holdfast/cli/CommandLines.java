@@ -33,10 +33,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
 final class CommandLines {
 
   /// Options that need no more of a command than its line in the list.
-  private static final Set<String> ABOUT_ALL = Set.of("-h", "--help", "-V", "--version");
+  private static final Set<String> HELP_AND_VERSION = Set.of("-h", "--help", "-V", "--version");
 
   /// Each command that changes something in steps has one of these options.
-  private static final Set<String> CHANGING =
+  private static final Set<String> MUTATING_OPTIONS =
       Set.of("--reason", "--yes", "--detach", "--grace", "--leap");
 
   private static final Pattern DNS_NAME = Pattern.compile("[\\w*][\\w.-]*\\.([a-zA-Z][\\w-]*)?");
@@ -48,13 +48,13 @@ final class CommandLines {
   static CommandLine create(String... arguments) {
     Holdfast holdfast = new Holdfast();
     CommandLine line = new CommandLine(holdfast);
-    if (arguments.length == 1 && ABOUT_ALL.contains(arguments[0])) {
+    if (arguments.length == 1 && HELP_AND_VERSION.contains(arguments[0])) {
       Holdfast.subcommands()
           .forEach(command -> line.addSubcommand(Holdfast.name(command), listed(command)));
     } else {
       Holdfast.subcommands(arguments).forEach(command -> line.addSubcommand(whole(command)));
     }
-    furnish(line.getCommandSpec());
+    addStandardHelp(line.getCommandSpec());
     HelpLayout.groupCommands(line.getCommandSpec());
     line.registerConverter(int.class, whole(Integer::valueOf))
         .registerConverter(Integer.class, whole(Integer::valueOf))
@@ -64,7 +64,7 @@ final class CommandLines {
         .setExpandAtFiles(false)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setAbbreviatedOptionsAllowed(false)
-        .setParameterExceptionHandler(CommandLines::misused)
+        .setParameterExceptionHandler(CommandLines::reportUsageError)
         .setExecutionExceptionHandler(
             (failed, command, _) -> failed(failed, command, holdfast.debug()));
     return line;
@@ -72,7 +72,7 @@ final class CommandLines {
 
   /// Reads `help zone` as `zone --help`, and `version` as `--version`.
   static String[] withHelpAsOption(String... arguments) {
-    return arguments.length > 0 && ABOUT_ALL.contains("--" + arguments[0])
+    return arguments.length > 0 && HELP_AND_VERSION.contains("--" + arguments[0])
         ? Stream.concat(Stream.of(arguments).skip(1), Stream.of("--" + arguments[0]))
             .distinct()
             .toArray(String[]::new)
@@ -103,7 +103,7 @@ final class CommandLines {
   private static boolean isChange(ParseResult parsed) {
     Map<String, OptionSpec> options =
         parsed.asCommandLineList().getLast().getCommandSpec().optionsMap();
-    return CHANGING.stream().anyMatch(options::containsKey);
+    return MUTATING_OPTIONS.stream().anyMatch(options::containsKey);
   }
 
   private static CommandLine whole(Class<?> command) {
@@ -139,14 +139,14 @@ final class CommandLines {
     };
   }
 
-  private static void furnish(CommandSpec command) {
+  private static void addStandardHelp(CommandSpec command) {
     command.mixinStandardHelpOptions(true);
     HelpLayout.separateOptions(command);
     command.usageMessage().synopsisSubcommandLabel("COMMAND").footerHeading("%nExamples:%n");
-    command.subcommands().values().forEach(below -> furnish(below.getCommandSpec()));
+    command.subcommands().values().forEach(below -> addStandardHelp(below.getCommandSpec()));
   }
 
-  private static int misused(ParameterException misuse, String[] arguments) {
+  private static int reportUsageError(ParameterException misuse, String[] arguments) {
     CommandLine command = misuse.getCommandLine();
     PrintWriter err = command.getErr();
     boolean runs = command.getCommand() instanceof Callable || command.getSubcommands().isEmpty();
@@ -206,13 +206,13 @@ final class CommandLines {
     if (failed instanceof ReaderGoneException) {
       return ExitCode.DONE.code();
     }
-    ErrorReport trouble = ErrorReport.of(failed, command.getCommandSpec());
+    ErrorReport report = ErrorReport.of(failed, command.getCommandSpec());
     PrintWriter err = command.getErr();
-    err.println(trouble.sentences());
+    err.println(report.sentences());
     if (debug) {
       failed.printStackTrace(err);
     }
     err.flush();
-    return trouble.exitCode().code();
+    return report.exitCode().code();
   }
 }

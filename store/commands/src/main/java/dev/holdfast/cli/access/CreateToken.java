@@ -51,7 +51,7 @@ import picocli.CommandLine.TypeConversionException;
 final class CreateToken extends ClusterCommand {
 
   /// Stands for `--tsig` without a value: the algorithm in the imported file, or else hmac-sha256.
-  private static final String USUAL_ALGORITHM = "default";
+  private static final String DEFAULT_ALGORITHM = "default";
 
   @Parameters(
       paramLabel = "ID",
@@ -77,7 +77,7 @@ final class CreateToken extends ClusterCommand {
   @Option(
       names = "--tsig",
       arity = "0..1",
-      fallbackValue = USUAL_ALGORITHM,
+      fallbackValue = DEFAULT_ALGORITHM,
       paramLabel = "ALGORITHM",
       description =
           "Create a TSIG key instead of a bearer token. The algorithm is hmac-sha256 (the"
@@ -154,7 +154,7 @@ final class CreateToken extends ClusterCommand {
 
   private Optional<TsigAlgorithm> statedAlgorithm() {
     try {
-      return tsig.filter(it -> !it.equals(USUAL_ALGORITHM)).map(new TsigAlgorithms()::convert);
+      return tsig.filter(it -> !it.equals(DEFAULT_ALGORITHM)).map(new TsigAlgorithms()::convert);
     } catch (TypeConversionException unknown) {
       throw CommandException.usage("--tsig: " + unknown.getMessage());
     }

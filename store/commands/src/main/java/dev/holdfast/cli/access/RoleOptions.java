@@ -34,10 +34,10 @@ final class RoleOptions {
   private Role role;
 
   @ArgGroup(multiplicity = "1")
-  private Where where;
+  private Scope selected;
 
   /// One of these.
-  static final class Where {
+  static final class Scope {
 
     @Option(names = "--store", description = "The role applies to the whole store.")
     private boolean store;
@@ -66,13 +66,13 @@ final class RoleOptions {
 
   AccessScope scope() {
     AccessScope.Builder scope = AccessScope.newBuilder();
-    if (where.zone != null) {
-      return scope.setZone(where.zone).build();
+    if (selected.zone != null) {
+      return scope.setZone(selected.zone).build();
     }
-    if (where.suffix != null) {
-      return scope.setSuffix(where.suffix).build();
+    if (selected.suffix != null) {
+      return scope.setSuffix(selected.suffix).build();
     }
-    return scope.setStore(where.store).build();
+    return scope.setStore(selected.store).build();
   }
 
   /// `planner over suffix eu.example.`

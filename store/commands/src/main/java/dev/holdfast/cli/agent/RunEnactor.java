@@ -110,9 +110,9 @@ public final class RunEnactor extends ClusterCommand {
   private int turns;
 
   @ArgGroup(exclusive = false, heading = "Another DNS server:%n")
-  private OutsideTarget outside;
+  private ExternalProvider provider;
 
-  static final class OutsideTarget {
+  static final class ExternalProvider {
 
     @Option(
         names = "--target",
@@ -144,13 +144,13 @@ public final class RunEnactor extends ClusterCommand {
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
-    if (outside != null) {
+    if (provider != null) {
       TargetEnactor enactor =
           new TargetEnactor(
               client,
-              outside.server.target(outside.name),
-              outside.server.zones(),
-              outside.drift == Drift.repair,
+              provider.server.target(provider.name),
+              provider.server.zones(),
+              provider.drift == Drift.repair,
               recheck);
       UntilTerminated.run(enactor::run);
       return ExitCode.DONE;

@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast audit --since 1042 --follow --output json >> audit.jsonl"
     })
 public final class ShowAudit extends ClusterCommand {
-  private static final Duration GLANCE = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   @Parameters(
       paramLabel = "NAME",
@@ -141,7 +141,7 @@ public final class ShowAudit extends ClusterCommand {
     }
     try (Watch<StreamAuditResponse> watch =
         client.audit().follow(since.toBuilder().setRead(reading.message()).build())) {
-      StreamAuditResponse first = watch.next(GLANCE).orElseThrow();
+      StreamAuditResponse first = watch.next(POLL_INTERVAL).orElseThrow();
       if (first.getEarlierGone()) {
         console.note("These are the last entries. For earlier ones, give --since.");
       }
@@ -169,7 +169,7 @@ public final class ShowAudit extends ClusterCommand {
     long began = System.nanoTime();
     boolean isReachable = true;
     while (isFollowing(began, console)) {
-      Thread.sleep(GLANCE);
+      Thread.sleep(POLL_INTERVAL);
       try {
         printToEnd(client, console);
         isReachable = true;
@@ -219,14 +219,14 @@ public final class ShowAudit extends ClusterCommand {
         client
             .audit()
             .follow((position > 0 ? request.setAfterSequence(position) : request).build())) {
-      StreamAuditResponse first = watch.next(GLANCE).orElseThrow();
+      StreamAuditResponse first = watch.next(POLL_INTERVAL).orElseThrow();
       if (first.getEarlierGone()) {
         console.note("Earlier entries are no longer kept; this is the oldest one.");
       }
       long began = System.nanoTime();
       while (watch.revision() < first.getNewestSequence() || isFollowing(began, console)) {
         watch
-            .next(GLANCE)
+            .next(POLL_INTERVAL)
             .ifPresent(message -> message.getEntriesList().forEach(entry -> print(entry, console)));
       }
     }

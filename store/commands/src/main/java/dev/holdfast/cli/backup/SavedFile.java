@@ -30,12 +30,12 @@ final class SavedFile {
   private SavedFile() {}
 
   /// Shows how much has been written.
-  private static final class Shown extends FilterOutputStream {
+  private static final class ProgressStream extends FilterOutputStream {
 
     private final Progress progress;
-    private long octets;
+    private long bytes;
 
-    Shown(FileChannel file, Progress progress) {
+    ProgressStream(FileChannel file, Progress progress) {
       super(Channels.newOutputStream(file));
       this.progress = progress;
     }
@@ -43,8 +43,8 @@ final class SavedFile {
     @Override
     public void write(byte[] source, int offset, int length) throws IOException {
       out.write(source, offset, length);
-      octets += length;
-      progress.show("%,d MiB saved".formatted(octets >> 20));
+      bytes += length;
+      progress.show("%,d MiB saved".formatted(bytes >> 20));
     }
   }
 
@@ -130,7 +130,7 @@ final class SavedFile {
     SaveBackupRequest request =
         SaveBackupRequest.newBuilder().setRead(read).setNewestFormatVersion(Formats.NEWEST).build();
     try (BackupDownload download = client.backups().save(request)) {
-      OutputStream out = new BufferedOutputStream(new Shown(file, progress));
+      OutputStream out = new BufferedOutputStream(new ProgressStream(file, progress));
       download.writeTo(out);
       out.flush();
       return Duration.ofSeconds(download.header().getHeader().getAge().getSeconds());

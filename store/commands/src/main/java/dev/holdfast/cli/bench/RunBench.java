@@ -65,7 +65,7 @@ public final class RunBench extends ClusterCommand {
     UnaryOperator<ClientOptions> howToCall =
         flags.atRate() ? ClientOptions::withoutWaitingForRoom : UnaryOperator.identity();
     List<HoldfastClient> all = new ArrayList<>();
-    for (int place = 0; place < clients; place++) {
+    for (int index = 0; index < clients; index++) {
       all.add(another(howToCall));
     }
     try (Target target = new HoldfastTarget(all)) {

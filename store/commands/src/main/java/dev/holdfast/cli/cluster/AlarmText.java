@@ -18,7 +18,7 @@ final class AlarmText {
         + warnings("CLOCK", answers, StatusResponse::getClockWarning)
         + warnings("MEMORY", answers, StatusResponse::getHeapWarning)
         + warnings("JOURNAL", answers, StatusResponse::getJournalWarning)
-        + differing(answers);
+        + diverged(answers);
   }
 
   /// Each alarm once, though every node reports the alarms of all.
@@ -48,7 +48,7 @@ final class AlarmText {
     return lines.isEmpty() ? "" : lines + "%n".formatted();
   }
 
-  private static String differing(List<StatusResponse> answers) {
+  private static String diverged(List<StatusResponse> answers) {
     String nodes =
         answers.stream()
             .flatMap(status -> status.getDifferingNodeIdsList().stream())

@@ -66,11 +66,11 @@ public final class Status extends ClusterCommand {
     List<NodeReport> reports = client.cluster().reports(request);
     if (reports.stream().noneMatch(NodeReport.Answered.class::isInstance)) {
       throw CommandException.unreachable(
-          "No node answers.\n" + silences(reports) + "." + withoutTls());
+          "No node answers.\n" + failures(reports) + "." + withoutTls());
     }
-    List<NodeReport> strangers = strangers(reports);
+    List<NodeReport> nonMembers = nonMembers(reports);
     List<NodeReport> members =
-        reports.stream().filter(report -> !strangers.contains(report)).toList();
+        reports.stream().filter(report -> !nonMembers.contains(report)).toList();
     Optional<GetOverviewResponse> overview = overview(client, members, console);
     List<Expiry> expiries = overview.map(GetOverviewResponse::getExpiriesList).orElse(List.of());
     if (console.isJson()) {
@@ -92,11 +92,11 @@ public final class Status extends ClusterCommand {
     }
     console.out().flush();
     if (members.stream().anyMatch(NodeReport.Silent.class::isInstance)) {
-      console.note(silences(members));
+      console.note(failures(members));
     }
-    strangers.forEach(stranger ->
+    nonMembers.forEach(nonMember ->
         console.note(
-            "%s does not answer, and no member has that address".formatted(stranger.address())));
+            "%s does not answer, and no member has that address".formatted(nonMember.address())));
     return check && !Quorum.of(reports).isLed() ? ExitCode.UNREACHABLE : ExitCode.DONE;
   }
 
@@ -137,7 +137,7 @@ public final class Status extends ClusterCommand {
 
   /// Nodes that do not answer and are not members: the caller may have the address of a removed
   /// one.
-  private static List<NodeReport> strangers(List<NodeReport> reports) {
+  private static List<NodeReport> nonMembers(List<NodeReport> reports) {
     Set<String> known =
         NodeReport.answers(reports).stream()
             .flatMap(status -> status.getMembersList().stream())
@@ -149,7 +149,7 @@ public final class Status extends ClusterCommand {
         .toList();
   }
 
-  private static String silences(List<NodeReport> reports) {
+  private static String failures(List<NodeReport> reports) {
     return reports.stream()
         .filter(NodeReport.Silent.class::isInstance)
         .map(NodeReport.Silent.class::cast)

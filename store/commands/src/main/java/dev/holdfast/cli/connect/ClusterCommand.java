@@ -40,7 +40,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
       " The nodes accept only TLS connections. Give the certificate of the cluster's authority with"
           + " --ca or $HOLDFAST_CA_FILE.";
 
-  private static final Duration GLANCE = Duration.ofSeconds(2);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
   @Spec private CommandSpec spec;
 
@@ -146,7 +146,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
                 .formatted(
                     String.join(", ", servers.addresses()),
                     servers.origin(),
-                    servers.addresses().equals(List.of(Servers.USUAL))
+                    servers.addresses().equals(List.of(Servers.DEFAULT_ADDRESS))
                         ? "; 'holdfast up' starts a cluster, --server names another"
                         : ""));
   }
@@ -168,7 +168,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
 
   /// Asked of the nodes once more: what they said to the call depends on the call.
   private Quorum quorum() throws IOException {
-    try (HoldfastClient client = another(options -> options.withTryTimeout(GLANCE))) {
+    try (HoldfastClient client = another(options -> options.withTryTimeout(PROBE_TIMEOUT))) {
       return Quorum.of(client.cluster().reports(StatusRequest.getDefaultInstance()));
     }
   }

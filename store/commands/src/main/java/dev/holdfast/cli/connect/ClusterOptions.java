@@ -31,7 +31,7 @@ public final class ClusterOptions {
             + " enough, because it reports the addresses of the others.",
         "Default: $HOLDFAST_SERVERS; if that is not set, the cluster that 'holdfast up'"
             + " runs in the data directory; otherwise "
-            + Servers.USUAL
+            + Servers.DEFAULT_ADDRESS
             + "."
       })
   private List<String> servers = new ArrayList<>();

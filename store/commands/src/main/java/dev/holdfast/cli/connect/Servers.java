@@ -16,7 +16,7 @@ import java.util.Optional;
 record Servers(List<String> addresses, String origin, Optional<LocalCertificates> home) {
 
   static final String VARIABLE = "HOLDFAST_SERVERS";
-  static final String USUAL = "127.0.0.1:7201";
+  static final String DEFAULT_ADDRESS = "127.0.0.1:7201";
 
   /// @param directory whose cluster is called, if `up` has started one there
   static Servers find(List<String> given, Map<String, String> environment, DataDirectory directory)
@@ -39,7 +39,7 @@ record Servers(List<String> addresses, String origin, Optional<LocalCertificates
                 home(cluster.servers(), running, directory)))
         .orElse(
             new Servers(
-                List.of(USUAL), "the default, because no address was given", Optional.empty()));
+                List.of(DEFAULT_ADDRESS), "the default, because no address was given", Optional.empty()));
   }
 
   /// Those of the directory's cluster have its certificates, however they were named.

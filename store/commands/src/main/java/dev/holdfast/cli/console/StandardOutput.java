@@ -24,9 +24,9 @@ public final class StandardOutput extends PrintWriter {
   private static final int DESCRIPTOR = 1;
 
   /// `struct pollfd`: the file descriptor, the events asked for, and those found.
-  private static final int POLL_OCTETS = 8;
+  private static final int POLLFD_BYTES = 8;
 
-  private static final int FOUND = 6;
+  private static final int REVENTS_OFFSET = 6;
 
   /// `POLLERR` for a pipe without a reader, `POLLHUP` for a closed terminal.
   private static final int GONE = 8 | 16;
@@ -59,7 +59,7 @@ public final class StandardOutput extends PrintWriter {
   @SuppressWarnings("restricted")
   private static boolean isGone() {
     try (Arena memory = Arena.ofConfined()) {
-      MemorySegment asked = memory.allocate(POLL_OCTETS, JAVA_INT.byteAlignment());
+      MemorySegment asked = memory.allocate(POLLFD_BYTES, JAVA_INT.byteAlignment());
       asked.set(JAVA_INT, 0, DESCRIPTOR);
       int found =
           (int)
@@ -68,7 +68,7 @@ public final class StandardOutput extends PrintWriter {
                       Linker.nativeLinker().defaultLookup().findOrThrow("poll"),
                       FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT))
                   .invokeExact(asked, 1L, 0);
-      return found > 0 && (asked.get(JAVA_SHORT, FOUND) & GONE) != 0;
+      return found > 0 && (asked.get(JAVA_SHORT, REVENTS_OFFSET) & GONE) != 0;
     } catch (Throwable unsupported) {
       return false;
     }
@@ -85,14 +85,14 @@ public final class StandardOutput extends PrintWriter {
     }
 
     @Override
-    public void write(int octet) {
-      write(new byte[] {(byte) octet}, 0, 1);
+    public void write(int value) {
+      write(new byte[] {(byte) value}, 0, 1);
     }
 
     @Override
-    public void write(byte[] octets, int from, int length) {
+    public void write(byte[] bytes, int from, int length) {
       try {
-        out.write(octets, from, length);
+        out.write(bytes, from, length);
       } catch (IOException gone) {
         if (!ignored) {
           throw new ReaderGoneException();

@@ -37,20 +37,20 @@ public final class ListDrains extends ClusterCommand {
       description = "With an id, wait as 'holdfast drain' does, and exit with the same codes.")
   private boolean waits;
 
-  @Mixin private ScanOptions survey = new ScanOptions();
+  @Mixin private ScanOptions scan = new ScanOptions();
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws InterruptedException {
-    survey.check();
+    scan.check();
     if (id.filter(given -> given < 1).isPresent() || waits && id.isEmpty()) {
       throw CommandException.usage("Give the id of a drain. 'holdfast drains' lists the ids.");
     }
     if (id.isPresent()) {
       return waits
-          ? survey.await(client, console, id.get())
-          : survey.show(client, console, id.get(), reading.message());
+          ? scan.await(client, console, id.get())
+          : scan.show(client, console, id.get(), reading.message());
     }
     List<DrainInForce> drains =
         client

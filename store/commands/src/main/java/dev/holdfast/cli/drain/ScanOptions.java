@@ -27,7 +27,7 @@ final class ScanOptions {
   private static final Duration NODE_STALL = Duration.ofSeconds(10);
 
   /// The interval of progress lines without a terminal.
-  private static final Duration NOTE_EVERY = Duration.ofSeconds(10);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
   @Option(
       names = "--limit",
@@ -119,7 +119,7 @@ final class ScanOptions {
   private void report(Progress progress, DrainSummary summary) {
     String line = DrainText.progress(summary);
     progress.show(line);
-    if (System.nanoTime() - notedNanos > NOTE_EVERY.toNanos()) {
+    if (System.nanoTime() - notedNanos > PROGRESS_INTERVAL.toNanos()) {
       notedNanos = System.nanoTime();
       progress.print(line);
     }

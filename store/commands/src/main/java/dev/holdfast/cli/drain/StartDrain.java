@@ -116,11 +116,11 @@ public final class StartDrain extends ClusterCommand {
               + " The store makes the change only once, even if the earlier attempt succeeded.")
   private String requestId = "";
 
-  @Mixin private ScanOptions survey = new ScanOptions();
+  @Mixin private ScanOptions scan = new ScanOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws InterruptedException {
-    survey.check();
+    scan.check();
     List<String> checked = networks.stream().map(text -> network(text).toString()).toList();
     DrainRequest.Builder request =
         DrainRequest.newBuilder()
@@ -130,7 +130,7 @@ public final class StartDrain extends ClusterCommand {
             .setForce(force);
     validFor.map(TimeMessages::message).ifPresent(request::setValidFor);
     if (dryRun) {
-      return survey.preview(
+      return scan.preview(
           client,
           console,
           SurveyDrainRequest.newBuilder()
@@ -138,7 +138,7 @@ public final class StartDrain extends ClusterCommand {
               .addAllScopes(scopes())
               .setForce(force)
               .build(),
-          previewed(client, request));
+          previewEffect(client, request));
     }
     if (reason.isBlank()) {
       throw CommandException.usage("Give the reason for the drain with --reason.");
@@ -165,12 +165,12 @@ public final class StartDrain extends ClusterCommand {
       console.note(
           "The drain is forced, so names may be left with dead backends. 'holdfast conditions' lists them.");
     }
-    return noWait ? ExitCode.DONE : survey.await(client, console, drain.getId());
+    return noWait ? ExitCode.DONE : scan.await(client, console, drain.getId());
   }
 
   /// The effect is absent for a caller who may only read, and at a node of an older release. Both
   /// still get the survey.
-  private static Optional<Effect> previewed(HoldfastClient client, DrainRequest.Builder request) {
+  private static Optional<Effect> previewEffect(HoldfastClient client, DrainRequest.Builder request) {
     try {
       return Optional.of(
               client

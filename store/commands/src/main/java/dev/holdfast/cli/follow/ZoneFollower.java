@@ -21,7 +21,7 @@ final class ZoneFollower {
   private static final Logger log = LoggerFactory.getLogger(ZoneFollower.class);
 
   /// How often to look whether the zone was taken over.
-  private static final Duration LOOK = Duration.ofSeconds(10);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
   private final FollowedZone zone;
   private final PrimaryServer primary;
@@ -51,7 +51,7 @@ final class ZoneFollower {
       long next = System.nanoTime() + refresh().toNanos();
       boolean due = false;
       while (!due) {
-        due = notifications.await(LOOK) || System.nanoTime() >= next;
+        due = notifications.await(POLL_INTERVAL) || System.nanoTime() >= next;
         if (isTakenOver()) {
           if (interrupted) {
             throw CommandException.unreachable(
@@ -97,7 +97,7 @@ final class ZoneFollower {
     } catch (RuntimeException failed) {
       interrupted |= failed instanceof HoldfastException && !(failed instanceof RefusedException);
       log.warn("Zone {} could not be refreshed. {}", zone.name(), failed.getMessage());
-      return copy.map(held -> Duration.ofSeconds(held.soa().getRetry())).orElse(LOOK);
+      return copy.map(held -> Duration.ofSeconds(held.soa().getRetry())).orElse(POLL_INTERVAL);
     }
   }
 

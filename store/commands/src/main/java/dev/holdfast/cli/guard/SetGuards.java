@@ -113,9 +113,9 @@ final class SetGuards extends ClusterCommand {
   }
 
   private String text(GuardSettings settings) {
-    String place = endpoint.isEmpty() ? "zone " + zone : endpoint;
+    String scope = endpoint.isEmpty() ? "zone " + zone : endpoint;
     return settings.equals(GuardSettings.getDefaultInstance())
-        ? "All guards of %s were removed.".formatted(place)
-        : "Set at %s: %s".formatted(place, GuardTexts.options(settings));
+        ? "All guards of %s were removed.".formatted(scope)
+        : "Set at %s: %s".formatted(scope, GuardTexts.options(settings));
   }
 }

@@ -44,12 +44,12 @@ final class ShowGuards extends ClusterCommand {
       table.row(
           guard.getRule(),
           guard.getLimit().isEmpty() ? "off" : guard.getLimit(),
-          place(guard, response.getZone()));
+          scope(guard, response.getZone()));
     }
     return table.toString();
   }
 
-  private static String place(GuardInForce guard, String zone) {
+  private static String scope(GuardInForce guard, String zone) {
     return switch (guard.getSource()) {
       case SOURCE_ALWAYS -> "always on";
       case SOURCE_ZONE -> "zone " + zone;

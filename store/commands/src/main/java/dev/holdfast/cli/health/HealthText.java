@@ -79,7 +79,7 @@ final class HealthText {
       lines.add("  %-4s  %s".formatted(state(backend.getDown()), backend.getCheck()));
       // Nodes of earlier releases return no verdict.
       if (backend.hasSince()) {
-        lines.add("        " + verdict(backend));
+        lines.add("        " + healthState(backend));
       }
       backend.getResultsList().forEach(result -> lines.add("        " + result(result)));
       backend.getNotCountedList().forEach(result -> lines.add("        " + result(result)));
@@ -88,7 +88,7 @@ final class HealthText {
     }
   }
 
-  private static String verdict(Backend backend) {
+  private static String healthState(Backend backend) {
     return "verdict: %s since %s%s%s"
         .formatted(
             state(backend.getDown()),

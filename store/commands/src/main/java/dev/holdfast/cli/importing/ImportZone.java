@@ -43,7 +43,7 @@ public final class ImportZone extends ClusterCommand {
       paramLabel = "FILE|DIR|ZONE",
       description =
           "Zone files, or directories of zone files. With --from, the names of zones instead.")
-  private List<Path> places;
+  private List<Path> paths;
 
   @Option(
       names = "--origin",
@@ -71,7 +71,7 @@ public final class ImportZone extends ClusterCommand {
     }
     return primary.isPresent()
         ? imports.run(
-            primary.get(), places.stream().map(Path::toString).map(DomainName::of).toList())
-        : imports.run(places, origin.map(DomainName::of), false);
+            primary.get(), paths.stream().map(Path::toString).map(DomainName::of).toList())
+        : imports.run(paths, origin.map(DomainName::of), false);
   }
 }

@@ -16,16 +16,16 @@ record KnownZones(Optional<Set<String>> names) {
 
   static final KnownZones UNKNOWN = new KnownZones(Optional.empty());
 
-  private static final int FEW = 10;
+  private static final int MIN_IMPORTS = 10;
 
   /// How many more zones than are imported may be listed.
-  private static final int TIMES_MORE = 10;
+  private static final int MAX_LISTING_FACTOR = 10;
 
   static KnownZones before(int imports, HoldfastClient client) {
-    if (imports <= FEW) {
+    if (imports <= MIN_IMPORTS) {
       return UNKNOWN;
     }
-    long most = (long) imports * TIMES_MORE;
+    long most = (long) imports * MAX_LISTING_FACTOR;
     try {
       Set<String> names =
           client

@@ -8,8 +8,8 @@ import java.util.List;
 /// Prints the warnings on valid zone files: all are counted, and a limited number is listed.
 final class RemarkList {
 
-  private static final int OF_FILE = 20;
-  private static final int IN_ALL = 500;
+  private static final int MAX_PER_FILE = 20;
+  private static final int MAX_TOTAL = 500;
 
   private final Console console;
   private int listed;
@@ -30,7 +30,7 @@ final class RemarkList {
     int printed =
         console.isJson()
             ? remarks.size()
-            : Math.min(remarks.size(), Math.min(OF_FILE, IN_ALL - listed));
+            : Math.min(remarks.size(), Math.min(MAX_PER_FILE, MAX_TOTAL - listed));
     remarks.subList(0, printed).forEach(remark -> console.note(remark.toString()));
     listed += printed;
     if (printed > 0 && printed < remarks.size()) {

@@ -23,18 +23,18 @@ record ZoneFiles(List<Path> files, List<String> leftOut) {
   private static final Pattern SOA = Pattern.compile("(?i)\\sSOA\\s");
 
   /// How many octets of a file are searched for an SOA record.
-  private static final int HEAD_OCTETS = 64 << 10;
+  private static final int HEAD_BYTES = 64 << 10;
 
-  static ZoneFiles in(List<Path> places) throws IOException {
+  static ZoneFiles in(List<Path> paths) throws IOException {
     ZoneFiles found = new ZoneFiles(new ArrayList<>(), new ArrayList<>());
-    for (Path place : places) {
-      if (!Files.exists(place)) {
-        throw new NoSuchFileException(place.toString());
+    for (Path path : paths) {
+      if (!Files.exists(path)) {
+        throw new NoSuchFileException(path.toString());
       }
-      if (Files.isDirectory(place)) {
-        found.addAllOf(place);
+      if (Files.isDirectory(path)) {
+        found.addAllOf(path);
       } else {
-        found.files.add(place);
+        found.files.add(path);
       }
     }
     return found;
@@ -61,7 +61,7 @@ record ZoneFiles(List<Path> files, List<String> leftOut) {
   private static boolean hasSoa(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       // Without its zero octets, UTF-16 reads like ASCII.
-      String head = new String(in.readNBytes(HEAD_OCTETS), StandardCharsets.ISO_8859_1);
+      String head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
       return SOA.matcher(head.replace("\0", "")).find();
     }
   }

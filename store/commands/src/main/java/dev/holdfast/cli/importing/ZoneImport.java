@@ -34,7 +34,7 @@ import java.util.stream.StreamSupport;
 public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long> overrideIds) {
 
   /// Leaves room for the rest of the request.
-  private static final int CONTENTS_OCTETS = Limits.REQUEST_OCTETS - (64 << 10);
+  private static final int MAX_CONTENTS_BYTES = Limits.REQUEST_OCTETS - (64 << 10);
 
   /// As many as slow nodes make live within one request's time.
   private static final int ENDPOINTS_IN_TIME = 50_000;
@@ -80,10 +80,10 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
   /// supports only sealed plans.
   private Optional<ImportZoneResponse> atOnce(
       ImportZoneRequest.Builder request, Iterable<PlannedEndpoint> endpoints) {
-    int octets = 0;
+    int bytes = 0;
     for (PlannedEndpoint endpoint : endpoints) {
-      octets += endpoint.getSerializedSize() + Long.BYTES;
-      if (octets > CONTENTS_OCTETS) {
+      bytes += endpoint.getSerializedSize() + Long.BYTES;
+      if (bytes > MAX_CONTENTS_BYTES) {
         return Optional.empty();
       }
       request.addEndpoints(endpoint);

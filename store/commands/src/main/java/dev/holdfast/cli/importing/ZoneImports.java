@@ -30,12 +30,12 @@ public record ZoneImports(
 
   /// @param origin what names without final dot end in; else each file or its name says so
   /// @param allReadable whether nothing is sent where one file cannot be used
-  public ExitCode run(List<Path> places, Optional<DomainName> origin, boolean allReadable)
+  public ExitCode run(List<Path> paths, Optional<DomainName> origin, boolean allReadable)
       throws IOException, InterruptedException {
     options.unchangedSince();
-    ZoneFiles files = ZoneFiles.in(places);
-    boolean single = places.size() == 1 && !Files.isDirectory(places.getFirst());
-    requireZones(places, files);
+    ZoneFiles files = ZoneFiles.in(paths);
+    boolean single = paths.size() == 1 && !Files.isDirectory(paths.getFirst());
+    requireZones(paths, files);
     if (!single && (origin.isPresent() || !header.getRequestId().isEmpty())) {
       throw CommandException.usage(
           "--origin and --request-id apply to one zone. Name a single file.");
@@ -68,12 +68,12 @@ public record ZoneImports(
     return reading;
   }
 
-  private void requireZones(List<Path> places, ZoneFiles files) {
+  private void requireZones(List<Path> paths, ZoneFiles files) {
     if (files.files().isEmpty()) {
       throw CommandException.usage(
           "%s holds no zone file%s."
               .formatted(
-                  places.getFirst(),
+                  paths.getFirst(),
                   files.leftOut().isEmpty() ? "" : "; left out: " + listed(files.leftOut())));
     }
   }

@@ -27,10 +27,10 @@ final class ZoneQueue {
 
   /// One caller may have 64 open plans, and each import has one for a moment. Half of that leaves
   /// room for others, and keeps each import short of its time limit on a slow machine.
-  private static final int UNDER_WAY = 32;
+  private static final int MAX_IN_FLIGHT = 32;
 
   private final Function<FoundZone, ZoneResult> work;
-  private final Semaphore places = new Semaphore(UNDER_WAY);
+  private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
   private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
 
   ZoneQueue(Function<FoundZone, ZoneResult> work) {
@@ -44,7 +44,7 @@ final class ZoneQueue {
       Map<DomainName, CompletableFuture<ZoneResult>> begun = new TreeMap<>();
       List<CompletableFuture<ZoneResult>> left = new ArrayList<>();
       for (FoundZone zone : zones) {
-        places.acquire();
+        permits.acquire();
         Optional<CompletableFuture<ZoneResult>> above = above(zone.zone().apex(), begun);
         CompletableFuture<ZoneResult> result =
             CompletableFuture.supplyAsync(() -> one(zone, above), threads);
@@ -89,7 +89,7 @@ final class ZoneQueue {
       failure.compareAndSet(null, failed);
       throw failed;
     } finally {
-      places.release();
+      permits.release();
     }
   }
 

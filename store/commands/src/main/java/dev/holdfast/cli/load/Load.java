@@ -37,7 +37,7 @@ public final class Load {
     Load load = new Load(target, options);
     return options.rate().isPresent()
         ? load.atRate(options.rate().getAsInt(), () -> false)
-        : load.inTurns();
+        : load.closedLoop();
   }
 
   /// Runs a load that has a rate until `isOver`, whatever times its options have.
@@ -48,17 +48,17 @@ public final class Load {
   }
 
   /// Counts the operations that end in the measured time.
-  private LoadReport inTurns() {
-    try (ExecutorService places = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (int place = 0; place < options.inFlight(); place++) {
-        int seed = place;
-        places.submit(() -> takeTurns(seed));
+  private LoadReport closedLoop() {
+    try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int worker = 0; worker < options.inFlight(); worker++) {
+        int seed = worker;
+        workers.submit(() -> runWorker(seed));
       }
     }
     return tally.report(target.name(), seconds(end - measuredFrom));
   }
 
-  private void takeTurns(int seed) {
+  private void runWorker(int seed) {
     Random random = new Random(seed);
     Mix.Draw draw = options.mix().draw(random);
     long now = System.nanoTime();
@@ -79,7 +79,7 @@ public final class Load {
     Random random = new Random(perSecond);
     Mix.Draw draw = options.mix().draw(random);
     Semaphore free = new Semaphore(options.inFlight());
-    try (ExecutorService places = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (long number = 0, due = begin;
           due < end && !isOver.getAsBoolean();
           due = dueAt(++number, perSecond)) {
@@ -88,7 +88,7 @@ public final class Load {
         Work work = draw.next();
         int key = random.nextInt(options.keys());
         long since = due;
-        places.submit(() -> {
+        workers.submit(() -> {
           Result result = call(work, key);
           free.release();
           if (since >= measuredFrom) {

@@ -11,15 +11,15 @@ public final class Values {
 
   private final String filling;
 
-  /// @param octets of each value, at least 16
-  public Values(int octets) {
-    if (octets < COUNTER_CHARACTERS) {
+  /// @param bytes of each value, at least 16
+  public Values(int bytes) {
+    if (bytes < COUNTER_CHARACTERS) {
       throw new IllegalArgumentException(
-          "a value has at least %d octets, not %d".formatted(COUNTER_CHARACTERS, octets));
+          "a value has at least %d octets, not %d".formatted(COUNTER_CHARACTERS, bytes));
     }
     StringBuilder text = new StringBuilder();
-    new Random(octets)
-        .ints(octets - COUNTER_CHARACTERS, 0, LETTERS.length())
+    new Random(bytes)
+        .ints(bytes - COUNTER_CHARACTERS, 0, LETTERS.length())
         .forEach(index -> text.append(LETTERS.charAt(index)));
     this.filling = text.toString();
   }

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 record BackgroundWarmUp(DataDirectory directory) {
 
   private static final String NAME = "warm-up";
-  private static final Duration GLANCE = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
 
   /// A failure is only reported, because the cluster works without the cache.
@@ -62,7 +62,7 @@ record BackgroundWarmUp(DataDirectory directory) {
           .flatMap(ProcessHandle::children)
           .filter(child -> child.info().command().orElse("").endsWith("/java"))
           .forEach(BackgroundWarmUp::killWithDescendants);
-      LockSupport.parkNanos(GLANCE.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
     running().ifPresent(BackgroundWarmUp::killWithDescendants);
     directory.warmUpFile().delete();

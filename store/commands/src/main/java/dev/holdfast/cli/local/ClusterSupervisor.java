@@ -16,7 +16,7 @@ import java.util.Set;
 /// on Ctrl-C.
 final class ClusterSupervisor {
 
-  private static final Duration GLANCE = Duration.ofMillis(300);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
   private final DataDirectory directory;
   private final LocalCluster cluster;
@@ -57,7 +57,7 @@ final class ClusterSupervisor {
     AgentStatus agents = new AgentStatus(directory);
     Set<String> failures = new HashSet<>();
     while (reported.size() < cluster.running().processes().size()) {
-      Thread.sleep(GLANCE);
+      Thread.sleep(POLL_INTERVAL);
       if (stateFile.isEnding()) {
         return awaitEnd();
       }
@@ -71,7 +71,7 @@ final class ClusterSupervisor {
   /// Someone else ends the cluster; that is reported there.
   private ExitCode awaitEnd() throws InterruptedException {
     while (cluster.running().dead().size() < cluster.running().processes().size()) {
-      Thread.sleep(GLANCE);
+      Thread.sleep(POLL_INTERVAL);
     }
     leave();
     print("'holdfast down' has stopped the cluster.");

@@ -133,7 +133,7 @@ final class DataDirectorySetup {
       Files.createDirectories(config.getParent());
       Files.writeString(
           config,
-          config(ports, node, !marker.furnished(), isProtected)
+          config(ports, node, !marker.initialised(), isProtected)
               + (isProtected ? TLS.formatted(node, node) : "")
               + (traced ? TRACE : ""));
     }

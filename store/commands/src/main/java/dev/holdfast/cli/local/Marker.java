@@ -11,8 +11,8 @@ import java.util.Properties;
 /// The file with which `up` marks a data directory as its own. It has the base port and whether the
 /// first start is complete.
 ///
-/// @param furnished whether the nodes have been initialised and the example brought in
-record Marker(int basePort, boolean furnished) {
+/// @param initialised whether the nodes have been initialised and the example brought in
+record Marker(int basePort, boolean initialised) {
 
   private static final String BASE_PORT = "base-port";
   private static final String FURNISHED = "furnished";
@@ -44,6 +44,6 @@ record Marker(int basePort, boolean furnished) {
         %s=%d
         %s=%s
         """
-            .formatted(BASE_PORT, basePort, FURNISHED, furnished));
+            .formatted(BASE_PORT, basePort, FURNISHED, initialised));
   }
 }

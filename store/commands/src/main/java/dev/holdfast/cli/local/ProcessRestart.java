@@ -22,7 +22,7 @@ record ProcessRestart(DataDirectory directory, Ports ports, RunningCluster runni
       throws IOException, InterruptedException {
     out.println(
         "The cluster is already running on %s: %s. Starting the ended processes again; the logs are in %s."
-            .formatted(directory, running.standing(), directory.logs()));
+            .formatted(directory, running.summary(), directory.logs()));
     out.flush();
     LocalCluster cluster = new LocalCluster(directory, ports, running.isProtected());
     cluster.startAgain(running);

@@ -45,7 +45,7 @@ final class Readiness {
   private final Ports ports;
   private final LocalCluster cluster;
   private final Optional<SSLSocketFactory> tls;
-  private final int dispensable;
+  private final int toleratedFailures;
   private final Progress progress;
   private final Set<String> missing = new TreeSet<>();
   private final AgentStatus agents;
@@ -63,15 +63,15 @@ final class Readiness {
     Optional<Obstacle> obstacle() throws IOException;
   }
 
-  /// @param dispensable how many nodes may end while they start, and the others go on
+  /// @param toleratedFailures how many nodes may end while they start, and the others go on
   Readiness(
-      DataDirectory directory, Ports ports, LocalCluster cluster, int dispensable, PrintWriter err) {
+      DataDirectory directory, Ports ports, LocalCluster cluster, int toleratedFailures, PrintWriter err) {
     this.progress = new Progress(err);
     this.directory = directory;
     this.agents = new AgentStatus(directory);
     this.ports = ports;
     this.cluster = cluster;
-    this.dispensable = dispensable;
+    this.toleratedFailures = toleratedFailures;
     this.tls = cluster.credentials(LocalCertificates.OPERATOR).tls().map(Readiness::sockets);
   }
 
@@ -182,7 +182,7 @@ final class Readiness {
     StringBuilder text = new StringBuilder();
     for (String node : missing) {
       text.append(
-          "%s did not start; the others run without it. %s\n".formatted(node, lastWords(node)));
+          "%s did not start; the others run without it. %s\n".formatted(node, logTail(node)));
     }
     return Optional.of(text.toString()).filter(it -> !it.isEmpty());
   }
@@ -216,17 +216,17 @@ final class Readiness {
   /// @throws CommandException if one of the processes has ended that cannot be done without
   void refuseDead() throws IOException {
     for (RunningProcess dead : cluster.running().dead()) {
-      if (dead.isNode() && missing.size() < dispensable) {
+      if (dead.isNode() && missing.size() < toleratedFailures) {
         missing.add(dead.name());
       } else if (!missing.contains(dead.name())) {
         throw CommandException.refused(
-            "%s ended during its start. %s".formatted(dead.name(), lastWords(dead.name())));
+            "%s ended during its start. %s".formatted(dead.name(), logTail(dead.name())));
       }
     }
   }
 
   /// The last lines of a log, without where in the code they come from.
-  private String lastWords(String process) throws IOException {
+  private String logTail(String process) throws IOException {
     Path log = directory.log(process);
     List<String> lines =
         Files.readAllLines(log).stream().filter(line -> !line.startsWith("\t")).toList();

@@ -22,7 +22,7 @@ import java.util.List;
 /// must stay out of this JVM.
 final class RecordedNodes implements AutoCloseable {
 
-  private static final Duration GLANCE = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final ChildProcess process;
 
@@ -67,7 +67,7 @@ final class RecordedNodes implements AutoCloseable {
 
   /// Waits until the first node listens at `port`.
   void awaitStart(int port) throws IOException, InterruptedException {
-    while (!process.endsWithin(GLANCE)) {
+    while (!process.endsWithin(POLL_INTERVAL)) {
       if (listens(port)) {
         return;
       }

@@ -90,12 +90,12 @@ public final class Up implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     DataDirectory directory = DataDirectory.of(data);
-    DataDirectorySetup furnishing = new DataDirectorySetup(directory, traced, !insecure);
-    furnishing.refuseForeign();
+    DataDirectorySetup setup = new DataDirectorySetup(directory, traced, !insecure);
+    setup.refuseForeign();
     if (fresh && !spec.commandLine().getParseResult().hasMatchedOption("--data")) {
-      furnishing.refuseDeleting(Path.of("").toAbsolutePath());
+      setup.refuseDeleting(Path.of("").toAbsolutePath());
     }
-    if (detach && !fresh && showIfRunning(directory, furnishing)) {
+    if (detach && !fresh && showIfRunning(directory, setup)) {
       return ExitCode.DONE.code();
     }
     Files.createDirectories(directory.path());
@@ -105,24 +105,24 @@ public final class Up implements Callable<Integer> {
         throw runsAlready(
             directory,
             "another 'holdfast up' is using this directory"
-                + directory.stateFile().read().map(cluster -> "; " + cluster.standing()).orElse(""));
+                + directory.stateFile().read().map(cluster -> "; " + cluster.summary()).orElse(""));
       }
-      Ports ports = new Ports(furnishing.basePort(basePort, fresh));
+      Ports ports = new Ports(setup.basePort(basePort, fresh));
       Optional<RunningCluster> running =
           directory.stateFile().read().filter(cluster -> !cluster.alive().isEmpty());
       if (running.isPresent()) {
-        return mend(new ProcessRestart(directory, ports, running.get())).code();
+        return restartEnded(new ProcessRestart(directory, ports, running.get())).code();
       }
       ports.refuseUsed();
       if (fresh) {
         new BackgroundWarmUp(directory).stop();
-        furnishing.deleteAll();
+        setup.deleteAll();
       }
-      Marker marker = furnishing.prepare(ports);
+      Marker marker = setup.prepare(ports);
       return run(
           new Start(
               directory,
-              furnishing,
+              setup,
               ports,
               new LocalCluster(directory, ports, !insecure),
               spec.commandLine().getErr()),
@@ -133,33 +133,33 @@ public final class Up implements Callable<Integer> {
   private int run(Start start, Marker marker) throws Exception {
     PrintWriter out = spec.commandLine().getOut();
     long began = System.nanoTime();
-    ClusterSupervisor duty = new ClusterSupervisor(start.directory(), start.cluster(), GRACE, out);
-    duty.begin();
+    ClusterSupervisor supervisor = new ClusterSupervisor(start.directory(), start.cluster(), GRACE, out);
+    supervisor.begin();
     try {
       out.println("Starting three nodes; their logs are in %s.".formatted(start.directory().logs()));
       out.flush();
       start.run(marker).ifPresent(out::print);
     } catch (Exception failed) {
-      if (duty.end()) {
+      if (supervisor.end()) {
         throw failed;
       }
       // The user stopped the start, so its failure is not reported.
       return ExitCode.UNREACHABLE.code();
     }
-    duty.warmUp(spec.commandLine().getErr());
+    supervisor.warmUp(spec.commandLine().getErr());
     StartupSummary banner = summary(start.directory(), start.ports(), !insecure);
     out.print(banner.text(Duration.ofNanos(System.nanoTime() - began), detach));
     out.flush();
     if (detach) {
-      duty.leave();
+      supervisor.leave();
       return ExitCode.DONE.code();
     }
-    return duty.keep().code();
+    return supervisor.keep().code();
   }
 
   /// Prints the addresses of a cluster that has finished its start, has all its processes, and has
   /// the requested options. Returns whether there is such a cluster.
-  private boolean showIfRunning(DataDirectory directory, DataDirectorySetup furnishing) throws IOException {
+  private boolean showIfRunning(DataDirectory directory, DataDirectorySetup setup) throws IOException {
     Optional<RunningCluster> running =
         directory.stateFile().read().filter(cluster -> cluster.dead().isEmpty());
     if (running.isEmpty()
@@ -171,13 +171,13 @@ public final class Up implements Callable<Integer> {
     if (insecure && isProtected) {
       throw runsAlready(directory, "it was started without --insecure");
     }
-    if (traced && !furnishing.wasTraced()) {
+    if (traced && !setup.wasTraced()) {
       throw runsAlready(directory, "it was started without --trace");
     }
-    Ports ports = new Ports(furnishing.basePort(basePort, false));
+    Ports ports = new Ports(setup.basePort(basePort, false));
     new BackgroundWarmUp(directory).startIfWanted(spec.commandLine().getErr());
     PrintWriter out = spec.commandLine().getOut();
-    out.printf("The cluster is already running on %s: %s.%n", directory, running.get().standing());
+    out.printf("The cluster is already running on %s: %s.%n", directory, running.get().summary());
     out.print(summary(directory, ports, isProtected).addresses());
     out.flush();
     return true;
@@ -189,12 +189,12 @@ public final class Up implements Callable<Integer> {
   }
 
   /// Starts the processes again that have ended, and leaves the others alone.
-  private ExitCode mend(ProcessRestart mending) throws IOException, InterruptedException {
-    if (fresh || !mending.isWanted()) {
-      throw runsAlready(mending.directory(), mending.running().standing());
+  private ExitCode restartEnded(ProcessRestart restart) throws IOException, InterruptedException {
+    if (fresh || !restart.isWanted()) {
+      throw runsAlready(restart.directory(), restart.running().summary());
     }
-    return mending.run(
-        summary(mending.directory(), mending.ports(), mending.running().isProtected()),
+    return restart.run(
+        summary(restart.directory(), restart.ports(), restart.running().isProtected()),
         spec.commandLine().getOut(),
         spec.commandLine().getErr());
   }

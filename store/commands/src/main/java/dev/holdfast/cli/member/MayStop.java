@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
     })
 final class MayStop extends ClusterCommand {
 
-  private static final Duration ASK_EVERY = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   @Parameters(
       arity = "0..1",
@@ -68,11 +68,11 @@ final class MayStop extends ClusterCommand {
       String obstacle;
       // The channels of a reused client would pause ever longer before they try a returning node.
       try (HoldfastClient fresh = another(options -> options)) {
-        List<Decision> all = survey(fresh).decisions();
+        List<Decision> all = pollMembers(fresh).decisions();
         List<Decision> asked = asked(all);
         boolean mayStop = asked.stream().allMatch(Decision::mayStop);
         if (mayStop || isLast) {
-          console.show(json(mayStop, all), () -> sentences(asked) + findings(all));
+          console.show(json(mayStop, all), () -> sentences(asked) + healthLines(all));
           return mayStop ? ExitCode.DONE : ExitCode.REFUSED;
         }
         obstacle = sentences(asked.stream().filter(it -> !it.mayStop()).toList());
@@ -86,7 +86,7 @@ final class MayStop extends ClusterCommand {
         console.note(obstacle + " Waiting.");
         noted = obstacle;
       }
-      Thread.sleep(ASK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
@@ -101,7 +101,7 @@ final class MayStop extends ClusterCommand {
         .toList();
   }
 
-  private static StopRule survey(HoldfastClient client) {
+  private static StopRule pollMembers(HoldfastClient client) {
     List<NodeReport> reports = reports(client);
     List<StatusResponse> answers = NodeReport.answers(reports);
     if (answers.isEmpty()) {
@@ -145,7 +145,7 @@ final class MayStop extends ClusterCommand {
         .collect(Collectors.joining("\n"));
   }
 
-  private static String findings(List<Decision> all) {
+  private static String healthLines(List<Decision> all) {
     return all.stream()
         .map(it -> "\n  %s %s.".formatted(it.id(), it.health().text()))
         .collect(Collectors.joining());

@@ -59,7 +59,7 @@ final class MembersText {
     boolean leads = member.getNodeId().equals(members.getLeaderId());
     table.row(
         member.getNodeId(),
-        standing(member) + (leads ? ", leads" : ""),
+        suffrage(member) + (leads ? ", leads" : ""),
         member.hasLag() ? Long.toString(member.getLag()) : "-",
         heard(member, members.getLeaderId()),
         orDash(member.getRaftAddress()),
@@ -75,7 +75,7 @@ final class MembersText {
     return member.hasHeardAgo() ? Times.print(member.getHeardAgo()) + " ago" : "-";
   }
 
-  private static String standing(MemberProgress member) {
+  private static String suffrage(MemberProgress member) {
     return switch (member.getStanding()) {
       case STANDING_VOTER -> "voter";
       case STANDING_LEARNER -> "learner";

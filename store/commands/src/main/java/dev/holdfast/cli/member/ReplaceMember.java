@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     })
 final class ReplaceMember extends MemberCommand {
 
-  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   @Parameters(index = "0", paramLabel = "OLD", description = "The id of the member to remove.")
   private String old;
@@ -130,7 +130,7 @@ final class ReplaceMember extends MemberCommand {
       if (!waits || System.nanoTime() > deadline) {
         throw refused;
       }
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 }

@@ -46,9 +46,9 @@ final class ReportEnactment extends ClusterCommand {
   private long plan;
 
   @ArgGroup(multiplicity = "1")
-  private Where where;
+  private Selection selection;
 
-  static final class Where {
+  static final class Selection {
 
     @Option(
         names = "--at",
@@ -68,9 +68,9 @@ final class ReportEnactment extends ClusterCommand {
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
     List<String> names =
-        where.all
+        selection.all
             ? client.plans().contents(plan).map(PlannedEndpoint::getName).toList()
-            : where.names;
+            : selection.names;
     ReportEnactmentResponse.Builder sum = ReportEnactmentResponse.newBuilder();
     for (int from = 0; from < names.size(); from += Limits.NAMES_PER_CALL) {
       int to = Math.min(names.size(), from + Limits.NAMES_PER_CALL);

@@ -62,7 +62,7 @@ final class ComparePlanAnswers implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE|DIR",
       description = "A plan file, a directory of plan files, or a configuration file of octoDNS.")
-  private Path place;
+  private Path path;
 
   @Option(
       names = "--holdfast",
@@ -124,11 +124,11 @@ final class ComparePlanAnswers implements Callable<Integer> {
       throw CommandException.usage("--present-port must be in 1..65535.");
     }
     Console console = Console.of(spec, OutputFormat.table);
-    PlannedContents files = PlanDirectory.read(fileOptions.source(place));
+    PlannedContents files = PlanDirectory.read(fileOptions.source(path));
     files.remarks().forEach(remark -> console.note(remark.toString()));
     SortedMap<DomainName, List<Question>> zones = questions(files);
     if (zones.isEmpty()) {
-      throw CommandException.refused("%s names no endpoint to compare.".formatted(place));
+      throw CommandException.refused("%s names no endpoint to compare.".formatted(path));
     }
     zones.forEach((zone, questions) -> compareZone(zone, questions, files, console));
     print(

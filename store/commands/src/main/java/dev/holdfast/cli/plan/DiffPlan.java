@@ -109,16 +109,16 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
     return diffPlan(client, console);
   }
 
-  private ExitCode diffFiles(HoldfastClient client, Console console, Path place)
+  private ExitCode diffFiles(HoldfastClient client, Console console, Path path)
       throws IOException {
-    if (!Files.exists(place)) {
+    if (!Files.exists(path)) {
       throw CommandException.usage(
           "'%s' is neither the number of a plan nor a file or directory.".formatted(plan));
     }
     if (atomic || !overrides.ids().isEmpty()) {
       throw CommandException.usage("--atomic and --override need the number of a plan.");
     }
-    PlanSource source = fileOptions.source(place);
+    PlanSource source = fileOptions.source(path);
     PlanFileReader reader = new PlanFileReader(client, source);
     PlannedContents files = reader.read();
     FoundSource found = reader.findSource(sourceName, reading.message(), console::note);

@@ -39,9 +39,9 @@ import picocli.CommandLine.Parameters;
 public final class RollBack extends ClusterCommand {
 
   @ArgGroup(multiplicity = "1")
-  private What what;
+  private Selection selection;
 
-  static final class What {
+  static final class Selection {
 
     @Parameters(paramLabel = "NAME", arity = "1..*", description = "The endpoints to roll back.")
     private List<String> names = new ArrayList<>();
@@ -85,11 +85,11 @@ public final class RollBack extends ClusterCommand {
     RollBackRequest.Builder request =
         RollBackRequest.newBuilder()
             .setHeader(change.headerOfAct())
-            .addAllEndpoints(what.names)
+            .addAllEndpoints(selection.names)
             .setType(type)
             .setLeaveUnfrozen(leaveUnfrozen)
             .addAllOverrideIds(overrides.ids());
-    what.plan.ifPresent(request::setAllOfPlan);
+    selection.plan.ifPresent(request::setAllOfPlan);
     to.ifPresent(request::setToGeneration);
     if (dryRun.isAsked()) {
       return DryRun.show(client, console, OperatorAction.newBuilder().setRollBack(request));

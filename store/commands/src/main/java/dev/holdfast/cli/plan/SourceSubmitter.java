@@ -126,10 +126,10 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
         zone -> "Zone %s has no files any more. Its names stay as they are.".formatted(zone));
     noteSome(
         result.drifts().entrySet().stream()
-            .sorted(Comparator.comparing(it -> isByHand(it.getValue())))
+            .sorted(Comparator.comparing(it -> isManual(it.getValue())))
             .toList(),
         it ->
-            (isByHand(it.getValue())
+            (isManual(it.getValue())
                     ? "%s keeps a manual change or a rollback, until 'holdfast records give-back' and the next submission. %s."
                     : "%s is left out. %s.")
                 .formatted(it.getKey(), it.getValue().detail()));
@@ -142,12 +142,12 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
     }
   }
 
-  private static boolean isByHand(Drift drift) {
+  private static boolean isManual(Drift drift) {
     return drift.cause() == Drift.Cause.CHANGED_BY_HAND;
   }
 
   /// Whether no name had to be left out.
   static boolean isComplete(SourceSubmission.Result result) {
-    return result.drifts().values().stream().allMatch(SourceSubmitter::isByHand);
+    return result.drifts().values().stream().allMatch(SourceSubmitter::isManual);
   }
 }

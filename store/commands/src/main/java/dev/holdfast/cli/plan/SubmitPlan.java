@@ -67,7 +67,7 @@ final class SubmitPlan extends ClusterCommand {
   @Parameters(
       paramLabel = "FILE|DIR",
       description = "A plan file, a directory of plan files, or a configuration file of octoDNS.")
-  private Path place;
+  private Path path;
 
   @Option(
       names = "--enact",
@@ -125,15 +125,15 @@ final class SubmitPlan extends ClusterCommand {
       throw CommandException.usage("--go-back needs --source.");
     }
     Progress progress = new Progress(console.err());
-    progress.show("reading " + place);
+    progress.show("reading " + path);
     // Read once before a generation is drawn, so that bad files leave no open plan behind.
-    PlanSource source = fileOptions.source(place);
+    PlanSource source = fileOptions.source(path);
     PlanFileReader files = new PlanFileReader(client, source);
     PlannedContents contents = files.read();
     progress.clear();
     contents.remarks().forEach(remark -> console.note(remark.toString()));
     refuseEmpty(contents);
-    String why = reason.orElse("plan files in " + place.getFileName());
+    String why = reason.orElse("plan files in " + path.getFileName());
     if (sourceName.isEmpty()) {
       warnIfOutdated(client, console, files);
     } else if (!nameServers.isEmpty() && !goesBack) {
@@ -197,7 +197,7 @@ final class SubmitPlan extends ClusterCommand {
     var request =
         new SourceSubmission.Request(
             sourceName.orElseThrow(),
-            String.valueOf(place.getFileName()),
+            String.valueOf(path.getFileName()),
             reason,
             files.isWhole(),
             new SubmittedFiles(client, resolvers.addresses(), console::note)::resolved);
@@ -327,7 +327,7 @@ final class SubmitPlan extends ClusterCommand {
     if (contents.isEmpty()) {
       throw CommandException.refused(
           "%s names no endpoint, so no plan was submitted and nothing was changed."
-              .formatted(place));
+              .formatted(path));
     }
   }
 

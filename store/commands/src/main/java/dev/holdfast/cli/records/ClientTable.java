@@ -24,7 +24,7 @@ final class ClientTable {
             "/" + answer.getScopeBits());
       }
     }
-    return place(client, view) + "\n" + table;
+    return location(client, view) + "\n" + table;
   }
 
   private static String rule(ClientAnswer answer) {
@@ -34,7 +34,7 @@ final class ClientTable {
     return answer.getScopeBits() > 0 ? "catch-all" : "-";
   }
 
-  private static String place(String client, ClientView view) {
+  private static String location(String client, ClientView view) {
     if (!view.getHasPlaces()) {
       return "The node has no table of places, so only subnets can match %s.".formatted(client);
     }

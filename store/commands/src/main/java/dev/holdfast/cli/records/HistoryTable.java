@@ -47,11 +47,11 @@ final class HistoryTable {
         history.getJournal(), true, entry -> rows.add(row(entry)), gap -> rows.add(row(gap)));
     boolean isWhole = history.getJournal().getContinueFrom() == 0;
     for (LiveEndpoint kept : history.getContentsList()) {
-      int place = countFrom(kept.getEnactedAt());
+      int index = countFrom(kept.getEnactedAt());
       if (Timestamps.compare(kept.getEnactedAt(), until) <= 0
-          && (isWhole || place < rows.size())
+          && (isWhole || index < rows.size())
           && rows.stream().noneMatch(it -> it.revision() == kept.getRevision())) {
-        rows.add(place, row(kept));
+        rows.add(index, row(kept));
       }
     }
     int wanted = countFrom(since) + 1;

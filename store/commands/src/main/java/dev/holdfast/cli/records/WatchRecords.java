@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     })
 final class WatchRecords extends ClusterCommand {
 
-  private static final Duration GLANCE = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   @Mixin private SelectionOptions selection = new SelectionOptions();
 
@@ -76,7 +76,7 @@ final class WatchRecords extends ClusterCommand {
       printStart(watch, console);
       long began = System.nanoTime();
       while (System.nanoTime() - began < longest && !console.out().checkError()) {
-        watch.next(GLANCE).ifPresent(event -> print(event, console));
+        watch.next(POLL_INTERVAL).ifPresent(event -> print(event, console));
       }
     }
     return ExitCode.DONE;

@@ -92,10 +92,10 @@ final class ShowRollOut extends ClusterCommand {
           return response;
         }
         RollOut rollOut = found.getRollout();
-        List<Object> place =
+        List<Object> position =
             List.of(rollOut.getPhase(), rollOut.getStage(), rollOut.getAnswer().getVerdict());
-        if (!place.equals(printed)) {
-          printed = place;
+        if (!position.equals(printed)) {
+          printed = position;
           progress.print(RollOutText.progress(found));
         }
         progress.show(RollOutText.progress(found));

@@ -26,7 +26,7 @@ public record RunningCluster(
   }
 
   /// How many processes are alive, and which have ended.
-  public String standing() {
+  public String summary() {
     String ended = dead().stream().map(RunningProcess::name).collect(Collectors.joining(", "));
     return "%d of its %d processes are alive%s"
         .formatted(

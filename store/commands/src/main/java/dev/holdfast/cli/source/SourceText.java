@@ -55,7 +55,7 @@ public final class SourceText {
                   planner(copy),
                   head.getSource(),
                   head.getZone(),
-                  standing(head, copy),
+                  comparison(head, copy),
                   Times.print(copy.getSince()),
                   of(copy.getVersion())));
     }
@@ -66,7 +66,7 @@ public final class SourceText {
     return copy.getReporting() && copy.getStanding() != VersionStanding.VERSION_STANDING_AT_HEAD;
   }
 
-  private static String standing(SourceHead head, PlannerCopy copy) {
+  private static String comparison(SourceHead head, PlannerCopy copy) {
     if (head.hasNextVersion() && head.getNextVersion().equals(copy.getVersion())) {
       return "accepted";
     }
