@@ -16,7 +16,7 @@ class BenchArgumentsTest {
           bench against-etcd --rounds 0         | --rounds is 0. It must be at least 1.
           bench against-etcd --warm-up 0s       | --warm-up is 0ms. It must be greater than 0
           bench against-etcd --duration 8d      | --duration is 8d0h. It must be greater than 0, and at most 7d.
-          bench dns --endpoints 0               | --endpoints is 0. It must be at least 1.
+          bench dns --endpoints 0               | --names is 0. It must be at least 1.
           bench dns --warm-up 0s                | --warm-up is 0ms. It must be greater than 0
           bench dns --duration 0s               | --duration is 0ms. It must be greater than 0
           bench dns --signed 8                  | --signed is 8. It must be 13

@@ -38,7 +38,7 @@ class CommandReferenceTest {
       # Command reference
 
       This page lists every subcommand of `holdfast` with its arguments and options. `holdfast COMMAND --help` prints the same text.
-      The [glossary](glossary.md) defines terms such as endpoint, plan and generation.
+      The [glossary](glossary.md) defines terms such as planner, plan and generation.
 
       A `TIME` is a number with one of the units `ms`, `s`, `m`, `h` and `d`, such as `30s` or `1h30m`. If a command shows only a part of
       a list, it prints a note that says how to get the rest.

@@ -213,7 +213,7 @@ class WrongArgumentsTest {
     return argument.required()
         || argument.isPositional() && varied.isPositional()
         || callsCluster && Stream.of("--server", "--timeout").anyMatch(it -> is(argument, it))
-        || Stream.of("--folder", "--dns-server", "--tsig-key").anyMatch(it -> is(argument, it));
+        || Stream.of("--directory", "--dns-server", "--tsig-key").anyMatch(it -> is(argument, it));
   }
 
   private static boolean isUsed(ArgGroupSpec group, ArgSpec varied) {

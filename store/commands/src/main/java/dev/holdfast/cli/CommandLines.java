@@ -94,7 +94,7 @@ final class CommandLines {
         });
   }
 
-  /// Help and the replayed incident have colours, and hold nothing from files or other callers.
+  /// Help and the replayed incident have colours, and hold nothing from files or other clients.
   private static boolean printsOwnTextOnly(String... arguments) {
     List<String> all = List.of(arguments);
     return all.contains("-h") || all.contains("--help") || all.indexOf("incident") == 0;

@@ -50,7 +50,8 @@ import picocli.CommandLine.ScopeType;
 /// The `holdfast` command, of which all others are subcommands.
 @Command(
     name = "holdfast",
-    description = "A store for DNS record sets that cannot go backwards, go missing or go empty.",
+    description = "A Raft-replicated store for DNS record sets that cannot go backwards, go"
+        + " missing or go empty.",
     versionProvider = Version.class,
     footer = {
       "  holdfast up",
@@ -118,7 +119,7 @@ final class Holdfast {
                 SourceCommands.class,
                 TargetCommands.class)),
         new Task(
-            "See what is going on (start with status)",
+            "Monitor and troubleshoot (start with status)",
             List.of(
                 Status.class,
                 Explain.class,

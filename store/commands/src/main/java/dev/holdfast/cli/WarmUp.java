@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "warm-up",
     hidden = true,
     description =
-        "Lets the JVM remember the classes that starts need, so that later ones are faster.",
+        "Builds the JVM's AOT cache, so that nodes and commands start faster.",
     footer = {"  holdfast warm-up", "  holdfast warm-up --load 60s"})
 final class WarmUp implements Callable<Integer> {
 
@@ -53,7 +53,7 @@ final class WarmUp implements Callable<Integer> {
   @Option(
       names = "--commands",
       hidden = true,
-      description = "Run some commands against the nodes that the environment names, no more.")
+      description = "Only run some commands against the nodes in $HOLDFAST_SERVERS.")
   private boolean commands;
 
   @Spec private CommandSpec spec;

@@ -28,6 +28,12 @@ class AccessCommandsIT {
       Cli planner = plan("planner-eu");
       assertThat(planner.exitCode()).isEqualTo(1);
       assertThat(planner.err()).contains("not-permitted", "planner-eu");
+      String servers = String.join(",", SharedNode.cluster().grpcAddresses());
+      Cli status = Cli.run("status", "--caller", "planner-eu", "--server", servers);
+      assertThat(status.err())
+          .contains("planner-eu", "role reader", "holdfast access grant PRINCIPAL reader")
+          .doesNotContain("No node answers");
+      assertThat(status.exitCode()).isEqualTo(1);
       SharedNode.done("access", "grant", "planner-eu", "operator", "--suffix", "eu.test.");
       assertThat(SharedNode.done("access", "list").out())
           .contains(
@@ -120,11 +126,12 @@ class AccessCommandsIT {
         """);
     String transaction = file.toString();
     assertThat(SharedNode.done("records", "transact", transaction, "--request-id", "move-1").out())
-        .contains("All comparisons are true", "changed 1 endpoints");
+        .contains("All comparisons are true", "changed 1 name,");
     assertThat(SharedNode.done("records", "transact", transaction).out())
         .contains("Not all comparisons are true", "changed nothing");
     assertThat(SharedNode.done("outcome", "move-1").out())
         .startsWith("Done at")
+        .doesNotContainPattern(":\\d\\d\\.\\d+Z")
         .contains("all comparisons held; 1 endpoints written");
     Cli never = SharedNode.run("outcome", "never-sent");
     assertThat(never.exitCode()).isEqualTo(3);

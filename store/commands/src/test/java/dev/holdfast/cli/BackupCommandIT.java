@@ -109,14 +109,14 @@ class BackupCommandIT {
         Cli.run(
             "backup",
             "save",
-            "--folder=" + dated,
+            "--directory=" + dated,
             "--keep=2",
             "--timeout=100ms",
             "--server=127.0.0.1:" + FreePorts.next());
     assertThat(failed.exitCode()).isEqualTo(3);
     assertThat(names(dated)).hasSize(6).containsAll(kept).containsAll(old);
 
-    Cli saved = SharedNode.done("backup", "save", "--folder=" + dated, "--keep=2");
+    Cli saved = SharedNode.done("backup", "save", "--directory=" + dated, "--keep=2");
     assertThat(names(dated)).hasSize(5).containsAll(kept).doesNotContainAnyElementsOf(old);
     Cli.run("backup", "verify", saved.lines().getFirst().replaceAll("Saved (.*)\\.", "$1"))
         .succeeded();
@@ -124,7 +124,9 @@ class BackupCommandIT {
 
   @Test
   void statusShowsTheSavedBackup() {
-    assertThat(SharedNode.done("status").out()).containsPattern("last backup +cli +20");
+    assertThat(SharedNode.done("status", "--expiries").out())
+        .containsPattern("last backup +cli +20");
+    assertThat(SharedNode.done("status").out()).doesNotContain("WARNS FROM");
     assertThat(SharedNode.done("status", "--output", "json").out())
         .contains("\"kind\":\"EXPIRY_KIND_BACKUP\",\"name\":\"cli\"", "\"beganAt\"");
   }
@@ -135,11 +137,11 @@ class BackupCommandIT {
     assertThat(
             List.of(
                 SharedNode.run("backup", "save"),
-                SharedNode.run("backup", "save", file, "--folder=" + directory),
+                SharedNode.run("backup", "save", file, "--directory=" + directory),
                 SharedNode.run("backup", "save", file, "--keep=1"),
-                SharedNode.run("backup", "save", "--folder=" + directory, "--keep=0"),
-                SharedNode.run("backup", "save", "--folder=" + file)))
-        .allMatch(run -> run.exitCode() == 2 && run.err().contains("--folder"));
+                SharedNode.run("backup", "save", "--directory=" + directory, "--keep=0"),
+                SharedNode.run("backup", "save", "--directory=" + file)))
+        .allMatch(run -> run.exitCode() == 2 && run.err().contains("--directory"));
   }
 
   @Test

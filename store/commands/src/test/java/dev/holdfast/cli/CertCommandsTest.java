@@ -95,7 +95,8 @@ class CertCommandsTest {
     String before = Files.readString(directory.resolve("ca.key"));
     assertThat(certs("init", "--cluster", "example"))
         .satisfies(refused -> assertThat(refused.exitCode()).isEqualTo(1))
-        .satisfies(refused -> assertThat(refused.err()).contains("has an authority already"));
+        .satisfies(refused -> assertThat(refused.err()).contains("already has a certificate"
+            + " authority"));
     certs("client", "alice");
     assertThat(certs("client", "alice").err()).contains("exists already", "--renew");
     assertThat(directory.resolve("ca.key")).hasContent(before);
@@ -113,6 +114,6 @@ class CertCommandsTest {
         });
     assertThat(certs("client", "bob", "--days", "0").err()).contains("1 to 36500 days");
     assertThat(Cli.run("certs", "client", "bob", "--folder", temporary.toString()).err())
-        .contains("There is no authority in", "holdfast certs init");
+        .contains("There is no certificate authority (CA) in", "holdfast certs init");
   }
 }

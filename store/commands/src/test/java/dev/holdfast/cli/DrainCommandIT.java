@@ -90,7 +90,7 @@ class DrainCommandIT {
     Cli drained = run("drains", id, "--wait");
     assertThat(drained.exitCode()).as(drained.toString()).isOne();
     assertThat(drained.out())
-        .containsPattern("edited.site.test. +192.0.2.5 +changed by hand \\(by ada\\)")
+        .containsPattern("edited.site.test. +192.0.2.5 +changed manually \\(by ada\\)")
         .containsPattern("fixed.site.test. +192.0.2.1 +not in a pool")
         .containsPattern("frozen.site.test. +192.0.2.1 +frozen \\(by ada: looking\\)")
         .containsPattern("guarded.site.test. +192.0.2.1 +guard min-addresses")

@@ -55,7 +55,7 @@ class DriftCommandIT {
 
     report("bob", "", 0);
     assertThat(SharedNode.done("drift", ZONE, "--check").out())
-        .startsWith("All names are as their planners want.");
+        .startsWith("All names are in their desired state.");
     assertThat(SharedNode.done("status").out().split("For details")[0])
         .doesNotContainIgnoringCase("drift");
 

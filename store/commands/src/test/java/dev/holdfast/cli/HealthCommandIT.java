@@ -35,7 +35,7 @@ class HealthCommandIT {
             """
             www.test. A main: 0 of 1 backend up
               down  TCP 192.0.2.1 port 443
-                    verdict: down since %1$s, status 503
+                    health state: down since %1$s, status 503
                     host-1: down since %1$s, status 503
                     host-2: up since %1$s
                     host-3: down since %1$s, timeout
@@ -77,7 +77,7 @@ class HealthCommandIT {
         cluster.leader().skip(Duration.ofSeconds(15));
       }
       assertThat(health.get())
-          .contains("verdict: down")
+          .contains("health state: down")
           .containsPattern("gone: has lost its votes; last report at " + TIME);
 
       Cli.at(cluster.grpcAddresses(), "drift", "--forget", "gone", "--reason", "a test")

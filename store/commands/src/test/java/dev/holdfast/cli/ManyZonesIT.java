@@ -93,7 +93,7 @@ class ManyZonesIT {
     assertThat(live("whole.test.")).isEqualTo(before);
 
     Cli imported = SharedNode.done("zone", "import", file);
-    assertThat(imported.out()).contains("1 endpoint changed");
+    assertThat(imported.out()).contains("1 name changed");
     assertThat(imported.err()).contains("1 name is live", "--replace", "old.whole.test.");
 
     SharedNode.done("records", "put", "old.whole.test.", "60", "TXT", "wanted");
@@ -105,7 +105,7 @@ class ManyZonesIT {
     assertThat(live("whole.test.")).contains("wanted");
 
     assertThat(SharedNode.done("zone", "import", file, "--replace").out())
-        .contains("1 endpoint deleted");
+        .contains("1 name deleted");
     assertThat(live("whole.test.")).doesNotContain("old");
   }
 

@@ -104,7 +104,7 @@ class OperatorCommandsIT {
     put("192.0.2.3");
     put("192.0.2.4");
     assertThat(SharedNode.done("records", "history", api).out())
-        .contains("192.0.2.3", "keeps 1 earlier version of each endpoint")
+        .contains("192.0.2.3", "keeps 1 earlier version of each name")
         .containsPattern("\\[\\d+] .* 192.0.2.1\n");
     Cli run = SharedNode.run("zone", "keep-history", zone, "101");
     assertThat(run.exitCode()).isEqualTo(2);
@@ -149,7 +149,7 @@ class OperatorCommandsIT {
     assertThat(SharedNode.done("guards", "list", zone).out())
         .contains("the zone", options, api, "--min-addresses 1");
     assertThat(SharedNode.done("guards", "show", api).lines())
-        .anyMatch(line -> line.matches("min-addresses +at least 1 address +the endpoint"))
+        .anyMatch(line -> line.matches("min-addresses +at least 1 address +the name"))
         .anyMatch(line -> line.matches("families +off +-"))
         .anyMatch(line -> line.matches("never-empty .* always on"));
     Cli refused = SharedNode.run("records", "put", api, "60", "A", "203.0.113.1");

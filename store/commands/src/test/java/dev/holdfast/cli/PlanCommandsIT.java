@@ -45,10 +45,10 @@ class PlanCommandsIT {
         .asString()
         .contains("holdfast plan enact " + generation, "--reviewed");
     assertThat(SharedNode.done("plan", "enact", generation, "--atomic").out())
-        .contains("Plan %s is live at 1 endpoint".formatted(generation));
+        .contains("Plan %s is live at 1 name".formatted(generation));
     assertThat(live()).contains("192.0.2.2");
     assertThat(SharedNode.done("plan", "rollback", "api." + zone).out())
-        .contains("Rolled back 1 endpoint");
+        .contains("Rolled back 1 name");
     assertThat(live()).contains("192.0.2.1");
     Cli late = SharedNode.run("plan", "enact", generation);
     assertThat(late.exitCode()).isEqualTo(1);
@@ -81,7 +81,7 @@ class PlanCommandsIT {
             "Left as they are, because the plan added them: new." + zone);
     plan(file);
     assertThat(SharedNode.done("plan", "diff", directory.toString()).out())
-        .contains("would change 0 endpoints");
+        .contains("would change 0 names");
   }
 
   @Test
@@ -100,15 +100,15 @@ class PlanCommandsIT {
     String generation = submit();
 
     assertThat(SharedNode.done("plan", "diff", generation).err())
-        .contains("external providers get the catch-all", "api." + zone);
+        .contains("external providers get the default answer", "api." + zone);
 
     SharedNode.done("plan", "enact", generation);
     assertThat(SharedNode.done("records", "get", "api." + zone, "--client", "10.1.2.3").out())
         .containsPattern("192.0.2.3 +1 \\(10.0.0.0/8\\) +/8")
         .doesNotContain("192.0.2.5");
     assertThat(SharedNode.done("records", "get", "api." + zone, "--client", "198.51.100.7").out())
-        .containsPattern("192.0.2.5 +catch-all +/1")
-        .contains("The node has no table of places");
+        .containsPattern("192.0.2.5 +default +/1")
+        .contains("The node has no GeoIP database");
     for (String client : List.of("office", "10.1", "10.1.0/24")) {
       Cli wrong = SharedNode.run("records", "get", "api." + zone, "--client", client);
       assertThat(wrong.exitCode()).isEqualTo(2);
@@ -147,7 +147,7 @@ class PlanCommandsIT {
     assertThat(submit.err()).contains("Zone %s was created.".formatted(made));
     assertThat(SharedNode.done("zone", "export", made).out()).contains("web.example.", "ns1.test.");
     assertThat(SharedNode.done(diff).out())
-        .contains("would change 0 endpoints, and are live already at 1");
+        .contains("would change 0 names, and are live already at 1");
   }
 
   @Test
@@ -201,7 +201,7 @@ class PlanCommandsIT {
 
     String[] records = {"records", "list", "--zone", zone, "--type", "A", "--limit"};
     assertThat(SharedNode.done(Cli.with(records, "1")).err())
-        .contains("stops after 1 endpoint", "--limit");
+        .contains("stops after 1 name", "--limit");
     assertThat(SharedNode.done(Cli.with(records, "2")).err()).isEmpty();
   }
 
@@ -215,7 +215,7 @@ class PlanCommandsIT {
     SharedNode.done("plan", "submit", directory.toString(), "--enact");
 
     assertThat(SharedNode.run("plan", "enact", late).err())
-        .contains("Only 1000 of the 1001 refused endpoints", "holdfast plan diff " + late);
+        .contains("Only 1000 of the 1001 refused names", "holdfast plan diff " + late);
   }
 
   @Test
@@ -226,7 +226,7 @@ class PlanCommandsIT {
     String generation = submit();
     SharedNode.done("plan", "enact", generation);
     assertThat(SharedNode.done("plan", "rollback", "--plan", generation).out())
-        .contains("Rolled back 2 endpoints");
+        .contains("Rolled back 2 names");
   }
 
   @Test
@@ -362,7 +362,7 @@ class PlanCommandsIT {
   void anEmptyDirectoryMakesNoPlan() {
     Cli run = SharedNode.run("plan", "submit", directory.toString());
     assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.err()).contains("names no endpoint");
+    assertThat(run.err()).contains("contains no names");
   }
 
   @Test

@@ -67,7 +67,8 @@ class PlanCompareTest {
 
     assertThat(run.lines())
         .containsExactly(
-            "22 questions in 1 zone: 22 with equal answers, 0 with different answers, 0 not answered.");
+            "22 queries in 1 zone: 22 with equal answers, 0 with different answers, 0 not"
+                + " answered.");
     assertThat(run.exitCode()).isZero();
   }
 

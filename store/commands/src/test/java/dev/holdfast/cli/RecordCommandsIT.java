@@ -361,7 +361,7 @@ class RecordCommandsIT {
     assertThat(SharedNode.done("records", "list", "--prefix", "list-", "--type", "TXT").lines())
         .hasSize(2);
     assertThat(SharedNode.done("records", "list", "--under", "nothing.test.").out())
-        .contains("No endpoint matches");
+        .contains("No name matches");
   }
 
   @Test

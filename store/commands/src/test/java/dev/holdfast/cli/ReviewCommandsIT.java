@@ -50,7 +50,7 @@ class ReviewCommandsIT {
 
     assertThat(SharedNode.done("plan", "diff", changed).out())
         .contains(
-            "would change 8 endpoints (6 in later stages)",
+            "would change 8 names (6 in later stages)",
             "n8." + zone + "  has left the files; it stays, because it belongs to no source");
     SharedNode.done("rollout", "set", zone, "--off");
     SharedNode.done("guards", "set", zone, "--max-endpoints-changed", "50%");

@@ -79,7 +79,7 @@ class Route53ZonesIT {
     SharedNode.done("records", "put", "api." + ZONE, "60", "A", "192.0.2.1");
 
     assertThat(done("target", "adopt", TARGET)).contains("+ 60 A 192.0.2.1", "Nothing was changed");
-    assertThat(done("target", "adopt", TARGET, "--yes")).contains("2 endpoints written");
+    assertThat(done("target", "adopt", TARGET, "--yes")).contains("2 names written");
     try (ChildProcess _ = holdfast("enactor", "--target", TARGET).start()) {
       SharedNode.done("records", "put", "api." + ZONE, "60", "A", "192.0.2.2");
       await()

@@ -112,7 +112,7 @@ class SourceSubmitIT {
 
     dns.write("new." + source + ".test.", OTHERS);
     String branch = commit(hosts(3, "www old"));
-    assertThat(submit("--enact").err()).contains("do not follow from", branch, newest);
+    assertThat(submit("--enact").err()).contains("do not descend from", branch, newest);
     assertThat(
             as(
                     "ada",
@@ -143,7 +143,7 @@ class SourceSubmitIT {
   void aRepeatedJobEnactsWhatWaitsAndThenHasNothingToDo() throws Exception {
     commit(hosts(2, "www") + hosts(1, "old"));
     Cli sealed = submit().succeeded();
-    assertThat(sealed.out()).contains("is sealed: 1 endpoint");
+    assertThat(sealed.out()).contains("is sealed: 1 name");
     assertThat(sealed.err()).isEmpty();
     assertThat(submit("--enact").succeeded().err()).contains("was sealed earlier");
     assertThat(live("www")).contains("192.0.2.2");
@@ -407,7 +407,7 @@ class SourceSubmitIT {
     commit(hosts(3, "www old"));
     assertThat(diff()).contains("max-endpoints-changed");
     commit(hosts(1, "www old"));
-    assertThat(diff()).contains("would change 2 endpoints").doesNotContain("refused");
+    assertThat(diff()).contains("would change 2 names").doesNotContain("refused");
     submit("--enact").succeeded();
   }
 

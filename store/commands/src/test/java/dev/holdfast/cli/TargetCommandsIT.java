@@ -38,7 +38,7 @@ class TargetCommandsIT {
     Cli report = SharedNode.done("target", "report", "edge-1", "--plan", plan, "--all");
 
     assertThat(claim.out()).contains("Plan " + plan + " is claimed for edge-1 until");
-    assertThat(report.out()).contains("2 endpoints reported, 0 reported before, 0 refused");
+    assertThat(report.out()).contains("2 names reported, 0 reported before, 0 refused");
     assertThat(SharedNode.done("target", "list").out())
         .containsPattern("edge-1 +%s +2 +%s \\(2\\)".formatted(plan, plan));
     assertThat(SharedNode.done("target", "show", "edge-1").out())
@@ -64,7 +64,7 @@ class TargetCommandsIT {
 
     assertThat(report.exitCode()).isEqualTo(1);
     assertThat(report.out())
-        .contains("1 endpoint reported, 0 reported before, 1 refused")
+        .contains("1 name reported, 0 reported before, 1 refused")
         .contains("does not name c.two.target.test. (not-in-plan)");
   }
 

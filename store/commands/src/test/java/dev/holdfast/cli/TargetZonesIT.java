@@ -66,10 +66,10 @@ class TargetZonesIT {
     Cli held = run("show");
     Cli released = run("release");
 
-    assertThat(shown.out()).contains("- 60 A 192.0.2.99", "+ 60 A 192.0.2.1", "1 endpoint would");
+    assertThat(shown.out()).contains("- 60 A 192.0.2.99", "+ 60 A 192.0.2.1", "1 name would");
     assertThat(shown.err()).contains("Nothing was changed");
-    assertThat(adopted.err()).contains("adopted.test. is adopted at edge-9", "2 endpoints written");
-    assertThat(again.out()).contains("0 endpoints would change, 0 would only be marked");
+    assertThat(adopted.err()).contains("adopted.test. is adopted at edge-9", "2 names written");
+    assertThat(again.out()).contains("0 names would change, 0 would only be marked");
     assertThat(held.out()).containsPattern("api.adopted.test. +[0-9]+ +60 A 192.0.2.1");
     assertThat(SharedNode.run("target", "show", "edge-9").err())
         .contains("no target 'edge-9'", "direct changes never are", "--dns-server");

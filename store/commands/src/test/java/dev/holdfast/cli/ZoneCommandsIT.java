@@ -59,7 +59,7 @@ class ZoneCommandsIT {
     new ZoneGenerator(DomainName.of("round.test."), 3000, 2, 7).write(text);
     Files.writeString(in, text);
     Cli imported = SharedNode.done("zone", "import", in.toString());
-    assertThat(imported.out()).contains("Zone round.test. is live", "3003 endpoints");
+    assertThat(imported.out()).contains("Zone round.test. is live", "3003 names");
     Path out = directory.resolve("out.zone");
     SharedNode.done("zone", "export", "round.test.", "--file", out.toString());
     ZoneFile before = ZoneFileReader.read(in);

@@ -20,8 +20,8 @@ class ZoneImportTest {
 
   @Test
   void reportsAnImportThatChangedNothing() {
-    assertThat(summary(7, 0)).contains("nothing changed").doesNotContain("0 endpoints");
-    assertThat(summary(7, 3)).endsWith("serial 7: 3 endpoints made live.");
+    assertThat(summary(7, 0)).contains("nothing changed").doesNotContain("0 names");
+    assertThat(summary(7, 3)).endsWith("serial 7: 3 names made live.");
   }
 
   @Test

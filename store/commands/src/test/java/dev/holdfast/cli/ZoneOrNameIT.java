@@ -168,7 +168,7 @@ class ZoneOrNameIT {
         .satisfiesExactly(
             conditions -> assertThat(conditions).contains("'holdfast health n10.eu.test.'"),
             drift -> assertThat(drift).containsOnlyOnce("give-back"),
-            health -> assertThat(health).contains("verdict: down"));
+            health -> assertThat(health).contains("health state: down"));
   }
 
   private static String pool(String label, int port) {

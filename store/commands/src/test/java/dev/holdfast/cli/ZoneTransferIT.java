@@ -68,7 +68,7 @@ class ZoneTransferIT {
   @Test
   void importsZonesFromARunningPrimary() throws Exception {
     Cli shown = SharedNode.done(from("zone", "import", ZONE, "--dry-run"));
-    assertThat(shown.out()).contains("Zone moving.test. would be new, with 4 endpoints.");
+    assertThat(shown.out()).contains("Zone moving.test. would be new, with 4 names.");
 
     Cli imported = SharedNode.done(from("zone", "import", ZONE, "third.test"));
 

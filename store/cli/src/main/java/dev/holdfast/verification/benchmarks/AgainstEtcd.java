@@ -33,15 +33,15 @@ public final class AgainstEtcd implements Callable<Integer> {
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "How often each load is measured. Default: 5.")
+      description = "How many times each load is measured. Default: 5.")
   private int rounds = Options.DEFAULT.rounds();
 
   @Option(
-      names = "--fail-overs",
+      names = {"--failovers", "--fail-overs"},
       paramLabel = "N",
       description =
-          "How often the leader of each cluster is killed, to measure the time until the next"
-              + " write succeeds. Default: 5.")
+          "How many times the leader of each cluster is killed, to measure the time until the"
+              + " next write succeeds. Default: 5.")
   private int failOvers = Options.DEFAULT.failOvers();
 
   @Option(
@@ -71,7 +71,7 @@ public final class AgainstEtcd implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Arguments.requireAtLeast("--rounds", rounds, 1);
-    Arguments.requireAtLeast("--fail-overs", failOvers, 0);
+    Arguments.requireAtLeast("--failovers", failOvers, 0);
     Arguments.requireTime("--warm-up", warmUp);
     Arguments.requireTime("--duration", measured);
     Options options =

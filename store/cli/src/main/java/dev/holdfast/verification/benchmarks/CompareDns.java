@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "dns",
     description = {
-      "Compares how fast a node and other name servers answer DNS queries.",
+      "Compares the queries per second (QPS) of a node with those of other name servers.",
       "Starts one node, and those of the other servers that are installed on this"
           + " machine. All servers hold the same zone and answer with one thread on one"
           + " CPU. The client runs on a second CPU, and measures the servers in turn"
@@ -46,7 +46,7 @@ public final class CompareDns implements Callable<Integer> {
   private List<NameServer> against = List.of(NameServer.values());
 
   @Option(
-      names = "--endpoints",
+      names = {"--names", "--endpoints"},
       paramLabel = "N",
       description = "The number of names in the zone. Default: 10000.")
   private int endpoints = 10_000;
@@ -54,7 +54,7 @@ public final class CompareDns implements Callable<Integer> {
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "How often each server is measured. Default: 5.")
+      description = "How many times each server is measured. Default: 5.")
   private int rounds = 5;
 
   @Option(
@@ -91,20 +91,22 @@ public final class CompareDns implements Callable<Integer> {
   @Option(
       names = "--variants",
       description =
-          "Give every name four rules with four subnets each, and send random client subnets. Only gdnsd is compared.")
+          "Measure split-horizon answers: give every name four rules with four subnets each, and"
+              + " send a random EDNS Client Subnet. Only gdnsd is compared.")
   private boolean variants;
 
   @Option(
-      names = "--traffic-lists",
+      names = {"--traffic-stats", "--traffic-lists"},
       description =
-          "Instead of other servers, compare a node that keeps the lists of 'holdfast traffic' with a node that does not.")
+          "Instead of other servers, compare a node that keeps traffic statistics (see 'holdfast"
+              + " traffic') with a node that does not.")
   private boolean trafficLists;
 
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Arguments.requireAtLeast("--endpoints", endpoints, 1);
+    Arguments.requireAtLeast("--names", endpoints, 1);
     Arguments.requireAtLeast("--rounds", rounds, 1);
     Arguments.requireTime("--warm-up", warmUp);
     Arguments.requireTime("--duration", measured);

@@ -22,17 +22,17 @@ import picocli.CommandLine.Spec;
     name = "region",
     description = {
       "Measures how fast changes reach DNS under the load of a cloud region.",
-      "Starts three nodes, three planners and three enactors on this machine, with access"
-          + " control on. During the run, backends fail and recover, single lines of plan files"
-          + " change, and deployments replace a tenth of all endpoints. Prints how long each"
-          + " kind of change took.",
+      "Starts three nodes, three planners and three enactors on this machine, with access control"
+          + " on. During the run, backends fail and recover, single lines of plan files change,"
+          + " and deployments replace a tenth of all names. Prints how long each kind of change"
+          + " took.",
       "DNS clients query every node and check the answers. The exit code is 1 if an"
           + " answer was empty or older than an earlier answer of the same node, or if a change"
           + " did not go live."
     },
     footer = {
       "  holdfast bench region",
-      "  holdfast bench region --endpoints 100000 --duration 5m",
+      "  holdfast bench region --names 100000 --duration 5m",
       "  holdfast bench region --checks 100000",
       "  holdfast bench region --drained 100000",
       "  holdfast bench region --backends 1000 --failures 60 --json"
@@ -40,17 +40,17 @@ import picocli.CommandLine.Spec;
 public final class MeasureRegion implements Callable<Integer> {
 
   @Option(
-      names = "--endpoints",
+      names = {"--names", "--endpoints"},
       paramLabel = "N",
-      description = "The number of endpoints with addresses. Default: 10000.")
+      description = "The number of names with addresses. Default: 10000.")
   private int endpoints = RegionOptions.ENDPOINTS;
 
   @Option(
       names = "--backends",
       paramLabel = "N",
       description = {
-        "The number of backends that may fail, as a multiple of 5. Every 5 backends form"
-            + " the pool of one endpoint. All other endpoints have fixed addresses.",
+        "The number of backends that may fail, as a multiple of 5. Every 5 backends form the pool"
+            + " of one name. All other names have fixed addresses.",
         "Default: 300."
       })
   private int backends = RegionOptions.BACKENDS;
@@ -70,8 +70,7 @@ public final class MeasureRegion implements Callable<Integer> {
       names = "--changed",
       paramLabel = "N",
       description =
-          "The number of endpoints that each deployment changes. Default: a tenth of all"
-              + " endpoints.")
+          "The number of names that each deployment changes. Default: a tenth of all names.")
   private Optional<Integer> changed = Optional.empty();
 
   @Option(

@@ -96,7 +96,8 @@ public final class RunChaos implements Callable<Integer> {
   @Option(
       names = "--staged",
       description =
-          "Also roll out right and wrong plan files in stages, with a gate and failing backends.")
+          "Also roll out correct and faulty plan files in stages, with a gate and failing"
+              + " backends.")
   private boolean staged;
 
   @Option(

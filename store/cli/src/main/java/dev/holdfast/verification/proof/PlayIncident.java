@@ -56,15 +56,17 @@ public final class PlayIncident implements Callable<Integer> {
   @Option(
       names = "--wrong-plan",
       description =
-          "Play another incident instead: a plan gives all names of a region a wrong address, first"
-              + " without and then with a staged rollout. The command prints how many names were wrong"
-              + " for how long. The exit code is 0 only if the stages kept that to one per cent.")
+          "Play another incident instead: a plan gives all names of a region a wrong address,"
+              + " first without and then with a staged rollout. The command prints how many names"
+              + " were wrong for how long. The exit code is 0 only if the stages kept that to 1"
+              + " %%.")
   private boolean wrongPlan;
 
   @Option(
       names = "--names",
       paramLabel = "N",
-      description = "The names of the region for --wrong-plan, from 100 to 200000. Default: 10000.")
+      description = "The number of names in the region for --wrong-plan, from 100 to 200000."
+          + " Default: 10000.")
   private Optional<Integer> names = Optional.empty();
 
   /// The constants are in lower case, because users type them as the value of `--target`.

@@ -6,10 +6,10 @@ import picocli.CommandLine.Command;
 @Command(
     name = "access",
     description = {
-      "Manages roles and tokens, and turns access control on or off.",
-      "Until access control is enabled, every caller may do everything. Afterwards,"
-          + " each caller needs a role. Roles are granted to principals: the names in client"
-          + " certificates, or the names that tokens were created for."
+      "Manages role-based access control (RBAC): roles, bearer tokens and TSIG keys.",
+      "Until access control is enabled, every client may do everything. Afterwards, each client"
+          + " needs a role. Roles are granted to principals: the names in client certificates, or"
+          + " the names that tokens were created for."
     },
     subcommands = {
       EnableAccess.class,

@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.BearerToken;
@@ -34,8 +35,8 @@ import picocli.CommandLine.TypeConversionException;
     description = {
       "Creates a bearer token or a TSIG key, and prints it once.",
       "The store keeps only a digest of a bearer token, so it cannot show the token" + " again.",
-      "With --tsig, the command creates a key that signs DNS messages, and prints it as"
-          + " a key file for dig, nsupdate and BIND.",
+      "With --tsig, the command creates a key that signs zone transfers (AXFR/IXFR) and RFC 2136"
+          + " dynamic updates, and prints it as a key file for dig, nsupdate and BIND.",
       "With --import, the store takes a TSIG key that clients already have, and the command does not print it.",
       "Standard output contains only the token or key, so you can redirect it to a" + " file."
     },
@@ -64,7 +65,7 @@ final class CreateToken extends ClusterCommand {
       names = "--for",
       required = true,
       paramLabel = "PRINCIPAL",
-      description = "The principal whose roles a caller with this token has.")
+      description = "The principal whose roles a client with this token has.")
   private String principal;
 
   @Option(
@@ -122,11 +123,11 @@ final class CreateToken extends ClusterCommand {
       console.show(
           response,
           () ->
-              "%s It is imported with %s and a secret of %d bytes."
+              "%s It is imported with %s and a secret of %s."
                   .formatted(
                       summary(request, response),
                       TsigAlgorithms.text(key.algorithm()),
-                      secret.length));
+                      Texts.counted(secret.length, "byte")));
       return ExitCode.DONE;
     }
     TsigAlgorithm algorithm = stated.orElse(TsigAlgorithm.TSIG_ALGORITHM_HMAC_SHA256);

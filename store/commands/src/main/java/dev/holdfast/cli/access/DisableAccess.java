@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "disable",
     description = {
-      "Turns access control off, so that every caller may do everything.",
+      "Turns access control off, so that every client may do everything.",
       "The roles and tokens are kept."
     },
     footer = "  holdfast access disable --reason 'locked out of eu.example.'")
@@ -27,7 +27,7 @@ final class DisableAccess extends ClusterCommand {
         client
             .access()
             .disable(DisableAccessRequest.newBuilder().setHeader(change.header()).build()),
-        () -> "Access control is disabled: every caller may do everything.");
+        () -> "Access control is disabled: every client may do everything.");
     return ExitCode.DONE;
   }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "enable",
     description = {
-      "Turns access control on, so that each caller needs a role for what it does.",
+      "Turns access control on, so that each client needs a role for what it does.",
       "You must already have the role admin for the whole store, so that you can turn"
           + " access control off again."
     },
@@ -27,8 +27,8 @@ final class EnableAccess extends ClusterCommand {
     console.show(
         client.access().enable(EnableAccessRequest.newBuilder().setHeader(change.header()).build()),
         () ->
-            "Access control is enabled: each caller needs a role. To see the roles: holdfast access"
-                + " list");
+            "Access control is enabled: each client needs a role. To see the roles: holdfast"
+                + " access list");
     return ExitCode.DONE;
   }
 }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
     description = {
       "Grants a principal a role for the store, for a zone, or for a name and all names"
           + " below it.",
-      "A reader may only read, which all roles but backup may do too. A planner may submit"
+      "A reader may only read. Every other role except backup may read too. A planner may submit"
           + " plans. An enactor may enact plans, claim and report them for external providers,"
           + " and clean up. An operator may do all of that, and also change records, zones,"
           + " guards, overrides and freezes, and roll back. An admin may do everything, which"

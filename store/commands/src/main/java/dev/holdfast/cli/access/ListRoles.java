@@ -30,8 +30,8 @@ final class ListRoles extends ClusterCommand {
   private static String text(AccessClient.Roles roles) {
     String enabled =
         roles.enabled()
-            ? "Access control is enabled: each caller needs a role."
-            : "Access control is disabled: every caller may do everything.";
+            ? "Access control is enabled: each client needs a role."
+            : "Access control is disabled: every client may do everything.";
     if (roles.granted().isEmpty()) {
       return enabled + " No role is granted.";
     }

@@ -14,9 +14,8 @@ import picocli.CommandLine.Mixin;
     name = "revoke",
     description = {
       "Takes a role away from a principal.",
-      "Give exactly the scope for which the role was granted; 'holdfast access list'"
-          + " shows it. Requests of the principal that are still on their way are refused when"
-          + " they arrive."
+      "Give exactly the scope for which the role was granted; 'holdfast access list' shows it."
+          + " Requests of the principal that are still in flight are refused when they arrive."
     },
     footer = "  holdfast access revoke planner-eu planner --suffix eu.example. --reason 'moved'")
 final class RevokeRole extends ClusterCommand {

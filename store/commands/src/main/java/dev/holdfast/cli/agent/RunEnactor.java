@@ -30,11 +30,11 @@ import picocli.CommandLine.Option;
     name = "enactor",
     description = {
       "Runs an enactor, which makes sealed plans live, until it is stopped.",
-      "Several enactors may run at the same time. An enactor sends each plan in slices,"
-          + " and the store accepts or refuses each endpoint separately. Afterwards the"
-          + " enactor asks the store to clean up old plans.",
-      "With --target, the enactor instead writes the live records of some zones to"
-          + " another DNS server or to Route 53."
+      "Several enactors may run at the same time. An enactor sends each plan in slices, and the"
+          + " store accepts or refuses each name separately. Afterwards the enactor asks the"
+          + " store to clean up old plans.",
+      "With --target, the enactor instead writes the live records of some zones to an external"
+          + " provider: a DNS server that accepts RFC 2136 dynamic updates, or Amazon Route 53."
     },
     footer = {
       "  holdfast enactor",
@@ -48,9 +48,8 @@ public final class RunEnactor extends ClusterCommand {
   @Option(
       names = "--atomic",
       description =
-          "Enact each plan completely or not at all. Failovers are an exception, and so"
-              + " are endpoints that newer plans name. Default: enact each endpoint that is not"
-              + " refused.")
+          "Enact each plan completely or not at all, except for failovers and for names that a"
+              + " newer plan also contains. Default: enact each name that is not refused.")
   private boolean atomic;
 
   @Option(
@@ -58,7 +57,7 @@ public final class RunEnactor extends ClusterCommand {
       paramLabel = "N",
       defaultValue = "1000",
       description =
-          "The number of endpoints in one request, from 1 to 1000. Default:" + " ${DEFAULT-VALUE}.")
+          "The number of names in one request, from 1 to 1000. Default: ${DEFAULT-VALUE}.")
   private int slice;
 
   @Option(
@@ -109,7 +108,7 @@ public final class RunEnactor extends ClusterCommand {
               + " had come first.")
   private int turns;
 
-  @ArgGroup(exclusive = false, heading = "Another DNS server:%n")
+  @ArgGroup(exclusive = false, heading = "External provider:%n")
   private ExternalProvider provider;
 
   static final class ExternalProvider {
@@ -119,8 +118,7 @@ public final class RunEnactor extends ClusterCommand {
         required = true,
         paramLabel = "TARGET",
         description =
-            "The name under which the store lists the other DNS server; see 'holdfast"
-                + " target'.")
+            "The name under which the store lists the external provider; see 'holdfast target'.")
     private String name;
 
     @ArgGroup(exclusive = false, multiplicity = "1")
@@ -130,7 +128,7 @@ public final class RunEnactor extends ClusterCommand {
         names = "--drift",
         paramLabel = "ACTION",
         description =
-            "What to do with records that somebody has changed directly at the other server."
+            "What to do with records that somebody has changed directly at the external provider."
                 + " 'repair' logs the change and undoes it, and 'report' only logs it. Default:"
                 + " repair.")
     private Drift drift = Drift.repair;

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
       "  cluster: example",
       "  node: node-1",
       "  data: data",
-      "  initialise: true    # for the first start: makes an empty data directory into a new member's",
+      "  initialise: true    # for the first start only: initialises an empty data directory",
       "  members:",
       "    - {id: node-1, raft: 127.0.0.1:7231, grpc: 127.0.0.1:7201, dns: 127.0.0.1:7211, http:"
           + " 127.0.0.1:7221}",

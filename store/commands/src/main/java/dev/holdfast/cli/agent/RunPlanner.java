@@ -31,10 +31,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "planner",
     description = {
-      "Runs a planner, which keeps the store in line with a directory of plan files, until"
-          + " it is stopped.",
-      "Wherever the store differs from the files, the planner submits a plan. 'holdfast drift' lists the names that stay different, and why.",
-      "The planner also checks the backends of its zones. The store selects the answers from its reports.",
+      "Runs a planner, which turns plan files into the store's desired state (GitOps).",
+      "The planner runs until it is stopped. Wherever the store differs from the files, it"
+          + " submits a plan. 'holdfast drift' lists the names that stay different, and why.",
+      "The planner also runs the health checks of its zones' backends. The store uses the results"
+          + " for DNS failover (GSLB).",
       "An invalid file changes nothing in its zone, and an empty or missing directory"
           + " changes nothing at all.",
       "To replace a plan file safely, write the new one outside the directory, or under a"
@@ -122,7 +123,7 @@ public final class RunPlanner extends ClusterCommand {
   @Option(
       names = "--state-file",
       paramLabel = "FILE",
-      description = "Has no effect, and is accepted for earlier scripts.")
+      description = "Deprecated, and without effect.")
   private Optional<Path> stateFile = Optional.empty();
 
   @Option(
@@ -130,7 +131,9 @@ public final class RunPlanner extends ClusterCommand {
       converter = SourceName.class,
       paramLabel = "NAME",
       description =
-          "The name of the source, which is one team's files. All planners of these files need the same one. Default: the store recognises the files by their repository or their names.")
+          "The name of the source, which is one team's files. All planners of these files need"
+              + " the same source name. Default: the store recognises the files by their"
+              + " repository or their names.")
   private String source = "";
 
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();

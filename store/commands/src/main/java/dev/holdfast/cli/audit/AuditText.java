@@ -95,7 +95,7 @@ public final class AuditText {
         : few(names.subList(0, SHOWN)) + " and %d more".formatted(names.size() - SHOWN);
   }
 
-  /// A line break in a caller's text must not look like the start of another entry.
+  /// A line break in a client's text must not look like the start of another entry.
   public static String oneLine(String text) {
     return text.replace('\n', ' ');
   }
@@ -111,7 +111,7 @@ public final class AuditText {
     String cause =
         switch (gap.getCause()) {
           case CAUSE_NOT_KEPT, CAUSE_UNSPECIFIED, UNRECOGNIZED -> "no journal keeps them";
-          case CAUSE_SNAPSHOT -> "the node went on from a snapshot";
+          case CAUSE_SNAPSHOT -> "the node caught up from a snapshot";
           case CAUSE_OVERLOAD -> "changes came faster than the node could write them";
           case CAUSE_NOT_WRITTEN -> "the node could not write them";
           case CAUSE_DAMAGED -> "their file is damaged or was deleted";

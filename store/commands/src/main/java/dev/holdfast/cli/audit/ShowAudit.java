@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "audit",
     description = {
-      "Shows changes and refusals, with their callers and the records before and after.",
+      "Shows the audit log: changes and refusals, who made them, and the records before and"
+          + " after.",
       "The entries come from the journal, which keeps 90 days or 1 GiB by default. Missing entries are reported as a gap."
           + " To collect all entries, use --follow --output json, which prints one object per line."
           + " After an interruption, continue with the last sequence number that you received, as in --since 1042."
@@ -52,7 +53,7 @@ public final class ShowAudit extends ClusterCommand {
       paramLabel = "NAME",
       arity = "0..1",
       description =
-          "Show only the commands that changed or named this name, or were refused at it.")
+          "Show only the commands that changed or mentioned this name, or were refused at it.")
   private Optional<String> name = Optional.empty();
 
   @Option(

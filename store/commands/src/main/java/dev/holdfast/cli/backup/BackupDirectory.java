@@ -28,7 +28,7 @@ record BackupDirectory(Path path) {
   Path newPart() throws IOException {
     if (!Files.isDirectory(path)) {
       throw CommandException.usage(
-          "--folder: %s is not a directory. Create it first.".formatted(path));
+          "--directory: %s is not a directory. Create it first.".formatted(path));
     }
     for (Path part : matching(Pattern.quote(PART) + "\\d+\\.part")) {
       if (Files.getLastModifiedTime(part).toInstant().plus(ABANDONED).isBefore(Instant.now())) {

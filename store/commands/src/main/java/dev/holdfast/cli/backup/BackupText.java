@@ -41,7 +41,7 @@ final class BackupText {
                 Texts.counted(backup.octets(), "byte"),
                 manifest.formatVersion(),
                 counts(backup.state()).entrySet().stream()
-                    .map(count -> "%s: %d".formatted(count.getKey(), count.getValue()))
+                    .map(count -> "%s: %d".formatted(label(count.getKey()), count.getValue()))
                     .collect(Collectors.joining(", ")));
     NeededSecrets needed = NeededSecrets.of(backup.state());
     String text =
@@ -51,6 +51,15 @@ final class BackupText {
                 + "Its keys need %s. No backup contains the secret file, so keep a copy of it.\n"
                     .formatted(needed);
     return backup.state().zones().all().isEmpty() ? text.strip() : text + zones(backup.state());
+  }
+
+  /// The keys of [#counts] are released as JSON keys, so only their labels in text may change.
+  private static String label(String kind) {
+    return switch (kind) {
+      case "endpoints" -> "names";
+      case "outside targets" -> "external providers";
+      default -> kind;
+    };
   }
 
   private static String zones(State state) {
@@ -79,7 +88,7 @@ final class BackupText {
         (state.freezes().store().isPresent() ? 1L : 0L)
             + state.freezes().zones().size()
             + state.freezes().endpoints().size());
-    counts.put("external providers", (long) state.targets().byName().size());
+    counts.put("outside targets", (long) state.targets().byName().size());
     counts.put("remembered requests", (long) state.requests().bySequence().size());
     counts.put("audit entries", (long) state.audit().entries().size());
     return counts;

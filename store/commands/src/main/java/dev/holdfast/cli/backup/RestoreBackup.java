@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "restore",
     description = {
-      "Creates the data directories of a new cluster from a backup.",
+      "Creates the data directories of a new cluster from a backup, for disaster recovery.",
       "The new cluster needs a name that differs from the old one. The live records are"
           + " restored under one new generation, and plans and overrides are not restored."
           + " Revisions, generations and serials continue far above the old ones, so that no"
@@ -65,9 +65,8 @@ final class RestoreBackup implements Callable<Integer> {
       names = "--leap",
       paramLabel = "NUMBER",
       description =
-          "The amount that is added to revisions, generations, ids and serials. It must"
-              + " exceed the amount by which the old cluster has raised them after the backup."
-              + " Default: "
+          "The amount that is added to revisions, generations, ids and serials. It must exceed"
+              + " the amount by which they grew in the old cluster after the backup. Default: "
               + Restoration.USUAL_LEAP
               + ".")
   private long leap = Restoration.USUAL_LEAP;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "save",
     description = {
-      "Saves the whole state of a cluster to a file.",
+      "Saves a consistent snapshot of a cluster's whole state to a file.",
       "The backup contains the zones with their histories, the plans, guards, freezes,"
           + " overrides, targets, roles and tokens, the recent request ids, and the audit log."
           + " The cluster keeps working meanwhile. The file appears under its name only after"
@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  holdfast backup save monday.backup",
       "  holdfast backup save monday.backup --server 127.0.0.1:7202",
-      "  holdfast backup save --folder /var/backups/holdfast --keep 14",
+      "  holdfast backup save --directory /var/backups/holdfast --keep 14",
       "  holdfast backup save - | gzip > monday.backup.gz",
       "  holdfast backup save cut-off.backup --local"
     })
@@ -54,7 +54,7 @@ final class SaveBackup extends ClusterCommand {
   private Optional<Path> file = Optional.empty();
 
   @Option(
-      names = "--folder",
+      names = {"--directory", "--dir", "--folder"},
       paramLabel = "DIR",
       description =
           "Instead of FILE, create CLUSTER-TIME.backup in this directory. The time is in UTC.")
@@ -64,7 +64,7 @@ final class SaveBackup extends ClusterCommand {
       names = "--keep",
       paramLabel = "COUNT",
       description =
-          "With --folder: once the new backup is checked and stored, delete this cluster's"
+          "With --directory: once the new backup is checked and stored, delete this cluster's"
               + " oldest backups in the directory, so that this many remain. Default: all remain.")
   private Optional<Integer> keep = Optional.empty();
 
@@ -73,10 +73,10 @@ final class SaveBackup extends ClusterCommand {
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
     if (file.isPresent() == directory.isPresent()) {
-      throw CommandException.usage("Name either a FILE or a --folder for the backup.");
+      throw CommandException.usage("Name either a FILE or a --directory for the backup.");
     }
     if (keep.isPresent() && (directory.isEmpty() || keep.get() < 1)) {
-      throw CommandException.usage("--keep needs --folder, and a count of at least 1.");
+      throw CommandException.usage("--keep needs --directory, and a count of at least 1.");
     }
     Progress progress = new Progress(console.err());
     if (directory.isPresent()) {

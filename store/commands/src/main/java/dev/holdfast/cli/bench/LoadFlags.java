@@ -26,8 +26,8 @@ final class LoadFlags {
       names = "--in-flight",
       paramLabel = "N",
       description =
-          "The number of operations that run at the same time; with --rate, the most that"
-              + " may. Default: 256.")
+          "The number of operations that run at the same time; with --rate, the upper limit."
+              + " Default: 256.")
   private int inFlight = LoadOptions.DEFAULT.inFlight();
 
   @Option(

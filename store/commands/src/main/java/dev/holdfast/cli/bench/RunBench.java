@@ -4,6 +4,7 @@ import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.load.HoldfastTarget;
 import dev.holdfast.cli.load.Load;
 import dev.holdfast.cli.load.LoadReport;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "bench",
     description = {
-      "Puts load on a cluster, and measures throughput and latency.",
+      "Puts load on a cluster, and measures throughput and latency (p50 to p99.9).",
       "The command writes to the zone load.example., which it creates if necessary and"
           + " does not delete afterwards.",
       "Without --rate, each worker starts its next operation when the previous one has"
@@ -60,7 +61,7 @@ public final class RunBench extends ClusterCommand {
       throw CommandException.usage("--clients is %d. It must be 1 to 1000.".formatted(clients));
     }
     var options = flags.options();
-    console.note("preparing %d record sets".formatted(options.keys()));
+    console.note("preparing %s".formatted(Texts.counted(options.keys(), "record set")));
     new HoldfastTarget(List.of(client)).prepare(new Values(options.valueOctets()), options.keys());
     UnaryOperator<ClientOptions> howToCall =
         flags.atRate() ? ClientOptions::withoutWaitingForRoom : UnaryOperator.identity();

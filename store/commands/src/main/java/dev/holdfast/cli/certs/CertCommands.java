@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "certs",
     description = {
-      "Creates certificates for nodes and clients.",
+      "Creates the certificates of nodes and clients for mutual TLS (mTLS).",
       "The certificates are files that the cluster's own certificate authority (CA)"
           + " signs. These commands contact no node."
     },

@@ -19,7 +19,7 @@ final class CertOptions {
   private static final String FORM = "[A-Za-z0-9][A-Za-z0-9_.@-]{0,62}";
 
   @Option(
-      names = "--folder",
+      names = {"--directory", "--dir", "--folder"},
       paramLabel = "DIR",
       defaultValue = "certs",
       description =
@@ -38,7 +38,7 @@ final class CertOptions {
   void refuseSecondAuthority() {
     if (hasAuthority()) {
       throw CommandException.refused(
-          "%s has an authority already. Create certificates with 'holdfast certs node' and 'holdfast certs client': nodes do not trust a new authority before its ca.crt is on each of them."
+          "%s already has a certificate authority (CA). Create certificates with 'holdfast certs node' and 'holdfast certs client': nodes do not trust a new CA before its ca.crt is on each of them."
               .formatted(directory));
     }
   }
@@ -46,13 +46,13 @@ final class CertOptions {
   CertificateAuthority authority() {
     if (!hasAuthority()) {
       throw CommandException.refused(
-          "There is no authority in %s. Create one with 'holdfast certs init', or name its directory with --folder."
+          "There is no certificate authority (CA) in %s. Create one with 'holdfast certs init', or name its directory with --directory."
               .formatted(directory));
     }
     CertificateAuthority authority = CertificateAuthority.load(directory);
     if (authority.certificate().getNotAfter().toInstant().isBefore(Instant.now())) {
       throw CommandException.refused(
-          "The certificate authority in %s expired on %s, so certificates that it signs are not accepted. Create a new one in another --folder with 'holdfast certs init', and copy its ca.crt to all nodes and clients."
+          "The certificate authority in %s expired on %s, so certificates that it signs are not accepted. Create a new one in another --directory with 'holdfast certs init', and copy its ca.crt to all nodes and clients."
               .formatted(directory, end(authority.certificate())));
     }
     return authority;
@@ -79,7 +79,7 @@ final class CertOptions {
       writing.into(directory);
     } catch (FileAlreadyExistsException there) {
       throw CommandException.refused(
-          "%s exists already, and keys are not overwritten. Renew a certificate with --renew, or choose another --folder."
+          "%s exists already, and keys are not overwritten. Renew a certificate with --renew, or choose another --directory."
               .formatted(there.getMessage()));
     }
   }

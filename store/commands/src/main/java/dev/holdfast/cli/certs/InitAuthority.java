@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "  holdfast certs init --cluster example",
-      "  holdfast certs init --cluster example --folder /etc/holdfast/ca"
+      "  holdfast certs init --cluster example --directory /etc/holdfast/ca"
     })
 final class InitAuthority implements Callable<Integer> {
 
@@ -51,7 +51,7 @@ final class InitAuthority implements Callable<Integer> {
     spec.commandLine()
         .getOut()
         .println(
-            "Created an authority for cluster %s. Copy %s/ca.crt to nodes and clients, and keep %s/ca.key secret."
+            "Created a certificate authority (CA) for cluster %s. Copy %s/ca.crt to nodes and clients, and keep %s/ca.key secret."
                 .formatted(cluster, options.directory(), options.directory()));
     return ExitCode.DONE.code();
   }

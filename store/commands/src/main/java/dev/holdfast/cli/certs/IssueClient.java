@@ -10,11 +10,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// Makes a caller's certificate.
+/// Makes a client's certificate.
 @Command(
     name = "client",
     description = {
-      "Creates a certificate for a client, which may be a person or a program.",
+      "Creates an mTLS client certificate for a person or a program.",
       "The certificate only proves the client's name. Grant roles to that name with"
           + " 'holdfast access grant'."
     },
@@ -31,7 +31,7 @@ final class IssueClient implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NAME",
-      description = "The client's name, which roles and the audit log use.")
+      description = "The principal: the client's name in roles and in the audit log.")
   private String name;
 
   @Option(

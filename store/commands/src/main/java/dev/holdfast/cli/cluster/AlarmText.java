@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Prints the nodes' alarms on disk, memory, clocks and differing copies; nothing if there are
+/// Prints the nodes' alarms on disk, memory, clocks and diverged replicas; nothing if there are
 /// none.
 final class AlarmText {
 
@@ -57,7 +57,7 @@ final class AlarmText {
             .collect(Collectors.joining(", "));
     return nodes.isEmpty()
         ? ""
-        : "COPIES OF THE STORE DIFFER at %s; see 'A copy that differs' in docs/tasks/operating.md.%n%n"
+        : "REPLICAS HAVE DIVERGED at %s; see 'A diverged replica' in docs/tasks/operating.md.%n%n"
             .formatted(nodes);
   }
 }

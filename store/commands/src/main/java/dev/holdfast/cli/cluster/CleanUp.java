@@ -46,7 +46,7 @@ public final class CleanUp extends ClusterCommand {
       converter = Durations.class,
       paramLabel = "TIME",
       description =
-          "Also give up the plans that were opened this long ago and are still not sealed."
+          "Also abandon the plans that were opened this long ago and are still not sealed."
               + " Default: 24h.")
   private Optional<Duration> openOlderThan = Optional.empty();
 
@@ -55,9 +55,9 @@ public final class CleanUp extends ClusterCommand {
       converter = Durations.class,
       paramLabel = "TIME",
       description =
-          "Forget the names that were deleted this long ago, so that they take no more room."
-              + " Their deletion can then no longer be rolled back. Default: 7d, and only in zones"
-              + " with at least 1000 deleted names.")
+          "Forget the names that were deleted this long ago, to free their memory. Their deletion"
+              + " can then no longer be rolled back. Default: 7d, and only in zones with at least"
+              + " 1000 deleted names.")
   private Optional<Duration> deletedOlderThan = Optional.empty();
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -8,21 +8,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Prints what runs out, as a further table of `status`.
+/// Prints the expiry of certificates, tokens, keys and backups, as a further table of `status`.
 final class ExpiryText {
   private ExpiryText() {}
 
-  /// The most urgent entry of each kind. A new cluster is not reminded of its first backup.
-  static List<Expiry> firstOfEachKind(List<Expiry> all) {
+  /// The most urgent entry of each kind, among those whose warning has begun.
+  static List<Expiry> expiringSoon(List<Expiry> all) {
     Map<ExpiryKind, Expiry> first = new LinkedHashMap<>();
     all.stream()
-        .filter(it -> it.hasBeganAt() || it.getNeedsAttention())
+        .filter(Expiry::getNeedsAttention)
         .forEach(it -> first.putIfAbsent(it.getKind(), it));
     return List.copyOf(first.values());
   }
 
   static String of(List<Expiry> expiries) {
-    Table table = Table.of("RUNS OUT", "NAME", "FROM", "UNTIL", "WARNS FROM");
+    Table table = Table.of("EXPIRY", "NAME", "FROM", "UNTIL", "WARNS FROM");
     for (Expiry it : expiries) {
       table.row(
           kind(it.getKind()),
@@ -38,7 +38,7 @@ final class ExpiryText {
     return switch (kind) {
       case EXPIRY_KIND_NODE -> "certificate of node";
       case EXPIRY_KIND_CA -> "certificate of CA";
-      case EXPIRY_KIND_CALLER -> "certificate of caller";
+      case EXPIRY_KIND_CALLER -> "certificate of client";
       case EXPIRY_KIND_TOKEN -> "token";
       case EXPIRY_KIND_KEY -> "TSIG key";
       case EXPIRY_KIND_BACKUP -> "last backup";

@@ -4,10 +4,12 @@ import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.Quorum;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Json;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NodeReport;
+import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.v1.Expiry;
 import dev.holdfast.v1.GetOverviewResponse;
 import dev.holdfast.v1.Member;
@@ -27,11 +29,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = {
-      "Shows what needs attention, and which command to run next. Start here.",
-      "It lists the nodes, the certificates and keys that run out, and then the problems, the gravest first. For details, it leads to 'conditions' (what clients get), 'drift' (what differs from the plan files) and 'health' (why a backend is down)."
-          + " The exit code is 3 if no node answers,"
-          + " and otherwise 0. With --output json, it prints one line for each node that"
-          + " answers."
+      "Shows the cluster's health, what needs attention, and which command to run next. Start"
+          + " here.",
+      "It lists the nodes, the certificates and keys that expire soon, and then the problems, the"
+          + " most severe first. For details, it points to 'conditions' (what clients get),"
+          + " 'drift' (what differs from the plan files) and 'health' (why a backend is down)."
+          + " The exit code is 3 if no node answers, 1 if the nodes deny you access, and"
+          + " otherwise 0. With --output json, it prints one line for each node that answers."
     },
     footer = {
       "  holdfast status",
@@ -45,13 +49,14 @@ public final class Status extends ClusterCommand {
       names = "--hash",
       description =
           "Also show the hash of each node's whole state, and compare the hashes. This"
-              + " takes longer the larger the store is.")
+              + " consistency check takes longer in a large store.")
   private boolean hash;
 
   @Option(
       names = "--expiries",
       description =
-          "List all certificates, tokens and keys that run out, and not only the most urgent of each kind.")
+          "List the expiry dates of all certificates, tokens and TSIG keys, and the last backup."
+              + " Default: only the most urgent entry of each kind, if it expires soon.")
   private boolean allExpiries;
 
   @Option(
@@ -65,6 +70,9 @@ public final class Status extends ClusterCommand {
         StatusRequest.newBuilder().setWithStateHash(hash).setWithDrift(true).build();
     List<NodeReport> reports = client.cluster().reports(request);
     if (reports.stream().noneMatch(NodeReport.Answered.class::isInstance)) {
+      if (wasDenied()) {
+        throwDenial(client);
+      }
       throw CommandException.unreachable(
           "No node answers.\n" + failures(reports) + "." + withoutTls());
     }
@@ -86,7 +94,7 @@ public final class Status extends ClusterCommand {
               StatusText.of(
                   members,
                   overview,
-                  allExpiries ? expiries : ExpiryText.firstOfEachKind(expiries),
+                  allExpiries ? expiries : ExpiryText.expiringSoon(expiries),
                   hash));
       console.out().println(details(overview.filter(GetOverviewResponse::getPartial).isPresent()));
     }
@@ -100,7 +108,21 @@ public final class Status extends ClusterCommand {
     return check && !Quorum.of(reports).isLed() ? ExitCode.UNREACHABLE : ExitCode.DONE;
   }
 
-  /// The commands that lead on from here.
+  /// A report has only the text of a failure, so this repeats the call to get the refusal itself.
+  private static void throwDenial(HoldfastClient client) {
+    try {
+      client.cluster().status(StatusRequest.getDefaultInstance());
+    } catch (NotPermittedException denied) {
+      throw new CommandException(
+          ExitCode.REFUSED,
+          denied.refusals().stream().map(ErrorReport::line).collect(Collectors.joining("\n"))
+              + "\nThe status needs the role reader, for any zone or for the store. An admin can"
+              + " grant it with: holdfast access grant PRINCIPAL reader --store",
+          denied);
+    }
+  }
+
+  /// The commands that show further details.
   private String details(boolean needsZone) {
     return """
 

@@ -184,7 +184,7 @@ final class StatusText {
     String frozen =
         Stream.of(
                 counted(status.getFrozenZoneCount(), "zone"),
-                counted(status.getFrozenEndpointCount(), "endpoint"))
+                counted(status.getFrozenEndpointCount(), "name"))
             .flatMap(Optional::stream)
             .collect(Collectors.joining(" and "));
     return frozen.isEmpty() ? "" : " Frozen: %s; see 'holdfast freezes'.".formatted(frozen);
@@ -200,7 +200,7 @@ final class StatusText {
     List<String> lines = DriftText.inShort(status.getDrift());
     return lines.isEmpty()
         ? ""
-        : "\n\nDRIFT: names may not be as their planners want; see 'holdfast drift'.\n  "
+        : "\n\nDRIFT: names may differ from their desired state; see 'holdfast drift'.\n  "
             + String.join("\n  ", lines);
   }
 
@@ -222,7 +222,7 @@ final class StatusText {
     return "%s, %s, %s and %s open; format %s."
         .formatted(
             Texts.counted(furthest.getZoneCount(), "zone"),
-            Texts.counted(furthest.getEndpointCount() - furthest.getDeletedNameCount(), "endpoint")
+            Texts.counted(furthest.getEndpointCount() - furthest.getDeletedNameCount(), "name")
                 + counted(furthest.getDeletedNameCount(), "deleted name")
                     .map(", "::concat)
                     .orElse(""),

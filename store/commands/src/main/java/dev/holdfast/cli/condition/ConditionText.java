@@ -142,8 +142,8 @@ public final class ConditionText {
     String health =
         switch (value.getHealth()) {
           case VALUE_HEALTH_NO_CHECK -> "";
-          case VALUE_HEALTH_UP -> value.getOld() ? " (up, old verdict)" : "";
-          case VALUE_HEALTH_DOWN -> value.getOld() ? " (down, old verdict)" : " (down)";
+          case VALUE_HEALTH_UP -> value.getOld() ? " (up, stale)" : "";
+          case VALUE_HEALTH_DOWN -> value.getOld() ? " (down, stale)" : " (down)";
           case VALUE_HEALTH_UNCHECKED -> " (unchecked)";
           case VALUE_HEALTH_UNSPECIFIED, UNRECOGNIZED -> " (unknown)";
         };

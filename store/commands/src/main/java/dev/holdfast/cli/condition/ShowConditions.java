@@ -25,9 +25,10 @@ import picocli.CommandLine.Parameters;
     name = "conditions",
     description = {
       "Shows which names answer with dead or drained backends, or have failed over.",
-      "Without a name, it lists all names with pools or an ALIAS whose condition is not normal, the"
-          + " worst first, and those whose pools were replaced by hand. For each name, it shows the state of each backend, the step that selects the answer, and why the name has no"
-          + " better answer."
+      "Without a name, it lists all names with pools or an ALIAS whose condition is not normal,"
+          + " the worst first, and those whose pools were replaced manually. For each name, it"
+          + " shows the state of each backend, the step that selects the answer, and why the name"
+          + " has no better answer."
     },
     footer = {
       "  holdfast conditions",
@@ -40,7 +41,8 @@ public final class ShowConditions extends ClusterCommand {
       paramLabel = "ZONE|NAME",
       arity = "0..*",
       description =
-          "Show this name, also if it is normal. A single zone works like --zone, unless its apex has pools or an ALIAS.")
+          "Show this name, even if it is normal. A single zone works like --zone, unless its apex"
+              + " has pools or an ALIAS.")
   private List<String> names = new ArrayList<>();
 
   @Option(names = "--zone", paramLabel = "ZONE", description = "List only names of this zone.")

@@ -19,10 +19,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check",
     description = {
-      "Checks a node's configuration, and lists every error with its place.",
-      "The exit code is 2 if there are errors. If there are none, the command also"
-          + " checks the certificates and the file of places that the configuration names. It starts no node and"
-          + " changes no directory.",
+      "Checks a node's configuration, and lists every error with its location.",
+      "The exit code is 2 if there are errors. If there are none, the command also checks the"
+          + " certificates and the GeoIP database that the configuration names. It starts no node"
+          + " and changes no directory.",
       "If you run it as root, it repeats the check as the owner of the data directory,"
           + " because the node runs as that user."
     },

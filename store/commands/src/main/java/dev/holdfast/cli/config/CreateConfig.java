@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "  holdfast config create --cluster main n1=192.0.2.1 n2=192.0.2.2 n3=192.0.2.3",
-      "  holdfast config create --cluster test n1=ns1.example.net --folder test --admin ada"
+      "  holdfast config create --cluster test n1=ns1.example.net --directory test --admin ada"
     })
 final class CreateConfig implements Callable<Integer> {
 
@@ -58,7 +58,7 @@ final class CreateConfig implements Callable<Integer> {
   private String admin = UserName.ofThisProcess();
 
   @Option(
-      names = "--folder",
+      names = {"--directory", "--dir", "--folder"},
       paramLabel = "DIR",
       description = "A new directory for the files. Default: the cluster's name.")
   private Optional<Path> directory = Optional.empty();
@@ -96,7 +96,7 @@ final class CreateConfig implements Callable<Integer> {
     Path target = directory.orElse(Path.of(cluster));
     if (Files.exists(target)) {
       throw CommandException.refused(
-          "%s exists already, and keys are not overwritten. Choose another --folder."
+          "%s exists already, and keys are not overwritten. Choose another --directory."
               .formatted(target));
     }
     new ClusterFiles(cluster, hosts, admin, target, checkNetworks).write();
@@ -108,7 +108,7 @@ final class CreateConfig implements Callable<Integer> {
               %3$s: the files of each node, for /etc/holdfast on its machine
               %4$s.env: your access. Use it with: . %2$s/%4$s.env
               prometheus: the configuration of Prometheus
-              ca: the authority. Keep ca.key secret, and away from the nodes\
+              ca: the certificate authority. Keep ca.key secret, and away from the nodes\
             """
                 .formatted(cluster, target, String.join(", ", hosts.keySet()), admin));
     return ExitCode.DONE.code();

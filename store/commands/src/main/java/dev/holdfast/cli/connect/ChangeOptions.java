@@ -22,8 +22,9 @@ public final class ChangeOptions {
       names = "--request-id",
       paramLabel = "ID",
       description =
-          "Repeat an attempt whose result is unknown, with the request id that it printed."
-              + " The store makes the change only once, even if the earlier attempt succeeded.")
+          "Retry an attempt whose result is unknown, with the request id that it printed. The"
+              + " retry is idempotent: the store makes the change only once, even if the earlier"
+              + " attempt succeeded.")
   private String requestId = "";
 
   public RequestHeader header() {

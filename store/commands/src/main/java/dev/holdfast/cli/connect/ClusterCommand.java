@@ -37,8 +37,8 @@ import picocli.CommandLine.Spec;
 public abstract class ClusterCommand implements Callable<Integer> {
 
   private static final String WITHOUT_TLS =
-      " The nodes accept only TLS connections. Give the certificate of the cluster's authority with"
-          + " --ca or $HOLDFAST_CA_FILE.";
+      " The nodes accept only TLS connections. Give the certificate of the cluster's CA with --ca"
+          + " or $HOLDFAST_CA_FILE.";
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -54,11 +54,13 @@ public abstract class ClusterCommand implements Callable<Integer> {
               + " Default: table.")
   private OutputFormat format = OutputFormat.table;
 
+  private ResponseNotes notes;
+
   @Override
   public final Integer call() throws Exception {
     Servers servers = cluster.servers();
     Console console = Console.of(spec, format);
-    ResponseNotes notes = new ResponseNotes(console);
+    notes = new ResponseNotes(console);
     try (Tracing tracing = tracing();
         HoldfastClient client = cluster.connect(servers, interceptors(tracing, notes))) {
       ExitCode code = runNamingZone(client, console);
@@ -115,7 +117,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
         .map(spec::findOption)
         .filter(spec.commandLine().getParseResult()::hasMatchedOption)
         .map(option ->
-            Advice.of(" " + option.longestName() + " VALUE")
+            Advice.of(" " + option.names()[0] + " VALUE")
                 .with("VALUE", String.join(",", option.originalStringValues()))
                 .text())
         .collect(Collectors.joining());
@@ -189,6 +191,11 @@ public abstract class ClusterCommand implements Callable<Integer> {
   /// @param changing the options it would have
   protected final HoldfastClient another(UnaryOperator<ClientOptions> changing) throws IOException {
     return cluster.connect(cluster.servers(), List.of(), changing);
+  }
+
+  /// Whether a node has denied a call of this command, for its credentials or for a missing role.
+  protected final boolean wasDenied() {
+    return notes.wasDenied();
   }
 
   /// How long to keep trying one call.

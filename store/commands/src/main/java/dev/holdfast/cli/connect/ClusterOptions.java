@@ -37,7 +37,7 @@ public final class ClusterOptions {
   private List<String> servers = new ArrayList<>();
 
   @Option(
-      names = "--data",
+      names = {"--data", "--data-dir"},
       paramLabel = "DIR",
       description = {
         "The data directory of a cluster that 'holdfast up' has started. The command reads"
@@ -52,7 +52,8 @@ public final class ClusterOptions {
       names = "--caller",
       paramLabel = "NAME",
       description = {
-        "Your name in the audit log. A certificate or token takes precedence over this" + " name.",
+        "Your name (principal) in the audit log. A certificate or token takes precedence over"
+            + " this name.",
         "Default: $HOLDFAST_CALLER, or your user name on this machine."
       })
   private String caller = System.getenv().getOrDefault("HOLDFAST_CALLER", UserName.ofThisProcess());

@@ -12,9 +12,9 @@ public final class ConsistencyOptions {
   @Option(
       names = LOCAL,
       description =
-          "Read the called node's own copy, without confirming with a majority that it is"
-              + " current. This works when the cluster has no leader, but the result may be out of"
-              + " date.")
+          "Read the node's own replica, without confirming with a quorum that it is current (a"
+              + " stale read instead of a linearizable one). This works when the cluster has no"
+              + " leader, but the result may be out of date.")
   private boolean local;
 
   @Option(

@@ -29,7 +29,7 @@ public final class CredentialOptions {
       names = "--cert",
       paramLabel = "FILE",
       description = {
-        "Your client certificate. It needs --key.",
+        "Your client certificate for mTLS. It needs --key.",
         "Default: $HOLDFAST_CERT_FILE. For a cluster of 'holdfast up', its operator"
             + " certificate is used if you give neither a CA nor a token."
       })
@@ -63,7 +63,7 @@ public final class CredentialOptions {
     Optional<String> token = token(given(tokenFile, "HOLDFAST_TOKEN_FILE", environment));
     if (authority.isEmpty() && shown.isPresent() && local.isEmpty()) {
       throw CommandException.usage(
-          "--cert needs --ca, the certificate of the cluster's authority.");
+          "--cert needs --ca, the certificate of the cluster's CA.");
     }
     Optional<Path> trusted = authority.or(() -> local.map(LocalCertificates::ca));
     Optional<TlsFiles.Own> own =

@@ -42,12 +42,13 @@ public record Quorum(long voters, long answering, boolean isLed) {
   @Override
   public String toString() {
     long needed = voters / 2 + 1;
-    return "%s of %d answer%s, and %d have to agree on a leader%s. Changes and linearizable reads wait for one; DNS and reads with --local go on."
+    return "%s of %d answer%s, and %d %s to agree on a leader%s. Changes and linearizable reads wait for one; DNS and reads with --local go on."
         .formatted(
             Texts.counted(answering, "voter"),
             voters,
             answering == 1 ? "s" : "",
             needed,
+            needed == 1 ? "has" : "have",
             answering < needed
                 ? ""
                 : ": they are electing one, or cannot reach each other at their Raft addresses");

@@ -28,8 +28,14 @@ final class ResponseNotes implements ClientInterceptor {
   private Optional<ResponseHeader> oldestLocal = Optional.empty();
   private RequestHeader firstTry = RequestHeader.getDefaultInstance();
 
+  private volatile boolean wasDenied;
+
   ResponseNotes(Console console) {
     this.console = console;
+  }
+
+  boolean wasDenied() {
+    return wasDenied;
   }
 
   @Override
@@ -54,6 +60,10 @@ final class ResponseNotes implements ClientInterceptor {
 
               @Override
               public void onClose(Status status, Metadata trailers) {
+                if (status.getCode() == Status.Code.PERMISSION_DENIED
+                    || status.getCode() == Status.Code.UNAUTHENTICATED) {
+                  wasDenied = true;
+                }
                 if (Failure.of(status.asRuntimeException(trailers)) instanceof Failure.Refused no) {
                   no.header().ifPresent(answer -> check(asked, answer));
                 }

@@ -18,6 +18,7 @@ final class ArgumentNames {
           Map.entry("apex", List.of("name-server")),
           Map.entry("primary-name-server", List.of("name-server")),
           Map.entry("responsible-mailbox", List.of("mailbox")),
+          Map.entry("max-endpoints-changed", List.of("max-names-changed")),
           Map.entry("content", List.of("n")),
           Map.entry("endpoint", List.of("at", "name")),
           Map.entry("expires-in", List.of("for")),
@@ -52,8 +53,9 @@ final class ArgumentNames {
         .findFirst();
   }
 
+  /// Of several spellings of an option, the first one is the preferred one.
   private static String label(ArgSpec argument) {
-    return argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+    return argument instanceof OptionSpec option ? option.names()[0] : argument.paramLabel();
   }
 
   /// A field or a label without index, unit and plural.

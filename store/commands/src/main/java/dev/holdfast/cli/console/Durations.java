@@ -31,7 +31,7 @@ public final class Durations implements ITypeConverter<Duration> {
     public Duration convert(String text) {
       Duration time = new Durations().convert(text);
       if (time.isZero()) {
-        throw new TypeConversionException("'%s' is too short; the least is 1ms".formatted(text));
+        throw new TypeConversionException("'%s' is too short; the minimum is 1ms".formatted(text));
       }
       return time;
     }
@@ -52,7 +52,7 @@ public final class Durations implements ITypeConverter<Duration> {
     }
     if (sum.compareTo(MAX) > 0) {
       throw new TypeConversionException(
-          "'%s' is too long; the most is %dd".formatted(text, MAX.toDays()));
+          "'%s' is too long; the maximum is %dd".formatted(text, MAX.toDays()));
     }
     return sum;
   }

@@ -105,7 +105,7 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
   private static String throttled(ThrottledException full) {
     String text = full.refusals().stream().map(ErrorReport::line).collect(Collectors.joining("\n"));
     return full.retryAfter()
-        .map(time -> text + " There may be room again in %s.".formatted(Durations.print(time)))
+        .map(time -> text + " Try again in %s.".formatted(Durations.print(time)))
         .orElse(text);
   }
 
@@ -119,8 +119,8 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
   public static String leftOut(int refusals) {
     return refusals <= 0
         ? ""
-        : "\nand %d more refusals. To see them, correct those above and try again; for a plan, 'holdfast plan diff' lists all of them."
-            .formatted(refusals);
+        : "\nand %s. To see them, correct those above and try again; for a plan, 'holdfast plan diff' lists all of them."
+            .formatted(Texts.counted(refusals, "more refusal"));
   }
 
   /// One refusal. Its message has rule, limit, value and next step.

@@ -74,7 +74,7 @@ public final class StandardOutput extends PrintWriter {
     }
   }
 
-  /// The octets. [PrintWriter] would keep an [IOException] to itself.
+  /// The bytes. [PrintWriter] would keep an [IOException] to itself.
   private static final class Stream extends OutputStream {
 
     private final OutputStream out;

@@ -24,8 +24,17 @@ public final class Texts {
         : "%s and %d more (--output json lists all)".formatted(named, entries.size() - NAMED);
   }
 
-  /// `1 endpoint`, `2 endpoints`.
+  /// A count with its noun, such as `1 name`, `2 names`, `2 addresses` or `2 queries`.
+  ///
+  /// @param noun in the singular
   public static String counted(long count, String noun) {
-    return count + " " + noun + (count == 1 ? "" : "s");
+    return count + " " + (count == 1 ? noun : plural(noun));
+  }
+
+  private static String plural(String noun) {
+    if (noun.endsWith("s")) {
+      return noun + "es";
+    }
+    return noun.matches(".*[^aeiou]y") ? noun.substring(0, noun.length() - 1) + "ies" : noun + "s";
   }
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.console;
 
-/// The user's name on this machine, without characters that a caller's name may not have.
+/// The user's name on this machine, without characters that a client's name may not have.
 public final class UserName {
 
   private static final int MAX = 63;

@@ -16,7 +16,7 @@ public final class WeightedValues {
 
   private WeightedValues() {}
 
-  /// The values of the variants, each with its rule, and then those of the catch-all.
+  /// The values of the variants, each with its rule, and then those of the default answer.
   public static List<String> print(RecordSet set) {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < set.getVariantsCount(); i++) {

@@ -169,7 +169,7 @@ public final class DrainText {
       case DRAIN_CAUSE_WAITING_FOR_REFRESH -> "waiting for the store";
       case DRAIN_CAUSE_GUARD -> "guard";
       case DRAIN_CAUSE_FROZEN -> "frozen";
-      case DRAIN_CAUSE_CHANGED_BY_HAND -> "changed by hand";
+      case DRAIN_CAUSE_CHANGED_BY_HAND -> "changed manually";
       case DRAIN_CAUSE_NO_PLANNER -> "no planner";
       case DRAIN_CAUSE_NOT_PLANNED -> "not planned";
       case DRAIN_CAUSE_UNSPECIFIED, UNRECOGNIZED -> "another cause";
@@ -181,7 +181,8 @@ public final class DrainText {
       case DRAIN_CAUSE_WAITING_FOR_PLANNER ->
           "If this lasts, check the planners with 'holdfast drift' and the other addresses with 'holdfast health'.";
       case DRAIN_CAUSE_WAITING_FOR_ENACTOR ->
-          "If this lasts, check that an enactor runs. 'holdfast plan enact PLAN' enacts a plan by hand.";
+          "If this lasts, check that an enactor runs. 'holdfast plan enact PLAN' enacts a plan"
+              + " manually.";
       case DRAIN_CAUSE_NOT_IN_POOL ->
           "Change the record in its plan file, or with 'holdfast records put'.";
       case DRAIN_CAUSE_LAST_ADDRESS -> "Add another address or a fallback pool in the plan file.";
@@ -195,7 +196,8 @@ public final class DrainText {
           "Remove the address with 'holdfast records put', or run 'holdfast records give-back NAME'.";
       case DRAIN_CAUSE_NO_PLANNER ->
           "Start a planner with the zone's plan files. 'holdfast drift' lists the planners.";
-      case DRAIN_CAUSE_NOT_PLANNED -> "'holdfast drift' shows what keeps the planner from it.";
+      case DRAIN_CAUSE_NOT_PLANNED -> "'holdfast drift' shows why the planner has not planned the"
+          + " change.";
       case DRAIN_CAUSE_UNSPECIFIED, UNRECOGNIZED -> "A newer release of this command can show it.";
     };
   }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 /// The options and the steps that `drain` and `drains ID` share.
 final class ScanOptions {
 
-  /// A node that is well applies a change within a fraction of this time.
+  /// A node that is healthy applies a change within a fraction of this time.
   private static final Duration NODE_STALL = Duration.ofSeconds(10);
 
   /// The interval of progress lines without a terminal.

@@ -62,7 +62,8 @@ public final class StartDrain extends ClusterCommand {
       paramLabel = "ZONE",
       description = {
         "Drain only in this zone. You can repeat this option and --suffix.",
-        "Default: the whole store or, if you are an operator of less, all your scopes."
+        "Default: the whole store or, if your role operator covers only parts of it, all those"
+            + " parts."
       })
   private List<String> zones = new ArrayList<>();
 
@@ -99,7 +100,8 @@ public final class StartDrain extends ClusterCommand {
   @Option(
       names = "--force",
       description =
-          "Also take the last healthy address of a name, which then answers with backends that are down.")
+          "Also remove the last healthy address of a name, which then answers with backends that"
+              + " are down.")
   private boolean force;
 
   @Option(
@@ -112,8 +114,9 @@ public final class StartDrain extends ClusterCommand {
       names = "--request-id",
       paramLabel = "ID",
       description =
-          "Repeat an attempt whose result is unknown, with the request id that it printed."
-              + " The store makes the change only once, even if the earlier attempt succeeded.")
+          "Retry an attempt whose result is unknown, with the request id that it printed. The"
+              + " retry is idempotent: the store makes the change only once, even if the earlier"
+              + " attempt succeeded.")
   private String requestId = "";
 
   @Mixin private ScanOptions scan = new ScanOptions();
@@ -159,7 +162,8 @@ public final class StartDrain extends ClusterCommand {
     }
     if (request.getScopesCount() == 0 && !drain.getScopes(0).getStore()) {
       console.note(
-          "You are no operator of the whole store, so the drain covers only your scopes. Other names may still answer with the addresses.");
+          "You are not an operator of the whole store, so the drain covers only your scopes."
+              + " Other names may still answer with the addresses.");
     }
     if (force) {
       console.note(

@@ -95,7 +95,7 @@ public final class DriftText {
   }
 
   private static String sources(List<SourceSummary> sources) {
-    Table table = Table.of("SOURCE", "Fully applied IN", "VERSION");
+    Table table = Table.of("SOURCE", "FULLY APPLIED IN", "VERSION");
     sources.forEach(it ->
         table.row(
             it.getFiles().getSource(),
@@ -111,7 +111,7 @@ public final class DriftText {
     return summary.getPlannerCount() > 0
             && inShort(summary).isEmpty()
             && !ConditionText.needsAttention(summary)
-        ? "All names are as their planners want."
+        ? "All names are in their desired state."
         : "No drift is known.";
   }
 

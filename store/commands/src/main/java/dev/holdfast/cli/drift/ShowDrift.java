@@ -55,7 +55,8 @@ public final class ShowDrift extends ClusterCommand {
       paramLabel = "ZONE|NAME",
       arity = "0..1",
       description =
-          "Show only this zone or name, and its planners. For that, a role for the zone is enough. --check and --wait need a zone.")
+          "Show only this zone or name, and its planners. A role for the zone is enough. --check"
+              + " and --wait need a zone.")
   private String zone = "";
 
   /// The only name to list; empty for all.
@@ -89,7 +90,10 @@ public final class ShowDrift extends ClusterCommand {
       names = "--wait",
       paramLabel = "COMMIT",
       description =
-          "Wait until this commit or a later one is fully applied in all zones of its source, or in ZONE. Give at least 7 digits of its id, the number of a version or, in a git clone, a revision such as HEAD. The exit code is 1 if the time runs out, or if the source has gone back from the commit.")
+          "Wait until this commit or a later one is fully applied in all zones of its source, or"
+              + " in ZONE. Give at least 7 digits of its id, the number of a version or, in a git"
+              + " clone, a revision such as HEAD. The exit code is 1 on a timeout, or if the"
+              + " source was reverted to an earlier version.")
   private Optional<String> commit = Optional.empty();
 
   @Option(
@@ -111,7 +115,9 @@ public final class ShowDrift extends ClusterCommand {
       names = "--clone",
       paramLabel = "DIR",
       description =
-          "With --wait: the git clone in which to look up revisions, and commits that the store does not remember. Default: the one around the current directory, if there is one.")
+          "With --wait: the git clone in which to look up revisions, and commits that the store"
+              + " does not remember. Default: the clone that contains the current directory, if"
+              + " there is one.")
   private Optional<Path> clone = Optional.empty();
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
@@ -227,7 +233,7 @@ public final class ShowDrift extends ClusterCommand {
     return ExitCode.DONE;
   }
 
-  /// The planner's name is enough, unless several callers run a planner of that name.
+  /// The planner's name is enough, unless several principals run a planner of that name.
   private Reporter find(HoldfastClient client, String name) {
     List<Reporter> all =
         page(client, "", 1).getPlannersList().stream().map(DriftText::reporter).toList();
@@ -240,7 +246,7 @@ public final class ShowDrift extends ClusterCommand {
     }
     if (named.size() > 1) {
       throw CommandException.usage(
-          "Several callers run a planner named %s. Give one of these: %s."
+          "Several principals run a planner named %s. Give one of these: %s."
               .formatted(
                   name,
                   named.stream()

@@ -1,2 +1,2 @@
-/// `holdfast drift`: the names that are not as their planners want, and the planners themselves.
+/// `holdfast drift`: the names that are not in their desired state, and the planners themselves.
 package dev.holdfast.cli.drift;

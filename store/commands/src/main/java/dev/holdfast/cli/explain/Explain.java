@@ -22,7 +22,9 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description = {
       "Shows why a name has its answer, or what it answered at an earlier time.",
-      "It follows the query through wildcards, aliases, rules and pools. At each name it shows failed checks, drains, what waits or is held, and the last edit. Without a leader, it shows the called node's own copy."
+      "It follows the query through wildcards, aliases, rules and pools. At each name it shows"
+          + " failed checks, drains, what waits or is held, and the last edit. Without a leader,"
+          + " it shows the node's own replica."
     },
     footer = {
       "  holdfast explain www.eu.example.",
@@ -46,7 +48,8 @@ public final class Explain extends ClusterCommand {
       names = "--client",
       paramLabel = "ADDRESS",
       description =
-          "Explain the answer for a client with this address or subnet. Default: a client that no rule matches.")
+          "Explain the answer for a client with this address or subnet, for GeoDNS and"
+              + " split-horizon rules. Default: a client that no rule matches.")
   private String address = "";
 
   @Option(

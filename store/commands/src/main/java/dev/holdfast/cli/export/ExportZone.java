@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
       "Zone files have no weights, so weighted addresses are written without them. An"
           + " address of weight 0 is left out if other addresses have a higher weight. A"
           + " comment in the file and a note on standard error report this.",
-      "With --output json, it prints one line for each endpoint."
+      "With --output json, it prints one line for each name."
     },
     footer = {
       "  holdfast zone export eu.example.",
@@ -89,7 +89,7 @@ public final class ExportZone extends ClusterCommand {
     console.note(
         "Wrote %s with %s to %s."
             .formatted(
-                Texts.counted(exported.endpoints().size(), "endpoint"),
+                Texts.counted(exported.endpoints().size(), "name"),
                 Texts.counted(exported.recordSets(), "record set"),
                 file.get()));
     LostWeights.in(exported).ifPresent(console::note);

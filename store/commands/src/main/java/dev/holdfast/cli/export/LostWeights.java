@@ -24,7 +24,7 @@ public final class LostWeights {
     return names == 0
         ? Optional.empty()
         : Optional.of(
-            "Zone files have no variants: %s with only the catch-all."
+            "Zone files have no variants: %s with only the default answer."
                 .formatted(Texts.counted(names, "name")));
   }
 
@@ -36,10 +36,6 @@ public final class LostWeights {
     int leftOut = weighted.stream().mapToInt(set -> set.rdata().size() - set.answerable()).sum();
     return Optional.of(
         "Zone files have no weights: %s without weights; %s of weight 0 omitted."
-            .formatted(Texts.counted(weighted.size(), "record set"), addresses(leftOut)));
-  }
-
-  private static String addresses(int count) {
-    return count == 1 ? "1 address" : count + " addresses";
+            .formatted(Texts.counted(weighted.size(), "record set"), Texts.counted(leftOut, "address")));
   }
 }

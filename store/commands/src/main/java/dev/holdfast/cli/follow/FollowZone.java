@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "follow",
     description = {
-      "Keeps a zone equal to the zone at another primary DNS server, until 'zone" + " take-over'.",
+      "Acts as a secondary: copies a zone from its primary by AXFR/IXFR, until 'zone take-over'.",
       "Meanwhile the zone is frozen in this store, so that nobody else can change it."
           + " If you stop the command, the zone stays as it is. Run the command again to"
           + " continue."

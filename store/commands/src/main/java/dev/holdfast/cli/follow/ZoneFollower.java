@@ -20,7 +20,7 @@ final class ZoneFollower {
 
   private static final Logger log = LoggerFactory.getLogger(ZoneFollower.class);
 
-  /// How often to look whether the zone was taken over.
+  /// How often to check whether the zone was taken over.
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
   private final FollowedZone zone;
@@ -78,7 +78,7 @@ final class ZoneFollower {
     }
   }
 
-  /// Copies the zone if it has changed, and returns the time until the next look.
+  /// Copies the zone if it has changed, and returns the time until the next poll.
   private Duration refresh() {
     try {
       followed = followed || isFrozen();

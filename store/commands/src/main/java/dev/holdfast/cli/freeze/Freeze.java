@@ -19,14 +19,14 @@ import picocli.CommandLine.Option;
 @Command(
     name = "freeze",
     description = {
-      "Freezes endpoints, a zone or the whole store, so that their records cannot" + " change.",
+      "Freezes names, a zone or the whole store, so that their records cannot change.",
       "The store refuses every change until you run 'holdfast unfreeze', and no"
           + " override lifts a freeze. Reads and DNS keep working, but failover stops."
     },
     footer = {
-      "  holdfast freeze api.eu.example. --reason 'half of it does not answer, looking'",
+      "  holdfast freeze api.eu.example. --reason 'investigating timeouts'",
       "  holdfast freeze --zone eu.example. --reason 'moving the load balancers'",
-      "  holdfast freeze --store --reason 'nobody touches anything now'"
+      "  holdfast freeze --store --reason 'change freeze during the incident'"
     })
 public final class Freeze extends ClusterCommand {
 
@@ -44,8 +44,9 @@ public final class Freeze extends ClusterCommand {
       names = "--request-id",
       paramLabel = "ID",
       description =
-          "Repeat an attempt whose result is unknown, with the request id that it printed."
-              + " The store makes the change only once, even if the earlier attempt succeeded.")
+          "Retry an attempt whose result is unknown, with the request id that it printed. The"
+              + " retry is idempotent: the store makes the change only once, even if the earlier"
+              + " attempt succeeded.")
   private String requestId = "";
 
   @Mixin private DryRun dryRun = new DryRun();

@@ -8,10 +8,10 @@ import picocli.CommandLine.Parameters;
 /// Options that select what to freeze; exactly one is given.
 final class HeldOptions {
 
-  @Parameters(paramLabel = "NAME", arity = "1..*", description = "The names of endpoints.")
+  @Parameters(paramLabel = "NAME", arity = "1..*", description = "One or more DNS names.")
   private List<String> names = new ArrayList<>();
 
-  @Option(names = "--zone", paramLabel = "ZONE", description = "A zone with all its endpoints.")
+  @Option(names = "--zone", paramLabel = "ZONE", description = "A zone with all its names.")
   private String zone = "";
 
   @Option(names = "--store", description = "The whole store.")

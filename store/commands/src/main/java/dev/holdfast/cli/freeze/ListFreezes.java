@@ -35,8 +35,8 @@ public final class ListFreezes extends ClusterCommand {
       paramLabel = "NAME",
       arity = "0..1",
       description =
-          "List only the freezes that apply to this endpoint: its own, that of its zone,"
-              + " and that of the store.")
+          "List only the freezes that apply to this name: its own, that of its zone, and that of"
+              + " the store.")
   private String name = "";
 
   @Option(

@@ -19,12 +19,11 @@ import picocli.CommandLine.Mixin;
     name = "unfreeze",
     description = {
       "Ends a freeze.",
-      "Name exactly what was frozen; 'holdfast freezes' lists it. Enactors then enact"
-          + " the newest plan for these endpoints, if that plan is newer than the live"
-          + " records."
+      "Name exactly what was frozen; 'holdfast freezes' lists it. Enactors then enact the newest"
+          + " plan for these names, if that plan is newer than the live records."
     },
     footer = {
-      "  holdfast unfreeze api.eu.example. --reason 'all of it answers again'",
+      "  holdfast unfreeze api.eu.example. --reason 'the timeouts are fixed'",
       "  holdfast unfreeze --zone eu.example.",
       "  holdfast unfreeze --store"
     })

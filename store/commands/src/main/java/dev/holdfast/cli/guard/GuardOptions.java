@@ -16,14 +16,14 @@ final class GuardOptions {
   @Option(
       names = "--min-addresses",
       paramLabel = "N",
-      description = "An endpoint that has addresses must keep at least this many.")
+      description = "A name that has addresses must keep at least this many.")
   private Optional<Integer> minAddresses = Optional.empty();
 
   @Option(
       names = "--max-removal",
       paramLabel = "N%",
       converter = Percentages.class,
-      description = "One change may remove at most this share of an endpoint's addresses.")
+      description = "One change may remove at most this share of a name's addresses.")
   private Optional<Integer> maxRemoval = Optional.empty();
 
   @Option(
@@ -31,18 +31,19 @@ final class GuardOptions {
       paramLabel = "N%/TIME",
       converter = Velocities.class,
       description =
-          "All changes within the given time together may remove at most this share of an"
-              + " endpoint's addresses.")
+          "All changes within the given time together may remove at most this share of a name's"
+              + " addresses.")
   private Optional<VelocityLimit> velocity = Optional.empty();
 
   @Option(
-      names = "--max-endpoints-changed",
+      names = {"--max-names-changed", "--max-endpoints-changed"},
       paramLabel = "N%[/TIME]",
       converter = ChangeLimits.class,
       description =
-          "One plan or command may change at most this share of the zone's endpoints. With a"
-              + " time such as 1h, all changes within that time count together. Failovers and"
-              + " rollbacks are exempt. This guard cannot be combined with --endpoint.")
+          "The guard max-endpoints-changed, which limits the blast radius: one plan or command"
+              + " may change at most this share of the zone's names. With a time such as 1h, all"
+              + " changes within that time count together. Failovers and rollbacks are exempt."
+              + " This guard cannot be combined with --name.")
   private Optional<GuardSettings> maxEndpointsChanged = Optional.empty();
 
   @Option(
@@ -54,14 +55,14 @@ final class GuardOptions {
 
   @Option(
       names = "--families",
-      description = "An endpoint that has addresses must have both A and AAAA records.")
+      description = "A name that has addresses must have both A and AAAA records.")
   private boolean families;
 
   @Option(
       names = "--no-families",
       description =
-          "With --endpoint: do not require both A and AAAA records at this endpoint, even"
-              + " if its zone does.")
+          "With --name: do not require both A and AAAA records at this name, even if its zone"
+              + " does.")
   private boolean noFamilies;
 
   @Option(

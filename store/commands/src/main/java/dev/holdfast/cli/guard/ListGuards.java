@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /// Lists what is set.
 @Command(
     name = "list",
-    description = "Lists the guards set for a zone and for its endpoints.",
+    description = "Lists the guards set for a zone and for its names.",
     footer = {
       "  holdfast guards list eu.example.",
       "  holdfast guards list eu.example. --output json"

@@ -22,17 +22,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "set",
     description = {
-      "Replaces the guards of a zone, or of one of its endpoints.",
-      "Guards that you do not give are removed. An endpoint's own guards take"
-          + " precedence over those of its zone.",
+      "Replaces the guards of a zone, or of one of its names.",
+      "Guards that you do not give are removed. A name's own guards take precedence over those of"
+          + " its zone.",
       "The guards apply to later changes. Records that are already live are not" + " checked."
     },
     footer = {
       "  holdfast guards set eu.example. --min-addresses 2 --max-removal 50%% --velocity 60%%/1h",
-      "  holdfast guards set eu.example. --max-endpoints-changed 20%% --allowed-networks"
-          + " 192.0.2.0/24",
-      "  holdfast guards set eu.example. --endpoint api.eu.example. --min-addresses 4"
-          + " --no-families",
+      "  holdfast guards set eu.example. --max-names-changed 20%% --allowed-networks 192.0.2.0/24",
+      "  holdfast guards set eu.example. --name api.eu.example. --min-addresses 4 --no-families",
       "  holdfast guards set eu.example. --clear --reason 'was a trial'"
     })
 final class SetGuards extends ClusterCommand {
@@ -41,17 +39,17 @@ final class SetGuards extends ClusterCommand {
   private String zone;
 
   @Option(
-      names = "--endpoint",
+      names = {"--name", "--endpoint"},
       paramLabel = "NAME",
       description =
-          "Set the guards of this endpoint of the zone. Default: those of the whole zone.")
+          "Set the guards of this name of the zone. Default: those of the whole zone.")
   private String endpoint = "";
 
   @Mixin private GuardOptions guards = new GuardOptions();
 
   @Option(
       names = "--clear",
-      description = "Remove all guards of the zone or, with --endpoint, of that endpoint.")
+      description = "Remove all guards of the zone or, with --name, of that name.")
   private boolean clear;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -17,14 +17,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "show",
     description = {
-      "Shows the guards that apply to an endpoint, with their limits and where each is" + " set.",
-      "For the name of a zone, it shows the guards of the zone's apex. Those that are"
-          + " set at the zone also apply to every endpoint that has no setting of its own."
+      "Shows the guards that apply to a name, with their limits and where each is set.",
+      "For the name of a zone, it shows the guards of the zone's apex. Those that are set at the"
+          + " zone also apply to every name that has no setting of its own."
     },
     footer = {"  holdfast guards show api.eu.example.", "  holdfast guards show eu.example."})
 final class ShowGuards extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE|NAME", description = "The name of an endpoint or a zone.")
+  @Parameters(paramLabel = "ZONE|NAME", description = "A DNS name or a zone.")
   private String name;
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
@@ -53,7 +53,7 @@ final class ShowGuards extends ClusterCommand {
     return switch (guard.getSource()) {
       case SOURCE_ALWAYS -> "always on";
       case SOURCE_ZONE -> "zone " + zone;
-      case SOURCE_ENDPOINT -> "the endpoint";
+      case SOURCE_ENDPOINT -> "the name";
       case SOURCE_NOWHERE -> "-";
       case SOURCE_UNSPECIFIED, UNRECOGNIZED -> "unknown to this version of the command";
     };

@@ -73,11 +73,11 @@ final class HealthText {
     for (Backend backend : backends) {
       if (backend.getUnchecked()) {
         lines.add("  ?     " + backend.getCheck());
-        lines.add("        no verdict: its planners lack the role planner at its names");
+        lines.add("        no health state: its planners lack the role planner at its names");
         continue;
       }
       lines.add("  %-4s  %s".formatted(state(backend.getDown()), backend.getCheck()));
-      // Nodes of earlier releases return no verdict.
+      // Nodes of earlier releases return no health state.
       if (backend.hasSince()) {
         lines.add("        " + healthState(backend));
       }
@@ -89,12 +89,12 @@ final class HealthText {
   }
 
   private static String healthState(Backend backend) {
-    return "verdict: %s since %s%s%s"
+    return "health state: %s since %s%s%s"
         .formatted(
             state(backend.getDown()),
             Times.print(backend.getSince()),
             cause(backend.getProblem()),
-            backend.getOld() ? " (old: no planner with a vote checks it)" : "");
+            backend.getOld() ? " (stale: no planner with a vote checks it)" : "");
   }
 
   private static String result(PlannerResult result) {

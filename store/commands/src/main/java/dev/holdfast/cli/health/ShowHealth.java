@@ -41,10 +41,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "health",
     description = {
-      "Shows whether the backends of each pool are up or down, and how each planner votes.",
-      "A backend is down while more than half of the votes are down. The store keeps this verdict when"
-          + " planners stop, and shows it as old. The planners check the backends of the zones in their"
-          + " directories; see 'holdfast planner --help'. The drains that are in force are listed too."
+      "Shows the health checks: whether each backend is up or down, and how each planner votes.",
+      "A backend is down while more than half of the votes are down. The store keeps this health"
+          + " state when planners stop, and shows it as stale. The planners check the backends of"
+          + " the zones in their directories; see 'holdfast planner --help'. The drains that are"
+          + " in force are listed too."
     },
     footer = {
       "  holdfast health",

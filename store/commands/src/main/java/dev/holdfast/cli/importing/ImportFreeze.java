@@ -101,12 +101,12 @@ record ImportFreeze(HoldfastClient client, String zone, FreezePurpose purpose, S
     return RequestHeader.newBuilder().setReason(reason).build();
   }
 
-  /// Another caller may have changed the zone before the freeze.
+  /// Another client may have changed the zone before the freeze.
   private void requireUnchanged(Zone imported) {
     int serial = client.zones().find(zone).map(Zone::getSerial).orElse(0);
     if (serial != imported.getSerial()) {
       throw CommandException.refused(
-          "%s was changed by another caller between its import and its freeze. Run the command again."
+          "%s was changed by another client between its import and its freeze. Run the command again."
               .formatted(zone));
     }
   }

@@ -46,7 +46,7 @@ final class ImportReport {
       console.out().flush();
     }
     notes.forEach(console::note);
-    progress.show("%d of %d zones, %d refused".formatted(done(), total, refused));
+    progress.show("%d of %s, %d refused".formatted(done(), Texts.counted(total, "zone"), refused));
   }
 
   private void count(Difference before, boolean isChange) {
@@ -120,7 +120,7 @@ final class ImportReport {
   void breakOff() {
     progress.clear();
     console.note(
-        "The import stopped after %d of %d zones. Run the same command again; zones that are up to date are skipped."
-            .formatted(done(), total));
+        "The import stopped after %d of %s. Run the same command again; zones that are up to date are skipped."
+            .formatted(done(), Texts.counted(total, "zone")));
   }
 }

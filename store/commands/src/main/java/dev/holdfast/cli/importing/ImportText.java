@@ -19,10 +19,10 @@ final class ImportText {
     }
     List<String> parts = new ArrayList<>();
     if (!before.changed().isEmpty()) {
-      parts.add(Texts.counted(before.changed().size(), "endpoint") + " changed");
+      parts.add(Texts.counted(before.changed().size(), "name") + " changed");
     }
     if (live.deleted()) {
-      parts.add(Texts.counted(before.missing().size(), "endpoint") + " deleted");
+      parts.add(Texts.counted(before.missing().size(), "name") + " deleted");
     }
     if (parts.isEmpty()) {
       parts.add("its SOA changed");
@@ -71,7 +71,7 @@ final class ImportText {
     String zone = shown.source().zone().apex().toString();
     if (difference.isNew()) {
       return "Zone %s would be new, with %s."
-          .formatted(zone, Texts.counted(difference.changed().size(), "endpoint"));
+          .formatted(zone, Texts.counted(difference.changed().size(), "name"));
     }
     List<String> lines = new ArrayList<>();
     difference.details().stream().map(DiffText::of).forEach(lines::add);
@@ -88,7 +88,7 @@ final class ImportText {
             ? "Zone %s would change: %s changed%s%s."
                 .formatted(
                     zone,
-                    Texts.counted(difference.changed().size(), "endpoint"),
+                    Texts.counted(difference.changed().size(), "name"),
                     replace ? ", %d deleted".formatted(missing.size()) : "",
                     difference.settings() ? ", its SOA or serial, too" : "")
             : "Zone %s would not change.".formatted(zone));

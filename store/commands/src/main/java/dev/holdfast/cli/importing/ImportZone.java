@@ -22,11 +22,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = {
-      "Imports zone files, or copies zones from another DNS server.",
+      "Imports zone files, or copies zones from another DNS server by AXFR.",
       "Each zone is imported completely or not at all. If a zone is refused, the others"
           + " are still imported, and the exit code is 1.",
-      "If the zone already exists, the file replaces its SOA record and the endpoints"
-          + " that the file names. Live names that are not in the file are listed, and stay"
+      "If the zone already exists, the file replaces its SOA record and the records of the names"
+          + " that the file contains. Live names that are not in the file are listed, and stay"
           + " unless you add --replace."
     },
     footer = {

@@ -19,7 +19,7 @@ public final class PrimaryOptions {
       names = "--from",
       paramLabel = "HOST[:PORT]",
       description =
-          "The primary DNS server from which the zone is read by a zone transfer. The"
+          "The primary DNS server from which the zone is read by a zone transfer (AXFR). The"
               + " default port is 53. An IPv6 address with a port needs brackets, as in"
               + " [2001:db8::53]:5353.")
   private Optional<String> server = Optional.empty();

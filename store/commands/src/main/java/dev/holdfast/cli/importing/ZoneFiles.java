@@ -22,7 +22,7 @@ record ZoneFiles(List<Path> files, List<String> leftOut) {
 
   private static final Pattern SOA = Pattern.compile("(?i)\\sSOA\\s");
 
-  /// How many octets of a file are searched for an SOA record.
+  /// How many bytes of a file are searched for an SOA record.
   private static final int HEAD_BYTES = 64 << 10;
 
   static ZoneFiles in(List<Path> paths) throws IOException {
@@ -60,7 +60,7 @@ record ZoneFiles(List<Path> files, List<String> leftOut) {
 
   private static boolean hasSoa(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      // Without its zero octets, UTF-16 reads like ASCII.
+      // Without its zero bytes, UTF-16 reads like ASCII.
       String head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
       return SOA.matcher(head.replace("\0", "")).find();
     }

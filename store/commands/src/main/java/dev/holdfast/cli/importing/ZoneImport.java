@@ -196,7 +196,7 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
             Integer.toUnsignedLong(response.getZone().getSerial()),
             response.getEnactedCount() == 0
                 ? "nothing changed, because the whole file was already live"
-                : Texts.counted(response.getEnactedCount(), "endpoint") + " made live");
+                : Texts.counted(response.getEnactedCount(), "name") + " made live");
   }
 
   private static Stream<PlannedEndpoint> endpoints(

@@ -61,7 +61,7 @@ public record ZoneImports(
     Progress progress = new Progress(console.err());
     ZoneReading reading = new ZoneReading();
     for (int i = 0; i < files.size(); i++) {
-      progress.show("%d of %d files read".formatted(i, files.size()));
+      progress.show("%d of %s read".formatted(i, Texts.counted(files.size(), "file")));
       reading.read(files.get(i), origin);
     }
     progress.clear();
@@ -111,7 +111,7 @@ public record ZoneImports(
     FoundZone stored = read.asStored(client);
     if (stored != read) {
       console.note(
-          "%s: signatures, proofs and keys are left out; the nodes sign %s with their own."
+          "%s: signatures, NSEC/NSEC3 records and keys are left out; the nodes sign %s with their own."
               .formatted(read.file(), read.zone().apex()));
     }
     return stored;

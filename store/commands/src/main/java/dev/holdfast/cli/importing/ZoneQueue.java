@@ -25,7 +25,7 @@ import java.util.function.Function;
 /// all, such as a cluster that does not answer, does.
 final class ZoneQueue {
 
-  /// One caller may have 64 open plans, and each import has one for a moment. Half of that leaves
+  /// One client may have 64 open plans, and each import has one for a moment. Half of that leaves
   /// room for others, and keeps each import short of its time limit on a slow machine.
   private static final int MAX_IN_FLIGHT = 32;
 

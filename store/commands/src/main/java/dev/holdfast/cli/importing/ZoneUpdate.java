@@ -75,7 +75,7 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
   }
 
   /// Deletes the names that are not in the file. The generation is reserved before the zone is
-  /// read, so that a name that another caller changes afterwards has a greater one and is not
+  /// read, so that a name that another client changes afterwards has a greater one and is not
   /// overwritten.
   private ZoneResult replace(
       FoundZone found, String what, Set<DomainName> elsewhere, Set<DomainName> leftOut) {
@@ -92,7 +92,7 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
     } catch (RefusedException refused) {
       if (refused.names("stale-generation")) {
         throw CommandException.refused(
-            "%s was changed by another caller during its import. Nothing was imported; run the command again."
+            "%s was changed by another client during its import. Nothing was imported; run the command again."
                 .formatted(refused.refusals().getFirst().getSubject()));
       }
       throw refused;

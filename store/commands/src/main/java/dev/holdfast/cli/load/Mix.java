@@ -17,7 +17,8 @@ public record Mix(Map<Work, Integer> shares) {
   public Mix {
     shares = Collections.unmodifiableMap(new EnumMap<>(shares));
     if (shares.isEmpty() || shares.values().stream().anyMatch(share -> share < 1)) {
-      throw new IllegalArgumentException("a mix has some work, and each a share of 1 or more");
+      throw new IllegalArgumentException("a mix needs at least one operation, each with a share"
+          + " of 1 or more");
     }
   }
 
@@ -34,7 +35,7 @@ public record Mix(Map<Work, Integer> shares) {
       String[] halves = part.strip().split("=", 2);
       Work work = work(halves[0].strip());
       if (shares.put(work, halves.length == 2 ? share(halves[1].strip()) : 1) != null) {
-        throw new IllegalArgumentException("%s stands in it twice".formatted(work.text()));
+        throw new IllegalArgumentException("%s is listed twice".formatted(work.text()));
       }
     }
     return new Mix(shares);
@@ -57,7 +58,7 @@ public record Mix(Map<Work, Integer> shares) {
   private static int share(String text) {
     if (!text.matches("[1-9][0-9]{0,5}")) {
       throw new IllegalArgumentException(
-          "'%s' is no share; give a whole number from 1 to 999999".formatted(text));
+          "'%s' is not a share; give a whole number from 1 to 999999".formatted(text));
     }
     return Integer.parseInt(text);
   }

@@ -15,7 +15,7 @@ public final class Values {
   public Values(int bytes) {
     if (bytes < COUNTER_CHARACTERS) {
       throw new IllegalArgumentException(
-          "a value has at least %d octets, not %d".formatted(COUNTER_CHARACTERS, bytes));
+          "a value has at least %d bytes, not %d".formatted(COUNTER_CHARACTERS, bytes));
     }
     StringBuilder text = new StringBuilder();
     new Random(bytes)

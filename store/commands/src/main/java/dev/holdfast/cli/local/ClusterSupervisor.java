@@ -92,7 +92,8 @@ final class ClusterSupervisor {
                 nodes.size(),
                 2 * alive > nodes.size()
                     ? "."
-                    : ": no majority, so changes are refused. DNS is answered by what is left."));
+                    : ": no quorum, so changes are refused. The remaining nodes still answer DNS"
+                        + " queries."));
   }
 
   /// Ends the cluster, once.

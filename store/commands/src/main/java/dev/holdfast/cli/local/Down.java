@@ -3,6 +3,7 @@ package dev.holdfast.cli.local;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.cli.running.RunningCluster;
 import dev.holdfast.cli.running.StateFile;
@@ -35,7 +36,7 @@ public final class Down implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Option(
-      names = "--data",
+      names = {"--data", "--data-dir"},
       paramLabel = "DIR",
       description = "The data directory of the cluster. " + DataDirectory.DEFAULT_HELP)
   private Path data = DataDirectory.standard().path();
@@ -78,7 +79,7 @@ public final class Down implements Callable<Integer> {
     stateFile.delete();
     out.println(
         "Stopped %s. The data is kept in %s."
-            .formatted(alive == 1 ? "1 process" : alive + " processes", directory));
+            .formatted(Texts.counted(alive, "process"), directory));
     return ExitCode.DONE.code();
   }
 }

@@ -22,7 +22,7 @@ record StartupSummary(DataDirectory directory, Ports ports, String invoked, bool
       %s status%s
       %s records watch --zone eu.example.%s
       %s incident
-    Edit %s, and what dig answers changes some 10 s later.
+    Edit %s, and the answer changes about 10 s later.
     %s
     %s
     """
@@ -117,7 +117,7 @@ record StartupSummary(DataDirectory directory, Ports ports, String invoked, bool
 
   private String certificates() {
     return isProtected
-        ? "certs  %s: commands started here use operator.crt; '%s certs client NAME --folder %s' creates others, 'holdfast access grant' gives them roles"
+        ? "certs  %s: commands started here use operator.crt; '%s certs client NAME --directory %s' creates others, 'holdfast access grant' gives them roles"
             .formatted(
                 directory.certificates().directory(), invoked, shown(directory.certificates().directory()))
         : "INSECURE: nothing is encrypted, and anyone who can reach these ports may do anything";

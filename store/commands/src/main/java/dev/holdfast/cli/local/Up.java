@@ -44,7 +44,7 @@ public final class Up implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Option(
-      names = "--data",
+      names = {"--data", "--data-dir"},
       paramLabel = "DIR",
       description =
           "The directory for the cluster's data, logs and certificates. " + DataDirectory.DEFAULT_HELP)

@@ -7,7 +7,7 @@ import ch.qos.logback.core.spi.FilterReply;
 import org.slf4j.Marker;
 
 /// Keeps gRPC's log of every frame out, whatever levels are set: frames hold metadata, and that
-/// holds the tokens of callers.
+/// holds the tokens of clients.
 final class FrameLogFilter extends TurboFilter {
 
   @Override

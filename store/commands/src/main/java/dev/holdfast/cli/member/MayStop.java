@@ -31,8 +31,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "may-stop",
     description = {
-      "Checks whether a node may stop without costing the cluster its majority.",
-      "A voter may stop if a majority remains that is at least as healthy as that voter. The command changes and reserves nothing, so stop only one node, and then ask again.",
+      "Checks whether a node may stop without costing the cluster its quorum.",
+      "Use it for rolling restarts and upgrades. A voter may stop if a majority of voters remains"
+          + " that are at least as healthy. The command changes and reserves nothing, so stop"
+          + " only one node, and then ask again.",
       "The exit code is 0 if the node may stop, 1 if it may not, and 3 if no node answers."
     },
     footer = {

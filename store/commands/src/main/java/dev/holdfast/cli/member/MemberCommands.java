@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "cluster",
     description = {
-      "Shows, adds, removes and replaces members, and transfers leadership.",
+      "Shows, adds, removes and replaces Raft members, and transfers leadership.",
       "To add a node, start it with 'join: true', add it as a learner, and promote it when it has"
           + " caught up."
     },

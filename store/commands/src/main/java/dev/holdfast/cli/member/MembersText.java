@@ -18,7 +18,7 @@ final class MembersText {
 
   static String of(Membership members) {
     Table table =
-        Table.of("MEMBER", "STANDING", "ENTRIES BEHIND", "HEARD", "RAFT", "GRPC", "DNS", "HTTP");
+        Table.of("MEMBER", "ROLE", "ENTRIES BEHIND", "HEARD", "RAFT", "GRPC", "DNS", "HTTP");
     members.getMembersList().forEach(member -> add(member, members, table));
     return "Configuration %d\n%s\n%s%s"
         .formatted(members.getVersion(), table, stalled(members), summary(members));

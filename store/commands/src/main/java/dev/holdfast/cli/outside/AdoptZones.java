@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "adopt",
     description = {
-      "Takes over zones of another DNS server, so that an enactor can write to them.",
+      "Takes over zones of an external provider, so that an enactor can write to them.",
       "The command shows how the zones at the server differ from the store. With --yes,"
           + " it also writes the store's live records to the server and marks them as"
           + " Holdfast's. Names that only the server has stay as they are.",
@@ -61,7 +61,7 @@ final class AdoptZones extends ClusterCommand {
         refused |= !summary.notices().isEmpty() && adoption.compare().getEndpointsCount() > 0;
         console.note(
             "%s is adopted at %s: %s written."
-                .formatted(zone, target, Texts.counted(summary.written(), "endpoint")));
+                .formatted(zone, target, Texts.counted(summary.written(), "name")));
       }
     }
     if (!confirmed) {
@@ -85,7 +85,7 @@ final class AdoptZones extends ClusterCommand {
         .formatted(
             changes,
             zone,
-            Texts.counted(difference.getWouldEnactCount() - same, "endpoint"),
+            Texts.counted(difference.getWouldEnactCount() - same, "name"),
             same,
             difference.getWouldRefuseCount());
   }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "Claim a plan before you write it to the target with your own tools. Claiming it"
           + " again renews the claim."
     },
-    footer = "  holdfast target claim edge-1 --plan 17 --for 1h --reason 'pushing by hand'")
+    footer = "  holdfast target claim edge-1 --plan 17 --for 1h --reason 'manual push'")
 final class ClaimEnactment extends ClusterCommand {
 
   @Parameters(

@@ -28,8 +28,8 @@ public final class DnsServerOptions {
       converter = Addresses.class,
       paramLabel = "HOST:PORT",
       description =
-          "The primary DNS server of the zones. It must accept dynamic updates (RFC 2136)"
-              + " over TCP. This option needs --tsig-key.")
+          "The primary DNS server of the zones. It must accept RFC 2136 dynamic updates over TCP."
+              + " This option needs --tsig-key.")
   private Optional<String> server = Optional.empty();
 
   @Option(

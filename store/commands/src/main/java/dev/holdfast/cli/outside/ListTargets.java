@@ -41,7 +41,7 @@ final class ListTargets extends ClusterCommand {
     if (targets.isEmpty()) {
       return "There are no external providers.";
     }
-    Table table = Table.of("TARGET", "CLAIMED PLANS", "ENDPOINTS HELD", "OF PLANS");
+    Table table = Table.of("TARGET", "CLAIMED PLANS", "NAMES HELD", "OF PLANS");
     targets.forEach(target ->
         table.row(
             target.getName(),

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "release",
     description = {
-      "Hands zones of another DNS server back, by removing Holdfast's marker records.",
+      "Hands zones of an external provider back, by removing Holdfast's marker records.",
       "All other records stay. Enactors stop writing to these zones."
     },
     footer =

@@ -23,13 +23,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     description = {
-      "Records that an external provider holds a plan, at the given endpoints or at all of" + " them.",
-      "The store accepts or refuses each endpoint separately. It refuses an endpoint"
-          + " for which a newer plan was already reported."
+      "Records that an external provider holds a plan, at the given names or at all of them.",
+      "The store accepts or refuses each name separately. It refuses a name for which a newer"
+          + " plan was already reported."
     },
     footer = {
       "  holdfast target report edge-1 --plan 17 --at api.eu.example.",
-      "  holdfast target report edge-1 --plan 17 --all --reason 'pushed by hand'"
+      "  holdfast target report edge-1 --plan 17 --all --reason 'manual push'"
     })
 final class ReportEnactment extends ClusterCommand {
 
@@ -54,12 +54,12 @@ final class ReportEnactment extends ClusterCommand {
         names = "--at",
         split = ",",
         paramLabel = "NAME",
-        description = "The endpoints at which the target holds the plan, separated by commas.")
+        description = "The names at which the target holds the plan, separated by commas.")
     private List<String> names = new ArrayList<>();
 
     @Option(
         names = "--all",
-        description = "The target holds the plan at all endpoints of the plan.")
+        description = "The target holds the plan at all names of the plan.")
     private boolean all;
   }
 
@@ -108,7 +108,7 @@ final class ReportEnactment extends ClusterCommand {
                 .formatted(
                     name,
                     plan,
-                    Texts.counted(sum.getReportedCount(), "endpoint"),
+                    Texts.counted(sum.getReportedCount(), "name"),
                     sum.getAlreadyReportedCount(),
                     sum.getRefusalsCount()));
     sum.getRefusalsList().forEach(refusal -> text.append('\n').append(ErrorReport.line(refusal)));

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "show",
     description = {
-      "Shows the claims of an external provider, and which plan was reported for each" + " endpoint.",
+      "Shows the claims of an external provider, and which plan was reported for each name.",
       "If you name a DNS server and its zones, the command instead reads from that"
           + " server what it holds. This also shows direct changes, such as those of 'records"
           + " put', which are never reported."
@@ -46,7 +46,7 @@ final class ShowTarget extends ClusterCommand {
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
 
-  @ArgGroup(exclusive = false, heading = "Another DNS server:%n")
+  @ArgGroup(exclusive = false, heading = "External provider:%n")
   private DnsServerOptions server;
 
   @Override
@@ -91,7 +91,7 @@ final class ShowTarget extends ClusterCommand {
   private ExitCode showZones(Console console) throws IOException {
     dev.holdfast.agents.outside.Target target = server.target(name);
     ListHeldEndpointsResponse.Builder held = ListHeldEndpointsResponse.newBuilder();
-    Table table = Table.of("ENDPOINT", "GENERATION", "RECORDS");
+    Table table = Table.of("NAME", "GENERATION", "RECORDS");
     for (DomainName zone : server.zones()) {
       target
           .read(zone)
@@ -110,7 +110,7 @@ final class ShowTarget extends ClusterCommand {
         held,
         () ->
             held.getEndpointsCount() == 0
-                ? "%s holds no endpoints of Holdfast in these zones.".formatted(target)
+                ? "%s holds no names of Holdfast in these zones.".formatted(target)
                 : table.toString());
     return ExitCode.DONE;
   }
@@ -135,7 +135,7 @@ final class ShowTarget extends ClusterCommand {
     if (endpoints.isEmpty()) {
       return "No plan is reported for it.";
     }
-    Table table = Table.of("ENDPOINT", "PLAN", "REPORTED", "BY", "REASON");
+    Table table = Table.of("NAME", "PLAN", "REPORTED", "BY", "REASON");
     endpoints.forEach(endpoint ->
         table.row(
             endpoint.getName(),

@@ -6,8 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "target",
     description = {
-      "Manages external providers: other DNS servers to which enactors write the store's"
-          + " records.",
+      "Manages external providers: DNS servers (RFC 2136) and Route 53, to which enactors write.",
       "These commands show and record which plans a target holds. They also take over"
           + " zones of a target, and hand them back."
     },

@@ -27,11 +27,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "grant",
     description = {
-      "Permits changes to break the given guards at the given endpoints, for a limited" + " time.",
+      "Grants a temporary exception: changes may break the given guards at the given names.",
       "The command prints the id of the override. Pass that id to your change with"
           + " --override, or use --for-enactors if an enactor makes the change. No override"
           + " lets an older plan replace a newer one, or lifts a freeze.",
-      "The rule fail-closed is a lasting permission. It lets the names with that policy, at and below the given names in the same zone, lose their last address when their backends die."
+      "The rule fail-closed is a permanent permission. It lets the names with that failure"
+          + " policy, at and below the given names in the same zone, lose their last address when"
+          + " their backends die."
     },
     footer = {
       "  holdfast override grant --rule never-empty --at api.eu.example. --for 10m --reason"
@@ -61,10 +63,10 @@ final class GrantOverride extends ClusterCommand {
       split = ",",
       paramLabel = "NAME",
       description =
-          "The endpoints at which the override applies, separated by commas. For"
-              + " zone-not-empty, signed-zone and max-endpoints-changed, name zones instead. An"
-              + " override of never-empty also covers the DHCP leases below these names, that is,"
-              + " the names with a DHCID record.")
+          "The names at which the override applies, separated by commas. For zone-not-empty,"
+              + " signed-zone and max-endpoints-changed, name zones instead. An override of"
+              + " never-empty also covers the DHCP leases below these names, that is, the names"
+              + " with a DHCID record.")
   private List<String> names;
 
   @Option(
@@ -102,8 +104,9 @@ final class GrantOverride extends ClusterCommand {
       names = "--request-id",
       paramLabel = "ID",
       description =
-          "Repeat an attempt whose result is unknown, with the request id that it printed."
-              + " The store makes the change only once, even if the earlier attempt succeeded.")
+          "Retry an attempt whose result is unknown, with the request id that it printed. The"
+              + " retry is idempotent: the store makes the change only once, even if the earlier"
+              + " attempt succeeded.")
   private String requestId = "";
 
   /// The guards that can be overridden, for help and completion.

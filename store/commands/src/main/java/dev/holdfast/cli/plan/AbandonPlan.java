@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "abandon",
     description = {
-      "Gives up an open or sealed plan, and deletes its contents.",
+      "Abandons an open or sealed plan, and deletes its contents.",
       "Records that are already live stay live. A plan that an external provider holds or"
           + " has claimed cannot be abandoned."
     },

@@ -1,10 +1,11 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.cli.console.Texts;
 import dev.holdfast.v1.EndpointDiff;
 import java.util.List;
 import java.util.Optional;
 
-/// Warns of changed record sets with variants, because other servers get only their catch-all.
+/// Warns of changed record sets with variants, because other servers get only their default answer.
 final class CatchAllWarnings {
   private static final int MAX_NAMED = 3;
 
@@ -28,11 +29,11 @@ final class CatchAllWarnings {
     }
     String listed = String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())));
     return Optional.of(
-        "Only the nodes answer by rules. Secondaries, zone exports and external providers get the catch-all, and one value of a CNAME, at %s%s"
+        "Only the nodes answer by rules. Secondaries, zone exports and external providers get the default answer, and one value of a CNAME, at %s%s"
             .formatted(
                 listed,
                 names.size() > MAX_NAMED
-                    ? " and %d more names.".formatted(names.size() - MAX_NAMED)
+                    ? " and %s.".formatted(Texts.counted(names.size() - MAX_NAMED, "more name"))
                     : ""));
   }
 }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
       "The command asks both for each name in the plan files: for the types that the files have"
           + " there, and for A, AAAA, MX, TXT and CAA. It prints each answer that differs. It leaves"
           + " out the SOA and NS records of an apex, which differ after a move.",
-      "The exit code is 1 if any answers differ, and 3 if a server did not answer some question."
+      "The exit code is 1 if any answers differ, and 3 if a server did not answer some query."
     },
     footer = {
       "  holdfast plan compare plans/ --holdfast 192.0.2.1 --present ns1.example.net",
@@ -128,14 +128,14 @@ final class ComparePlanAnswers implements Callable<Integer> {
     files.remarks().forEach(remark -> console.note(remark.toString()));
     SortedMap<DomainName, List<Question>> zones = questions(files);
     if (zones.isEmpty()) {
-      throw CommandException.refused("%s names no endpoint to compare.".formatted(path));
+      throw CommandException.refused("%s contains no names to compare.".formatted(path));
     }
     zones.forEach((zone, questions) -> compareZone(zone, questions, files, console));
     print(
         console,
         "%s in %s: %d with equal answers, %d with different answers, %d not answered."
             .formatted(
-                Texts.counted(equal + different + unanswered, "question"),
+                Texts.counted(equal + different + unanswered, "query"),
                 Texts.counted(zones.size(), "zone"),
                 equal,
                 different,

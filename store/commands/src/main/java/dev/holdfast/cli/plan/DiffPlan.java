@@ -45,7 +45,11 @@ import picocli.CommandLine.Parameters;
       "If the plan can be enacted, the last line is a 'plan enact' command with a"
           + " digest of this comparison. That command makes exactly the changes that were"
           + " shown, or none.",
-      "Given plan files instead of a generation, the command shows what a plan of them would do, what would become of the live names that they lack, and whether they are behind the newest version of their source. It stores nothing, and needs only the role reader. With --output markdown, it prints a comment for a pull request."
+      "Given plan files instead of a generation, the command shows what a plan of them would do,"
+          + " what would become of the live names that they lack, and whether they are behind the"
+          + " newest version of their source. It stores nothing, and needs only the role reader."
+          + " With --output markdown, it prints a comment for a pull request in a GitOps"
+          + " workflow."
     },
     footer = {
       "  holdfast plan diff 17",
@@ -68,17 +72,17 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
   @Parameters(
       index = "1..*",
       paramLabel = "NAME",
-      description = "Compare only these endpoints. Default: all endpoints of the plan.")
+      description = "Compare only these names. Default: all names of the plan.")
   private List<String> names = new ArrayList<>();
 
-  @Option(names = "--all", description = "Also show the endpoints that would not change.")
+  @Option(names = "--all", description = "Also show the names that would not change.")
   private boolean all;
 
   @Option(
       names = "--atomic",
       description =
-          "Check the plan as 'plan enact --atomic' would, at all endpoints together."
-              + " Default: check each endpoint separately.")
+          "Check the plan as 'plan enact --atomic' would, at all names together. Default: check"
+              + " each name separately.")
   private boolean atomic;
 
   @Option(

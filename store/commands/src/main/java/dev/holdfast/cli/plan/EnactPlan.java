@@ -19,9 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "enact",
     description = {
-      "Makes a sealed plan live, at all of its endpoints or at the given ones.",
-      "The exit code is 1 if any endpoint was refused. To see the changes first, run"
-          + " 'holdfast plan diff'."
+      "Makes a sealed plan live, at all of its names or at the given ones.",
+      "The exit code is 1 if any name was refused. To see the changes first, run 'holdfast plan"
+          + " diff'."
     },
     footer = {
       "  holdfast plan enact 17",
@@ -36,14 +36,13 @@ final class EnactPlan extends ClusterCommand {
   @Parameters(
       index = "1..*",
       paramLabel = "NAME",
-      description = "Enact the plan only at these endpoints. Default: all endpoints of the plan.")
+      description = "Enact the plan only at these names. Default: all names of the plan.")
   private List<String> names = new ArrayList<>();
 
   @Option(
       names = "--atomic",
       description =
-          "If any endpoint is refused, change none. Default: enact each endpoint that is"
-              + " not refused.")
+          "If any name is refused, change none. Default: enact each name that is not refused.")
   private boolean atomic;
 
   @Option(

@@ -56,7 +56,7 @@ final class Enactments {
         response.getVerdictsList().stream().filter(it -> it.getRefusalsCount() > 0).count();
     if (listed < response.getRefusedCount()) {
       console.note(
-          "Only %d of the %d refused endpoints are listed. To see all: holdfast plan diff %d"
+          "Only %d of the %d refused names are listed. To see all: holdfast plan diff %d"
               .formatted(listed, response.getRefusedCount(), generation));
     }
   }
@@ -67,7 +67,7 @@ final class Enactments {
             .formatted(
                 generation,
                 Texts.counted(
-                    response.getEnactedCount() + response.getAlreadyLiveCount(), "endpoint"));
+                    response.getEnactedCount() + response.getAlreadyLiveCount(), "name"));
     if (response.getAlreadyLiveCount() > 0) {
       text += ", of which %d had it already".formatted(response.getAlreadyLiveCount());
     }

@@ -82,7 +82,7 @@ final class ListPlans extends ClusterCommand {
     }
     Table table =
         Table.of(
-            "GENERATION", "STATE", "ENDPOINTS", "RECORD SETS", "OPENED", "SOURCE", "BY", "REASON");
+            "GENERATION", "STATE", "NAMES", "RECORD SETS", "OPENED", "SOURCE", "BY", "REASON");
     plans
         .entries()
         .forEach(plan ->

@@ -80,14 +80,14 @@ record OutdatedFiles(String source, List<Refused> zones) {
     return switch (zone.standing()) {
       case BEHIND -> "are behind the newest version of source %s. Update them.".formatted(source);
       case DIVERGED ->
-          "do not follow from the newest version of source %s. Pull or merge that version."
+          "do not descend from the newest version of source %s. Pull or merge that version."
               .formatted(source);
       case NOT_COMPARABLE ->
           "cannot be compared with the newest version of source %s. %s"
               .formatted(
                   source,
                   zone.head().flatMap(it -> it.checkout().commit()).isPresent()
-                      ? "Take them from a git clone, and give them no number."
+                      ? "Run the command in a git clone, without --files-number."
                       : "Give them a higher number with --files-number.");
       case CONTESTED, OUTVOTED ->
           "differ from those of the running planners of source %s, and nothing shows which are newer. Commit the change, or give it to the planners."

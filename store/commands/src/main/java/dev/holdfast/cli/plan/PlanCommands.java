@@ -8,9 +8,8 @@ import picocli.CommandLine.Command;
     description = {
       "Checks, submits, compares, lists, shows, enacts and abandons plans, and rolls back"
           + " changes.",
-      "A plan contains the desired records of some endpoints (names). Its number is"
-          + " called its generation. To enact a plan is to make its records live, and a plan"
-          + " never replaces a newer one."
+      "A plan contains the desired state of some DNS names. Its number is called its generation."
+          + " To enact a plan is to make its records live, and a plan never replaces a newer one."
     },
     subcommands = {
       CheckPlanFiles.class,

@@ -79,7 +79,8 @@ final class ReviewText {
         isKept
             ? "would stay as it is"
                 + (endpoint.getRejected().isEmpty()
-                    ? "; it differs only in records that were changed by hand, or that the nodes make"
+                    ? "; it differs only in records that were changed manually, or that the nodes"
+                        + " make"
                     : "")
             : DiffText.outcome(endpoint));
   }
@@ -93,7 +94,7 @@ final class ReviewText {
     return "The files would change %s%s, and are live already at %d."
             .formatted(
                 Texts.counted(
-                    diff.getWouldEnactCount() + diff.getWouldRefuseCount() - refused, "endpoint"),
+                    diff.getWouldEnactCount() + diff.getWouldRefuseCount() - refused, "name"),
                 later == 0 ? "" : " (%d in later stages)".formatted(later),
                 diff.getAlreadyLiveCount())
         + (refused == 0

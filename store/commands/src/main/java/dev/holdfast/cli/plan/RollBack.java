@@ -26,9 +26,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rollback",
     description = {
-      "Restores the earlier records of endpoints, under a new generation.",
-      "Either all of the endpoints are restored or none, and no enactor is needed. The store rejects the undone values of a plan, so that no plan brings them again until the files change them or you run 'holdfast records give-back'.",
-      "The command also freezes the restored endpoints against all plans, until 'holdfast unfreeze'. They still fail over, and you can still change them."
+      "Restores the earlier records of names, under a new generation.",
+      "Either all of the names are restored or none, and no enactor is needed. The store rejects"
+          + " the undone values of a plan, so that no plan reapplies them until the files change"
+          + " them or you run 'holdfast records give-back'.",
+      "The command also freezes the restored names against all plans, until 'holdfast unfreeze'."
+          + " They still fail over, and you can still change them."
     },
     footer = {
       "  holdfast plan rollback api.eu.example. --reason 'the new address does not answer'",
@@ -43,15 +46,16 @@ public final class RollBack extends ClusterCommand {
 
   static final class Selection {
 
-    @Parameters(paramLabel = "NAME", arity = "1..*", description = "The endpoints to roll back.")
+    @Parameters(paramLabel = "NAME", arity = "1..*", description = "The names to roll back.")
     private List<String> names = new ArrayList<>();
 
     @Option(
         names = "--plan",
         paramLabel = "GEN",
         description =
-            "Roll back the endpoints that this plan changed, except those that were changed"
-                + " again afterwards. Its values are also rejected where it still waits.")
+            "Roll back the names that this plan changed, except those that were changed again"
+                + " afterwards. The plan's values are also rejected at names where the plan is"
+                + " not live yet.")
     private Optional<Long> plan = Optional.empty();
   }
 
@@ -66,7 +70,8 @@ public final class RollBack extends ClusterCommand {
   @Option(
       names = "--leave-unfrozen",
       description =
-          "Do not freeze the endpoints, so that a corrected plan goes live at once. Rejected values stay rejected.")
+          "Do not freeze the names, so that a corrected plan goes live at once. Rejected values"
+              + " stay rejected.")
   private boolean leaveUnfrozen;
 
   @Option(
@@ -101,12 +106,12 @@ public final class RollBack extends ClusterCommand {
 
   private String text(RollBackResponse response) {
     if (response.getRolledBackCount() == 0) {
-      return "No endpoint was rolled back, and none was frozen.";
+      return "No name was rolled back, and none was frozen.";
     }
     String text =
         "Rolled back %s: the earlier records are live as generation %d."
             .formatted(
-                Texts.counted(response.getRolledBackCount(), "endpoint"), response.getGeneration());
+                Texts.counted(response.getRolledBackCount(), "name"), response.getGeneration());
     return response.getHeader().hasEffect() ? text : text + withoutEffect(response);
   }
 
@@ -120,6 +125,6 @@ public final class RollBack extends ClusterCommand {
         + (left == 0
             ? ""
             : " Not restored: %s that the plan has added, or that may have changed again."
-                .formatted(Texts.counted(left, "endpoint")));
+                .formatted(Texts.counted(left, "name")));
   }
 }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "show",
     description =
-        "Shows the state, author and reason of a plan, and at how many endpoints it is" + " live.",
+        "Shows the state, author and reason of a plan, and at how many names it is live.",
     footer = {"  holdfast plan show 17", "  holdfast plan show 17 --contents --output json"})
 final class ShowPlan extends ClusterCommand {
 
@@ -67,7 +67,7 @@ final class ShowPlan extends ClusterCommand {
         """
         generation  %d
         state       %s
-        endpoints   %d, of which it is live at %d
+        names       %d, of which it is live at %d
         sets        %d
         source      %s
         by          %s

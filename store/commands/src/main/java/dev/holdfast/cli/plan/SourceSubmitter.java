@@ -115,7 +115,7 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
         .withdrawn()
         .forEach(plan ->
             console.note(
-                "Plan %d is abandoned, because it names what has left the files.".formatted(plan)));
+                "Plan %d is abandoned, because it contains names that have left the files.".formatted(plan)));
     if (result.left() > 0) {
       console.note(
           "%s left the files. 'holdfast drift' shows what becomes of each."
@@ -138,7 +138,7 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
   private <T> void noteSome(List<T> all, Function<T, String> text) {
     all.stream().limit(NAMES_SHOWN).map(text).forEach(console::note);
     if (all.size() > NAMES_SHOWN) {
-      console.note("%d more such lines are left out.".formatted(all.size() - NAMES_SHOWN));
+      console.note("The list omits %s.".formatted(Texts.counted(all.size() - NAMES_SHOWN, "more such line")));
     }
   }
 

@@ -50,8 +50,8 @@ import picocli.CommandLine.Parameters;
           + " and eu.example.zone is a zone file. If any file is invalid, no plan is"
           + " submitted.",
       "You can also name the configuration file of an octoDNS repository. The plan then has the zones that this file lists, read as octoDNS reads them.",
-      "The plan replaces the records of the endpoints that it names, and leaves all"
-          + " other endpoints as they are.",
+      "The plan replaces the records of the names that it contains, and leaves all other names as"
+          + " they are.",
       "With --source, the command follows the rules of planners, so that a late or repeated job cannot bring old files back. It refuses files that are not newer than the source's last version, plans only the differences, leaves manual changes in force, and lets the store retire the names that have left the files."
     },
     footer = {
@@ -60,7 +60,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast plan submit plans/ --source shop --enact",
       "  holdfast plan submit config.yaml --create-zones ns1.example.,ns2.example.",
       PlanFileOptions.EXAMPLE,
-      "  gone: []    # deletes the endpoint, which needs an override of never-empty"
+      "  gone: []    # deletes the name, which needs an override of never-empty"
     })
 final class SubmitPlan extends ClusterCommand {
 
@@ -77,8 +77,8 @@ final class SubmitPlan extends ClusterCommand {
   @Option(
       names = "--atomic",
       description =
-          "With --enact: if any endpoint is refused, change none. Default: enact each"
-              + " endpoint that is not refused.")
+          "With --enact: if any name is refused, change none. Default: enact each name that is"
+              + " not refused.")
   private boolean atomic;
 
   @Option(
@@ -153,7 +153,7 @@ final class SubmitPlan extends ClusterCommand {
     if (sourceName.isPresent()) {
       return submitVersion(client, console, files, keepingNameServers(contents, keeping));
     }
-    progress.show("sending " + Texts.counted(contents.endpoints().size(), "endpoint"));
+    progress.show("sending " + Texts.counted(contents.endpoints().size(), "name"));
     Plan plan =
         new SubmittedFiles(client, resolvers.addresses(), console::note)
             .submit(why, () -> keepingNameServers(files.get(), keeping));
@@ -326,7 +326,7 @@ final class SubmitPlan extends ClusterCommand {
   private void refuseEmpty(PlannedContents contents) {
     if (contents.isEmpty()) {
       throw CommandException.refused(
-          "%s names no endpoint, so no plan was submitted and nothing was changed."
+          "%s contains no names, so no plan was submitted and nothing was changed."
               .formatted(path));
     }
   }
@@ -335,7 +335,7 @@ final class SubmitPlan extends ClusterCommand {
     return "Plan %d is sealed: %s with %s."
         .formatted(
             plan.getGeneration(),
-            Texts.counted(plan.getEndpointCount(), "endpoint"),
+            Texts.counted(plan.getEndpointCount(), "name"),
             Texts.counted(plan.getRecordSetCount(), "record set"));
   }
 

@@ -31,15 +31,15 @@ final class ClientTable {
     if (answer.getVariant() > 0) {
       return "%d (%s)".formatted(answer.getVariant(), answer.getMatched());
     }
-    return answer.getScopeBits() > 0 ? "catch-all" : "-";
+    return answer.getScopeBits() > 0 ? "default" : "-";
   }
 
   private static String location(String client, ClientView view) {
     if (!view.getHasPlaces()) {
-      return "The node has no table of places, so only subnets can match %s.".formatted(client);
+      return "The node has no GeoIP database, so only subnets can match %s.".formatted(client);
     }
     return view.getPlace().isEmpty()
-        ? "The place of %s is unknown.".formatted(client)
+        ? "The location of %s is unknown.".formatted(client)
         : "%s is in %s.".formatted(client, view.getPlace());
   }
 }

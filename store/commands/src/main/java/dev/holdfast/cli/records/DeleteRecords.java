@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     })
 final class DeleteRecords extends ClusterCommand {
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "The name of the endpoint.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "The DNS name.")
   private String name;
 
   @Parameters(

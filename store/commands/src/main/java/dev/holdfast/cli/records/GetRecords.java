@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     })
 final class GetRecords extends ClusterCommand {
 
-  @Parameters(arity = "1..*", paramLabel = "NAME", description = "The names of the endpoints.")
+  @Parameters(arity = "1..*", paramLabel = "NAME", description = "The DNS names.")
   private List<String> names;
 
   @Option(
@@ -43,7 +43,9 @@ final class GetRecords extends ClusterCommand {
       names = "--client",
       paramLabel = "ADDRESS",
       description =
-          "Show the values that a client with this address or subnet gets, and the rule that selects them. The called node looks up the client's place.")
+          "Show the values that a client with this address or subnet gets, and the rule that"
+              + " selects them. This tests GeoDNS and split-horizon rules. The node looks up the"
+              + " client's location in its GeoIP database.")
   private String address = "";
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "give-back",
     description = {
-      "Lets names follow their plans again after a manual change or a rollback.",
+      "Returns names to their plan files after a manual change or a rollback.",
       "The planner then plans what its files have for the names, with their health checks, and also the values that a rollback has rejected. Freezes,"
           + " guards and stages apply to that plan. The exit code is 1 if a name has nothing to give back, also with --dry-run."
     },
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class GiveBack extends ClusterCommand {
 
-  @Parameters(paramLabel = "NAME", arity = "0..*", description = "The name of an endpoint.")
+  @Parameters(paramLabel = "NAME", arity = "0..*", description = "The DNS names.")
   private List<String> names = new ArrayList<>();
 
   @Option(

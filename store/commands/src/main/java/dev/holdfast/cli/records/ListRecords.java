@@ -38,7 +38,7 @@ final class ListRecords extends ClusterCommand {
       names = "--limit",
       paramLabel = "N",
       description =
-          "List at most this many endpoints. A note reports if there are more. Default:" + " all.")
+          "List at most this many names. A note reports if there are more. Default: all.")
   private long limit = Long.MAX_VALUE;
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
@@ -54,8 +54,8 @@ final class ListRecords extends ClusterCommand {
     Limited<LiveEndpoint> endpoints = Limited.of(client.recordSets().list(request), limit);
     console.show(
         ListRecordSetsResponse.newBuilder().addAllEndpoints(endpoints.entries()),
-        () -> endpoints.isEmpty() ? "No endpoint matches." : LiveTable.of(endpoints.entries()));
-    endpoints.noteCut(console, "endpoint", "Leave out --limit to see all.");
+        () -> endpoints.isEmpty() ? "No name matches." : LiveTable.of(endpoints.entries()));
+    endpoints.noteCut(console, "name", "Leave out --limit to see all.");
     return ExitCode.DONE;
   }
 }

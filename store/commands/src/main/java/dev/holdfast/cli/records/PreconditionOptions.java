@@ -17,18 +17,18 @@ final class PreconditionOptions {
         names = "--if-generation",
         paramLabel = "GEN",
         description =
-            "Make the change only if this is still the endpoint's live generation, which"
-                + " shows that nobody has changed the endpoint after you read it.")
+            "Compare-and-swap: make the change only if this is still the name's live generation,"
+                + " which shows that nobody has changed the name after you read it.")
     private Optional<Long> generation = Optional.empty();
 
     @Option(
         names = "--if-present",
-        description = "Make the change only if the endpoint has record sets.")
+        description = "Make the change only if the name has record sets.")
     private boolean present;
 
     @Option(
         names = "--if-absent",
-        description = "Make the change only if the endpoint has no record sets.")
+        description = "Make the change only if the name has no record sets.")
     private boolean absent;
   }
 

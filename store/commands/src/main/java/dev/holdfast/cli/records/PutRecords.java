@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "put",
     description = {
-      "Creates or replaces the record set of one name and type.",
+      "Creates or replaces the record set (RRset) of one name and type.",
       "Record sets of other types stay, with one exception: a CNAME replaces the name's"
           + " addresses, and addresses replace its CNAME.",
       "If the values repeat the answer of a record set with pools or an ALIAS, only its TTL changes, and it still fails over. Other values replace the pools. The command prints what it has removed and added."
@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
     })
 final class PutRecords extends ClusterCommand {
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "The name of the endpoint.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "The DNS name.")
   private String name;
 
   @Parameters(

@@ -17,38 +17,38 @@ final class SelectionOptions {
   @Parameters(
       paramLabel = "ZONE|NAME",
       arity = "0..1",
-      description = "Select the endpoints of this zone, or only this name.")
+      description = "Select the names of this zone, or only this name.")
   private Optional<String> subject = Optional.empty();
 
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
-      description = "Select only the endpoints of this zone.")
+      description = "Select only the names of this zone.")
   private String zone = "";
 
   @Option(
       names = "--under",
       paramLabel = "NAME",
-      description = "Select only the endpoints at or below this name.")
+      description = "Select only the names at or below this name.")
   private String under = "";
 
   @Option(
       names = "--prefix",
       paramLabel = "TEXT",
-      description = "Select only the endpoints whose name starts with this text.")
+      description = "Select only the names that start with this text.")
   private String prefix = "";
 
   @Option(
       names = "--part",
       paramLabel = "TEXT",
-      description = "Select only the endpoints that have this text anywhere in their name.")
+      description = "Select only the names that contain this text.")
   private String part = "";
 
   @Option(
       names = "--name",
       split = ",",
       paramLabel = "NAME",
-      description = "Select only these endpoints, separated by commas.")
+      description = "Select only these names, separated by commas.")
   private List<String> names = new ArrayList<>();
 
   Selection message(HoldfastClient client, ReadOptions read) {

@@ -34,11 +34,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "history",
     description = {
-      "Shows the live and earlier records of an endpoint, newest first, with author,"
-          + " time and reason.",
-      "The generation is that of the plan or other edit that brought the records."
-          + " 'holdfast plan rollback --plan GEN' undoes that plan, and 'holdfast plan rollback"
-          + " NAME --to GEN' restores the records. A failover is no edit, and has no generation."
+      "Shows the live and earlier records of a name, newest first, with author, time and reason.",
+      "The generation is that of the plan or other edit that brought the records. 'holdfast plan"
+          + " rollback --plan GEN' undoes that plan, and 'holdfast plan rollback NAME --to GEN'"
+          + " restores the records. A failover also gets a new generation, which 'holdfast"
+          + " records get' shows. It is not an edit and cannot be rolled back, so this table"
+          + " shows a dash for it."
     },
     footer = {
       "  holdfast records history api.eu.example.",
@@ -47,7 +48,7 @@ import picocli.CommandLine.Parameters;
     })
 final class ShowHistory extends ClusterCommand {
 
-  @Parameters(paramLabel = "NAME", description = "The name of the endpoint.")
+  @Parameters(paramLabel = "NAME", description = "The DNS name.")
   private String name;
 
   @Option(
@@ -182,7 +183,7 @@ final class ShowHistory extends ClusterCommand {
     List<String> lines = new HistoryTable(history, since, until, limit).lines();
     if (history.getContentsCount() > 0) {
       lines.add(
-          "Its zone keeps %s of each endpoint for rollbacks."
+          "Its zone keeps %s of each name for rollbacks."
               .formatted(Texts.counted(history.getHistoryLimit(), "earlier version")));
     }
     if (history.hasFreeze()) {

@@ -10,6 +10,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.textfile.TextFile;
 import dev.holdfast.v1.OperatorAction;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "transact",
     description = {
-      "Compares live records and makes one of two changes, all in one step.",
+      "Runs an atomic transaction (compare-and-swap): compares live records, then changes them.",
       "FILE contains the API's message TransactRequest as JSON. If all of its"
           + " 'comparisons' are true, the store makes the change in 'then'. If not, it makes"
           + " the change in 'otherwise'.",
@@ -83,7 +84,7 @@ final class TransactRecords extends ClusterCommand {
             : "Not all comparisons are true: 'otherwise' was executed";
     return response.getGeneration() == 0
         ? branch + " and changed nothing."
-        : "%s and changed %d endpoints, by generation %d."
-            .formatted(branch, response.getEnactedCount(), response.getGeneration());
+        : "%s and changed %s, by generation %d."
+            .formatted(branch, Texts.counted(response.getEnactedCount(), "name"), response.getGeneration());
   }
 }

@@ -24,8 +24,12 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "allow",
     description = {
-      "Gives the permission for a zone, or for the names at and below a suffix.",
-      "It never covers an apex, a name that is still in plan files, a name server of the zone, or the target of a live alias. A name that has left the files also stays while an MX, SRV, NS, HTTPS or SVCB record of the store points to it. While the plan files lack more names than the budget, or half of the zone, none of them is deleted."
+      "Permits the store to retire names in a zone, or at and below a suffix.",
+      "The permission never covers an apex, a name that is still in plan files, a name server of"
+          + " the zone, or the target of a live alias. A name that has left the files also stays"
+          + " while an MX, SRV, NS, HTTPS or SVCB record of the store points to it. While the"
+          + " plan files lack more names than the budget, or half of the zone, none of them is"
+          + " deleted."
     },
     footer = {
       "  holdfast retire allow eu.example. --delay 1h --budget 20/1d",
@@ -44,7 +48,8 @@ final class AllowRetiring extends ClusterCommand {
       defaultValue = "1h",
       converter = Durations.Positive.class,
       description =
-          "How long the version of the plan files that lacks a name must have been fully applied. Default: ${DEFAULT-VALUE}.")
+          "How long to wait before a name is deleted, counted from when the version of the plan"
+              + " files without that name is fully applied. Default: ${DEFAULT-VALUE}.")
   private Duration delay;
 
   @Option(
@@ -53,7 +58,7 @@ final class AllowRetiring extends ClusterCommand {
       required = true,
       converter = Budgets.class,
       description =
-          "How many names may be deleted within a time, such as 10/1d. The most is 1000 names.")
+          "How many names may be deleted within a time, such as 10/1d. The maximum is 1000 names.")
   private RetirementTerms budget;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 /// Takes a permission back.
 @Command(
     name = "revoke",
-    description = "Takes a permission back. Names that wait for their delay then stay.",
+    description = "Revokes a permission to retire names. Names that still wait for their delay"
+        + " stay live.",
     footer = "  holdfast retire revoke eu.example.")
 final class RevokeRetiring extends ClusterCommand {
 

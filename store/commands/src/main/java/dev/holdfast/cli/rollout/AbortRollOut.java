@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "abort",
     description = {
-      "Restores what the running rollout of a zone has changed, and holds the zone's plans.",
-      "Names that were changed by hand meanwhile stay as they are. The exit code is 1 if an operator's freeze"
-          + " or never-empty keeps a name from being restored. Remove the cause, and repeat the"
-          + " command."
+      "Rolls back the running rollout of a zone, and holds the zone's plans.",
+      "Names that were changed manually meanwhile stay as they are. The exit code is 1 if an"
+          + " operator's freeze or never-empty keeps a name from being restored. Remove the"
+          + " cause, and repeat the command."
     },
     footer = {
       "  holdfast rollout abort eu.example. --reason 'the new load balancer drops requests'"

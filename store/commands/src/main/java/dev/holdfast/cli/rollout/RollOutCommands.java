@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "rollout",
     description = {
-      "Lets plans change a zone in stages, and shows and steers these rollouts.",
+      "Configures, shows and controls staged (canary) rollouts of plans in a zone.",
       "After each stage, a gate decides whether the next one may begin. If the gate fails, the"
           + " store restores what the rollout has changed. Failovers and drains never wait."
     },

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "set",
     description = {
-      "Sets the stages, the waiting time and the gate of a zone, or switches its stages off.",
+      "Sets the canary stages, the waiting time and the gate of a zone, or turns its stages off.",
       "This needs the role admin over the zone. A gate with a URL needs it over the whole store,"
           + " because the enactors contact that address."
     },

@@ -18,8 +18,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "confirm-ds",
     description = {
-      "States that the parent zone publishes the DS record that a signed zone asks for, or has deleted it.",
-      "Use it if the nodes cannot ask the parent's servers. Check all of those servers first, because the nodes remove keys on your word."
+      "Confirms that the parent zone has published or deleted the DS record of a signed zone.",
+      "Use it if the nodes cannot ask the parent's servers. Check all of those servers first,"
+          + " because the nodes remove keys without checking your confirmation."
     },
     footer = {
       "  holdfast zone confirm-ds eu.example. --published 24123 --ds-ttl 1d",

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "roll",
     description = {
-      "Starts to replace a key of a signed zone, or all its keys by those of another algorithm.",
+      "Starts a DNSSEC key rollover in a signed zone: of the ZSK, the KSK or the algorithm.",
       "The nodes take the remaining steps by themselves, and 'holdfast zone signing'"
           + " shows the next one."
     },
@@ -38,8 +38,9 @@ public final class RollKey extends ClusterCommand {
   @Option(
       names = "--ksk",
       description =
-          "Replace the key-signing key, whose DS record the parent zone publishes. A zone"
-              + " with a single key needs this option. Default: replace the zone-signing key.")
+          "Replace the key-signing key (KSK), whose DS record the parent zone publishes. A zone"
+              + " with a single key needs this option. Default: replace the zone-signing key"
+              + " (ZSK).")
   private boolean ksk;
 
   @Option(
@@ -63,7 +64,7 @@ public final class RollKey extends ClusterCommand {
 
   @Option(
       names = "--cancel",
-      description = "Turn back the rollover that is under way, in steps that keep the zone valid.")
+      description = "Cancel the running rollover, in steps that keep the zone valid.")
   private boolean cancel;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

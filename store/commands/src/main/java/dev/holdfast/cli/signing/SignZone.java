@@ -80,8 +80,8 @@ public final class SignZone extends ClusterCommand {
   @Option(
       names = "--shared",
       description =
-          "Declare that another provider also signs and serves this zone (RFC 8901). The"
-              + " DNSKEY records that the zone already has stay published.")
+          "Declare that another provider also signs and serves this zone (multi-signer DNSSEC,"
+              + " RFC 8901). The DNSKEY records that the zone already has stay published.")
   private boolean shared;
 
   @Option(

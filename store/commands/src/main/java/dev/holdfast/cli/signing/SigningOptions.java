@@ -72,7 +72,9 @@ final class SigningOptions {
       names = "--nxdomain",
       negatable = true,
       description =
-          "Answer NXDOMAIN to all clients for a name that does not exist. Default: NOERROR without records, which needs a smaller proof (RFC 9824).")
+          "Answer NXDOMAIN to all clients for a name that does not exist. Default: NOERROR"
+              + " without records, which needs a smaller proof (compact denial of existence, RFC"
+              + " 9824).")
   private Boolean nxdomain;
 
   @Option(

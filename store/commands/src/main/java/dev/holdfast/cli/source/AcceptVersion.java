@@ -30,7 +30,10 @@ import picocli.CommandLine.Parameters;
     name = "accept",
     description = {
       "Lets a planner's files go live although they are not newer than the store's.",
-      "Use it after a forced push, or to go back on purpose. It accepts the version that 'holdfast drift' lists, in all zones where that version waits. If none waits, it lets the store's version replace what planners of an earlier release have written. The exit code is 1 if there is nothing to accept."
+      "Use it after a force push, or to revert to an older version on purpose. It accepts the"
+          + " version that 'holdfast drift' lists, in all zones where that version waits. If none"
+          + " waits, it lets the store's version replace what planners of an earlier release have"
+          + " written. The exit code is 1 if there is nothing to accept."
     },
     footer = {
       "  holdfast source accept dns --reason 'the history was rewritten'",
@@ -138,12 +141,12 @@ final class AcceptVersion extends ClusterCommand {
         && head.getState() != HeadState.HEAD_STATE_LIVE;
   }
 
-  /// The planner's name is enough, unless several callers run a planner of that name.
+  /// The planner's name is enough, unless several principals run a planner of that name.
   private static String keyOf(String name, List<SourceHead> heads) {
     List<String> keys = planners(heads, it -> it.getReporting() && it.getPlanner().equals(name));
     if (keys.size() > 1 && !keys.contains(name)) {
       throw CommandException.usage(
-          "Several callers run a planner named %s. Give one of these: '%s'."
+          "Several principals run a planner named %s. Give one of these: '%s'."
               .formatted(name, String.join("', '", keys)));
     }
     return keys.size() == 1 ? keys.getFirst() : name;

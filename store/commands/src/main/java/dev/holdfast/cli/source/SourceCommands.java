@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "source",
     description = {
-      "Shows and steers which version of the plan files the store follows.",
+      "Shows and controls which version of the plan files the store follows.",
       "A source is one team's plan files. For each zone and source, the store keeps the head, which is the version that it has accepted last. It takes plans only from that version or a newer one."
     },
     subcommands = {ListSources.class, AcceptVersion.class, ForgetSource.class},

@@ -39,7 +39,7 @@ public final class SourceText {
 
   static String heads(List<SourceHead> heads) {
     Table table = Table.of("SOURCE", "ZONE", "NAMES", "STATE", "ACCEPTED", "VERSION");
-    Table others = Table.of("PLANNER", "SOURCE", "ZONE", "STANDING", "SINCE", "VERSION");
+    Table others = Table.of("PLANNER", "SOURCE", "ZONE", "COMPARISON", "SINCE", "VERSION");
     for (SourceHead head : heads) {
       table.row(
           head.getSource(),

@@ -28,11 +28,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// Prints the lists of the traffic.
+/// Prints the traffic statistics.
 @Command(
     name = "traffic",
     description = {
-      "Shows the busiest zones, names, client networks and response codes.",
+      "Shows traffic statistics: QPS of the busiest zones, names, client networks and response"
+          + " codes.",
       "It adds up the DNS queries of the last minutes at all nodes, as far as you may read their zones. It needs no leader, and names each node whose queries are missing. The exit code is 3 if no node has counts."
     },
     footer = {"  holdfast traffic", "  holdfast traffic eu.example. --minutes 1 --limit 30"})
@@ -88,7 +89,7 @@ public final class ShowTraffic extends ClusterCommand {
         .map(NodeTraffic::getProblem)
         .forEach(console::note);
     if (traffic.getPartial()) {
-      console.note("The lists cover only the zones and names that you may read.");
+      console.note("The statistics cover only the zones and names that you may read.");
     }
     if (traffic.getEstimated()) {
       console.note("The counts are estimates, and rare entries may be missing.");
@@ -129,7 +130,7 @@ public final class ShowTraffic extends ClusterCommand {
   }
 
   private static String text(ReadTrafficResponse traffic) {
-    Table nodes = Table.of("QUERIES", "PER SECOND", "NODE", "COVERS");
+    Table nodes = Table.of("QUERIES", "QPS", "NODE", "COVERS");
     for (NodeTraffic node : traffic.getNodesList()) {
       if (isCounted(node)) {
         nodes.row(
@@ -155,7 +156,7 @@ public final class ShowTraffic extends ClusterCommand {
   /// The key is the last column, because one name of a thousand characters would otherwise widen
   /// every row.
   private static Table table(String heading, List<TrafficCount> counts) {
-    Table table = Table.of("QUERIES", "PER SECOND", heading);
+    Table table = Table.of("QUERIES", "QPS", heading);
     counts.forEach(count ->
         table.row(
             count.getQueries(),

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "delete",
     description = {
-      "Deletes a zone with all its endpoints, its guards and its rollout policy.",
+      "Deletes a zone with all its names, its guards and its rollout policy.",
       "If the zone still has records, first grant an override of zone-not-empty with"
           + " 'holdfast override grant'. A zone that the nodes sign also needs one of signed-zone."
     },

@@ -15,9 +15,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "keep-history",
     description = {
-      "Sets how many earlier versions each endpoint of a zone keeps for rollbacks.",
-      "A new zone keeps 10. If you lower the number, each endpoint drops its oldest"
-          + " versions at its next change."
+      "Sets how many earlier versions each name of a zone keeps for rollbacks.",
+      "A new zone keeps 10. If you lower the number, each name drops its oldest versions at its"
+          + " next change."
     },
     footer = {
       "  holdfast zone keep-history eu.example. 25",
@@ -47,7 +47,7 @@ final class KeepHistory extends ClusterCommand {
     console.show(
         client.zones().setHistoryLimit(request),
         () ->
-            "Endpoints of zone %s keep %s."
+            "Names of zone %s keep %s."
                 .formatted(zone, Texts.counted(contents, "earlier version")));
     return ExitCode.DONE;
   }

@@ -18,7 +18,9 @@ import picocli.CommandLine.Parameters;
     name = "secondaries",
     description = {
       "Lists which serial of each zone each secondary server has.",
-      "The secondaries are those that the key dns.notify lists in the nodes'" + " configuration."
+      "The secondaries are those that the key dns.notify lists in the nodes' configuration. They"
+          + " get NOTIFY messages and transfer zones by AXFR/IXFR, so Holdfast can be their"
+          + " hidden primary."
     },
     footer = {"  holdfast zone secondaries", "  holdfast zone secondaries --output json"})
 final class ListSecondaries extends ClusterCommand {

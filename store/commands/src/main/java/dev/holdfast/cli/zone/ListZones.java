@@ -48,7 +48,7 @@ final class ListZones extends ClusterCommand {
           ? "No zone matches."
           : "There are no zones. To import one: holdfast zone import FILE";
     }
-    Table table = Table.of("ZONE", "SERIAL", "ENDPOINTS", "HISTORY", "PRIMARY", "FROZEN");
+    Table table = Table.of("ZONE", "SERIAL", "NAMES", "HISTORY", "PRIMARY", "FROZEN");
     zones.forEach(zone ->
         table.row(
             zone.getName(),

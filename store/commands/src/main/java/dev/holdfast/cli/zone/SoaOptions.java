@@ -56,7 +56,8 @@ final class SoaOptions {
       converter = Seconds.class,
       paramLabel = "SECONDS",
       description =
-          "How long resolvers may cache that a name does not exist. A new zone has "
+          "How long resolvers may cache that a name does not exist (the negative TTL). A new zone"
+              + " has "
               + NewZone.MINIMUM_SECONDS
               + ".")
   private Optional<Integer> minimum = Optional.empty();

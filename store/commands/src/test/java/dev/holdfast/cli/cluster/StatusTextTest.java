@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Duration;
 import dev.holdfast.client.NodeReport;
 import dev.holdfast.v1.DriftSummary;
+import dev.holdfast.v1.Expiry;
+import dev.holdfast.v1.ExpiryKind;
 import dev.holdfast.v1.StatusResponse;
 import java.util.List;
 import java.util.Optional;
@@ -42,10 +44,10 @@ class StatusTextTest {
   }
 
   @Test
-  void countsDeletedNamesApartFromEndpoints() {
+  void countsDeletedNamesApartFromLiveOnes() {
     assertThat(text(node("n1").setEndpointCount(5).setDeletedNameCount(3)))
-        .contains("2 endpoints, 3 deleted names, 0 sealed plans");
-    assertThat(text(node("n1").setEndpointCount(5))).contains("5 endpoints, 0 sealed plans");
+        .contains("2 names, 3 deleted names, 0 sealed plans");
+    assertThat(text(node("n1").setEndpointCount(5))).contains("5 names, 0 sealed plans");
   }
 
   @Test
@@ -71,5 +73,15 @@ class StatusTextTest {
     assertThat(text(stopped))
         .startsWith("STOPPED: n1 cannot apply the log entry at index 7 (CleanUp by ada): a bug")
         .containsPattern("n1 +stopped");
+  }
+
+  @Test
+  void listsOnlyWhatExpiresSoon() {
+    var valid = Expiry.newBuilder().setKind(ExpiryKind.EXPIRY_KIND_NODE).setName("n1");
+    valid.getBeganAtBuilder().setSeconds(1);
+    Expiry soon = valid.clone().setName("n2").setNeedsAttention(true).build();
+
+    assertThat(ExpiryText.of(ExpiryText.expiringSoon(List.of(valid.build())))).isEmpty();
+    assertThat(ExpiryText.expiringSoon(List.of(valid.build(), soon))).containsExactly(soon);
   }
 }

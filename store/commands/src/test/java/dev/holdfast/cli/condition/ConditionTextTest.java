@@ -24,7 +24,7 @@ class ConditionTextTest {
                     .addNames(name)
                     .addNames(name.setName("b."))
                     .build()))
-        .contains("first-pool (A), other-pool (A rule 1)", "192.0.2.1 (up, old verdict)")
+        .contains("first-pool (A), other-pool (A rule 1)", "192.0.2.1 (up, stale)")
         .containsOnlyOnce("first-pool: It is healthy.")
         .endsWith("a. and 1 more: Start a planner.");
   }

@@ -17,4 +17,13 @@ class TextsTest {
     assertThat(Texts.listed(entries, true)).endsWith("20, 21, 22");
     assertThat(Texts.listed(entries.subList(0, 20), false)).endsWith("19, 20");
   }
+
+  @Test
+  void aCountAgreesWithItsNoun() {
+    assertThat(Texts.counted(0, "name")).isEqualTo("0 names");
+    assertThat(Texts.counted(1, "name")).isEqualTo("1 name");
+    assertThat(Texts.counted(2, "address")).isEqualTo("2 addresses");
+    assertThat(Texts.counted(2, "query")).isEqualTo("2 queries");
+    assertThat(Texts.counted(2, "key")).isEqualTo("2 keys");
+  }
 }

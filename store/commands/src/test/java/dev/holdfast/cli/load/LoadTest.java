@@ -126,7 +126,7 @@ class LoadTest {
 
   @Test
   void refusesAnInvalidMix() {
-    assertThatThrownBy(() -> Mix.parse("write=0")).hasMessageContaining("'0' is no share");
+    assertThatThrownBy(() -> Mix.parse("write=0")).hasMessageContaining("'0' is not a share");
     assertThatThrownBy(() -> Mix.parse("wirte"))
         .hasMessage("'wirte' is none of write, read, local-read");
     assertThatThrownBy(() -> Mix.parse("read,read=2")).hasMessage("read stands in it twice");

@@ -1,5 +1,5 @@
 # An example plan file. The file's name is that of its zone, and names are relative to it. Edit it
-# while 'holdfast up' runs: the planner makes a plan of it as soon as the file has come to rest, and the enactors make it live.
+# while 'holdfast up' runs: once the file has stopped changing, the planner submits a plan, and the enactors make it live.
 
 api:
   - type: A
@@ -31,7 +31,7 @@ _xmpp._tcp:
   ttl: 60
   value: shop.eu.example.
 
-# The planner checks the three addresses and the store answers with the healthy ones. 'holdfast up' runs a small web server at each.
+# DNS failover: the planner runs health checks on the three addresses, and the store answers with the healthy ones. 'holdfast up' runs a small web server at each.
 # An address that this machine lacks has 'status: up' instead, and is not checked.
 web:
   type: A
