@@ -17,7 +17,7 @@ const PROTOS = path.join(__dirname, '../../grpc-api/src/main/protobuf');
 // Every node certificate of the cluster `local` has this name, so one client can use all nodes.
 const NODE_NAME = 'local.holdfast.internal';
 
-// A repetition keeps its request id, so the store makes the change once.
+// A retry keeps its request id, which makes the change idempotent.
 const RETRIES = {
   methodConfig: [{
     name: [{}],
@@ -36,7 +36,7 @@ const RETRIES = {
   loadBalancingConfig: [{ round_robin: {} }],
 };
 
-// After these errors, a watch can continue at any node.
+// After these errors, a watch can resume at any node.
 const TRANSIENT = ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'RESOURCE_EXHAUSTED', 'CANCELLED', 'INTERNAL', 'UNKNOWN'];
 
 const api = grpc.loadPackageDefinition(protoLoader.loadSync(
@@ -53,7 +53,7 @@ function connect(certificates, addresses) {
     'grpc.service_config': JSON.stringify(RETRIES),
     'grpc.max_receive_message_length': 8 << 20,
     'grpc.max_reconnect_backoff_ms': 5_000,
-    // Without pings, a watch would wait forever for a node that hangs or has lost its network.
+    // Without keepalive pings, a watch would wait forever for a node that hangs or has lost its network.
     'grpc.keepalive_time_ms': 10_000,
     'grpc.keepalive_timeout_ms': 10_000,
   });

@@ -32,7 +32,7 @@ from holdfast.v1 import (
 # Every node certificate of the cluster `local` has this name, so one client can use all nodes.
 NODE_NAME = "local.holdfast.internal"
 
-# A repetition keeps its request id, so the store makes the change once.
+# A retry keeps its request id, which makes the change idempotent.
 RETRIES = {
     "methodConfig": [{
         "name": [{}],
@@ -51,7 +51,7 @@ RETRIES = {
     "loadBalancingConfig": [{"round_robin": {}}],
 }
 
-# After these errors, a watch can continue at any node.
+# After these errors, a watch can resume at any node.
 TRANSIENT = {
     grpc.StatusCode.UNAVAILABLE,
     grpc.StatusCode.DEADLINE_EXCEEDED,
@@ -73,7 +73,7 @@ def connect(certificates, addresses):
         ("grpc.service_config", json.dumps(RETRIES)),
         ("grpc.max_receive_message_length", 8 << 20),
         ("grpc.max_reconnect_backoff_ms", 5_000),
-        # Without pings, a watch would wait forever for a node that hangs or has lost its network.
+        # Without keepalive pings, a watch would wait forever for a node that hangs or has lost its network.
         ("grpc.keepalive_time_ms", 10_000),
         ("grpc.keepalive_timeout_ms", 10_000),
         ("grpc.http2.ping_timeout_ms", 10_000),
