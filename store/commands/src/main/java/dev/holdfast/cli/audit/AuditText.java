@@ -27,7 +27,7 @@ public final class AuditText {
 
   static String of(AuditEntry entry) {
     List<String> lines = new ArrayList<>(List.of(headline(entry)));
-    lines.addAll(entry.getRefusalsList());
+    entry.getRefusalsList().stream().map(Times::inWholeSeconds).forEach(lines::add);
     for (NameMention mention : entry.getMentionsList()) {
       List<String> unlisted =
           mention.getNamesList().stream()
@@ -61,15 +61,15 @@ public final class AuditText {
             entry.getCaller(),
             entry.getCommand(),
             subjects,
-            entry.getResult(),
-            reason);
+            Times.inWholeSeconds(entry.getResult()),
+            Times.inWholeSeconds(reason));
   }
 
   private static List<String> lines(JournalChange change) {
     List<String> lines = new ArrayList<>();
     lines.add(
         few(change.getNamesList())
-            + (change.getReason().isEmpty() ? "" : ": " + change.getReason()));
+            + (change.getReason().isEmpty() ? "" : ": " + Times.inWholeSeconds(change.getReason())));
     Set<String> before = lines(change.getBefore());
     Set<String> after = lines(change.getAfter());
     before.stream().filter(it -> !after.contains(it)).forEach(it -> lines.add("  - " + it));

@@ -46,7 +46,7 @@ public final class ShowOutcome extends ClusterCommand {
               .formatted(
                   Times.print(response.getAccepted().getAt()),
                   response.getAccepted().getRevision(),
-                  response.getAccepted().getResult());
+                  Times.inWholeSeconds(response.getAccepted().getResult()));
       case REFUSED -> refused(response.getRefused());
       case UNKNOWN, OUTCOME_NOT_SET ->
           unknown(response.getUnknown(), response.getHeader().getRevision());
@@ -60,6 +60,7 @@ public final class ShowOutcome extends ClusterCommand {
             refused.getRevision(),
             refused.getRefusalsList().stream()
                 .map(Refusal::getMessage)
+                .map(Times::inWholeSeconds)
                 .map(message -> "  " + message)
                 .collect(Collectors.joining(System.lineSeparator())),
             ErrorReport.leftOut(refused.getTotalCount() - refused.getRefusalsCount()));

@@ -125,7 +125,7 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
 
   /// One refusal. Its message has rule, limit, value and next step.
   public static String line(Refusal refusal) {
-    String message = refusal.getMessage();
+    String message = Times.inWholeSeconds(refusal.getMessage());
     return "Refused: " + message + (message.endsWith(".") ? "" : ".");
   }
 

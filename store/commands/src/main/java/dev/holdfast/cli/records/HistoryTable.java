@@ -135,7 +135,7 @@ final class HistoryTable {
           case CHANGE_CAUSE_DRAIN_EXPIRY -> "(expiry)";
           case CHANGE_CAUSE_ALIAS -> "(alias)";
         };
-    String text = (words + " " + label).strip();
+    String text = (Times.inWholeSeconds(words) + " " + label).strip();
     return text.isEmpty() ? "-" : text;
   }
 

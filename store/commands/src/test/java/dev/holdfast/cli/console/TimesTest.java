@@ -8,6 +8,12 @@ import org.junit.jupiter.api.Test;
 class TimesTest {
 
   @Test
+  void cutsTheTimesInAStoredTextToWholeSeconds() {
+    assertThat(Times.inWholeSeconds("taken at 2027-01-02T03:04:05.123456789Z, in 1.5 s"))
+        .isEqualTo("taken at 2027-01-02T03:04:05Z, in 1.5 s");
+  }
+
+  @Test
   void printsWholeSeconds() {
     Timestamp time = Timestamp.newBuilder().setSeconds(61).setNanos(123_456_789).build();
 

@@ -129,7 +129,7 @@ class LoadTest {
     assertThatThrownBy(() -> Mix.parse("write=0")).hasMessageContaining("'0' is not a share");
     assertThatThrownBy(() -> Mix.parse("wirte"))
         .hasMessage("'wirte' is none of write, read, local-read");
-    assertThatThrownBy(() -> Mix.parse("read,read=2")).hasMessage("read stands in it twice");
+    assertThatThrownBy(() -> Mix.parse("read,read=2")).hasMessage("read is listed twice");
   }
 
   /// A load lasts for a fixed time, so it is repeated if a busy machine has left it few operations.
