@@ -43,10 +43,10 @@ final class Attempts {
 
   /// The reason that a node gave for being late. It is kept for the final exception, because the
   /// last attempt may time out before a node can give one.
-  private Optional<String> lateness = Optional.empty();
+  private Optional<String> lateAnswer = Optional.empty();
 
   /// The limit that has refused the previous attempt, if one has.
-  private Optional<HoldfastException> awaitedRoom = Optional.empty();
+  private Optional<HoldfastException> lastOverload = Optional.empty();
 
   private boolean mayHaveHappened;
   private long sentNanos;
@@ -92,7 +92,7 @@ final class Attempts {
   void progressed() {
     deadlineNanos = deadlineClock.getAsLong() + options.deadline().toNanos();
     failures = 0;
-    awaitedRoom = Optional.empty();
+    lastOverload = Optional.empty();
     lastErrors.clear();
   }
 
@@ -105,23 +105,23 @@ final class Attempts {
           retry(address, failure.message(), ((Failure.Unavailable) failure).retryAfter());
       case TLS_MISMATCH -> mismatched(address, failure.message());
       case TOO_LATE -> {
-        lateness = Optional.of(failure.message());
+        lateAnswer = Optional.of(failure.message());
         retry(address, failure.message(), Duration.ZERO);
       }
       case OUTCOME_UNKNOWN -> {
         mayHaveHappened = isChange;
-        retry(address, lateness.orElse(reason(address, failure)), Duration.ZERO);
+        retry(address, lateAnswer.orElse(reason(address, failure)), Duration.ZERO);
       }
       case OUTCOME_FORGOTTEN ->
           throw OutcomeUnknownException.forgotten(requestId, failure.message());
       case BROKEN -> throw broken(address, (Failure.Broken) failure);
-      case OVER_LIMIT -> awaitRoom(HoldfastException.of(failure));
+      case OVER_LIMIT -> backOff(HoldfastException.of(failure));
       case THROTTLED -> {
         // Calls.change repeats a throttled change, under another id.
         if (isChange) {
           throw HoldfastException.of(failure);
         }
-        awaitRoom(HoldfastException.of(failure));
+        backOff(HoldfastException.of(failure));
       }
       case NOT_PERMITTED, UNAUTHENTICATED ->
           // An earlier attempt may have succeeded before the caller lost its role.
@@ -163,13 +163,13 @@ final class Attempts {
   /// all return at once.
   ///
   /// @throws HoldfastException if waiting does not help or is not wanted, or there is no time left
-  void awaitRoom(HoldfastException full) {
+  void backOff(HoldfastException full) {
     Optional<Duration> pause =
         full.retryAfter().filter(wait -> options.waitsForRoom()).map(Attempts::withJitter);
     if (pause.isEmpty() || !slept(pause.get())) {
-      throw withoutRoom(full);
+      throw overloadException(full);
     }
-    awaitedRoom = Optional.of(full);
+    lastOverload = Optional.of(full);
   }
 
   /// Waits for the call's turn at a node. Returns empty after the timeout of one attempt, so that
@@ -179,13 +179,13 @@ final class Attempts {
   Optional<ConcurrencyLimit.Permit> awaitTurn(ConcurrencyLimit limit, String address) {
     long left = remainingNanos() - neededForAttempt();
     if (!options.waitsForRoom() || left <= 0 || Thread.currentThread().isInterrupted()) {
-      throw withoutRoom(HoldfastException.of(limit.full(address)));
+      throw overloadException(HoldfastException.of(limit.full(address)));
     }
     return limit.await(
         beganNanos, Duration.ofNanos(Math.min(left, options.tryTimeout().toNanos())));
   }
 
-  private HoldfastException withoutRoom(HoldfastException full) {
+  private HoldfastException overloadException(HoldfastException full) {
     return mayHaveHappened ? new OutcomeUnknownException(requestId, full.getMessage() + ".") : full;
   }
 
@@ -217,12 +217,12 @@ final class Attempts {
     lastErrors.put(address, message);
     Duration pause = longer(atLeast, pause(failures));
     boolean isCutShort = pause.toNanos() >= remainingNanos();
-    if (isCutShort && awaitedRoom.isPresent()) {
+    if (isCutShort && lastOverload.isPresent()) {
       // The call has spent its time waiting for room, and the node had too little left to answer
       // in.
-      throw withoutRoom(awaitedRoom.get());
+      throw overloadException(lastOverload.get());
     }
-    awaitedRoom = Optional.empty();
+    lastOverload = Optional.empty();
     if (!slept(pause)) {
       throw finalException(
           "No answer within %s. ".formatted(readable(options.deadline())) + lastErrors());

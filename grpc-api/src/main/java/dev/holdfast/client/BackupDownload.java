@@ -34,19 +34,19 @@ public final class BackupDownload implements AutoCloseable {
   ///
   /// @throws UnreachableException if the stream breaks off
   public void writeTo(OutputStream out) throws IOException {
-    long octets = 0;
+    long byteCount = 0;
     try {
       Optional<SaveBackupResponse> next = messages.next();
       while (next.isPresent()) {
         next.get().getOctets().writeTo(out);
-        octets += next.get().getOctets().size();
+        byteCount += next.get().getOctets().size();
         next = messages.next();
       }
     } catch (StatusException thrown) {
       close();
       throw new UnreachableException(
           "The backup broke off after %d octets; start it again. %s"
-              .formatted(octets, Failure.of(thrown).message()));
+              .formatted(byteCount, Failure.of(thrown).message()));
     }
   }
 

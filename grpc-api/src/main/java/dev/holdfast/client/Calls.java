@@ -63,7 +63,7 @@ final class Calls {
         if (!renewable) {
           throw throttled;
         }
-        attempts.awaitRoom(throttled);
+        attempts.backOff(throttled);
       }
     }
   }

@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 /// Creates a client's channels, with their encryption and the metadata that names the caller.
 final class ChannelFactory implements AutoCloseable {
 
-  private static final int METADATA_OCTETS = 32 << 10;
+  private static final int METADATA_BYTES = 32 << 10;
 
   /// How long a connection may be silent before it is pinged, and how long the reply may take. gRPC
   /// permits nothing shorter than 10 s.
@@ -82,7 +82,7 @@ final class ChannelFactory implements AutoCloseable {
         .intercept(MetadataUtils.newAttachHeadersInterceptor(metadata))
         .intercept(interceptors)
         .maxInboundMessageSize(Limits.INBOUND_OCTETS + Limits.FRAME_OCTETS)
-        .maxInboundMetadataSize(METADATA_OCTETS)
+        .maxInboundMetadataSize(METADATA_BYTES)
         .disableRetry()
         // Pings are sent only while a call waits. Nodes permit one every 5 s.
         .keepAliveTime(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)

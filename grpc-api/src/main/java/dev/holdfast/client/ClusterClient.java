@@ -81,7 +81,7 @@ public final class ClusterClient {
     calls.nodes().leaderOrCurrent();
     List<NodeReport> reports = new ArrayList<>();
     // A node may report further nodes only in its status.
-    for (List<String> next = calls.nodes().addresses(); !next.isEmpty(); next = unasked(reports)) {
+    for (List<String> next = calls.nodes().addresses(); !next.isEmpty(); next = notYetAsked(reports)) {
       reports.addAll(next.parallelStream().map(address -> report(address, request)).toList());
     }
     return reports.stream().filter(report -> !isRepeated(report, reports)).toList();
@@ -121,7 +121,7 @@ public final class ClusterClient {
         PreviewActionRequest.newBuilder().setAction(action).build());
   }
 
-  private List<String> unasked(List<NodeReport> reports) {
+  private List<String> notYetAsked(List<NodeReport> reports) {
     List<String> asked = reports.stream().map(NodeReport::address).toList();
     return calls.nodes().addresses().stream().filter(it -> !asked.contains(it)).toList();
   }

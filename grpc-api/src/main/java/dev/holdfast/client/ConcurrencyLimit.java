@@ -27,7 +27,7 @@ final class ConcurrencyLimit {
 
   private final Queue<Waiter> waiters =
       new PriorityQueue<>((one, other) -> Long.signum(one.beganNanos() - other.beganNanos()));
-  private int underWay;
+  private int inFlight;
   private double limit = Double.POSITIVE_INFINITY;
   private Duration pause = Duration.ZERO;
 
@@ -66,11 +66,11 @@ final class ConcurrencyLimit {
 
   /// Returns a permit for one call, or empty if the limit is reached.
   synchronized Optional<Permit> take() {
-    if (underWay >= limit) {
+    if (inFlight >= limit) {
       successesToGrow = (long) Math.ceil(limit);
       return Optional.empty();
     }
-    underWay++;
+    inFlight++;
     return Optional.of(new Permit(nextNumber++));
   }
 
@@ -109,7 +109,7 @@ final class ConcurrencyLimit {
   }
 
   private synchronized void release(boolean served) {
-    underWay--;
+    inFlight--;
     if (served && successesToGrow > 0) {
       successesToGrow--;
       limit += 1 / limit;
@@ -142,7 +142,7 @@ final class ConcurrencyLimit {
         && over.retryAfter().isPresent()
         && permit.number >= firstUnderLimit) {
       pause = over.retryAfter().get();
-      limit = Math.max(1, DECREASE * (limit == Double.POSITIVE_INFINITY ? underWay : limit));
+      limit = Math.max(1, DECREASE * (limit == Double.POSITIVE_INFINITY ? inFlight : limit));
       firstUnderLimit = nextNumber;
     }
   }

@@ -201,7 +201,7 @@ final class MultiplexedStream extends ClientCall.Listener<ExchangeResponse> {
   /// dropped, because a change that arrives late could undo a newer one.
   private static final class FrameSender {
 
-    private static final int FRAME_OCTETS = 128 << 10;
+    private static final int FRAME_BYTES = 128 << 10;
     private static final int FEW_CALLS = 4;
 
     /// The common pool cannot be used, because all its threads may be waiting for results of calls.
@@ -260,7 +260,7 @@ final class MultiplexedStream extends ClientCall.Listener<ExchangeResponse> {
       int octets = 0;
       CarriedCall next = waiting.peek();
       while (next != null
-          && (octets == 0 || octets + next.getSerializedSize() <= FRAME_OCTETS)
+          && (octets == 0 || octets + next.getSerializedSize() <= FRAME_BYTES)
           && frame.getCallsCount() < Limits.CARRIED_CALLS) {
         waiting.remove();
         if (awaited.has(next.getId())) {

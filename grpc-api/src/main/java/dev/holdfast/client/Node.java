@@ -30,14 +30,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// do not offer that stream, and always get ordinary calls.
 final class Node {
 
-  private static final Set<MethodDescriptor<?, ?>> CARRIED =
+  private static final Set<MethodDescriptor<?, ?>> MULTIPLEXED =
       Set.of(
           RecordSetServiceGrpc.getGetRecordSetsMethod(),
           RecordSetServiceGrpc.getPutRecordSetsMethod(),
           RecordSetServiceGrpc.getDeleteRecordSetsMethod());
 
   /// A larger request would hold up the small ones behind it.
-  private static final int CARRIED_OCTETS = 32 << 10;
+  private static final int MAX_MULTIPLEXED_BYTES = 32 << 10;
 
   private final String address;
   private final ManagedChannel channel;
@@ -48,7 +48,7 @@ final class Node {
     NEVER
   }
 
-  private final AtomicInteger underWay = new AtomicInteger();
+  private final AtomicInteger inFlight = new AtomicInteger();
   private final Map<MethodDescriptor<?, ?>, ConcurrencyLimit> concurrencyLimits =
       new ConcurrentHashMap<>();
   private volatile Sharing sharing;
@@ -106,20 +106,20 @@ final class Node {
   }
 
   private <Q, R> R send(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
-    if (!CARRIED.contains(method) || sharing == Sharing.NEVER) {
+    if (!MULTIPLEXED.contains(method) || sharing == Sharing.NEVER) {
       return callDirectly(method, request, timeout);
     }
     try {
-      if (underWay.incrementAndGet() > 1 && sharing == Sharing.NOT_YET) {
+      if (inFlight.incrementAndGet() > 1 && sharing == Sharing.NOT_YET) {
         sharing = Sharing.YES;
       }
       return sharing == Sharing.YES
               && request instanceof MessageLite message
-              && message.getSerializedSize() <= CARRIED_OCTETS
+              && message.getSerializedSize() <= MAX_MULTIPLEXED_BYTES
           ? callOverExchange(method, request, message, timeout)
           : callDirectly(method, request, timeout);
     } finally {
-      underWay.decrementAndGet();
+      inFlight.decrementAndGet();
     }
   }
 

@@ -29,14 +29,14 @@ final class Staging {
   private final Calls calls;
   private final long generation;
   private final Iterable<PlannedEndpoint> endpoints;
-  private final int chunkOctets;
+  private final int chunkBytes;
   private int furthest = -1;
 
-  Staging(Calls calls, long generation, Iterable<PlannedEndpoint> endpoints, int chunkOctets) {
+  Staging(Calls calls, long generation, Iterable<PlannedEndpoint> endpoints, int chunkBytes) {
     this.calls = calls;
     this.generation = generation;
     this.endpoints = endpoints;
-    this.chunkOctets = chunkOctets;
+    this.chunkBytes = chunkBytes;
   }
 
   StagedPlan run() {
@@ -65,7 +65,7 @@ final class Staging {
   }
 
   private StagedPlan send(Node node, int firstIndex, Attempts attempts) throws StatusException {
-    Chunks chunks = new Chunks(generation, endpoints, chunkOctets);
+    Chunks chunks = new Chunks(generation, endpoints, chunkBytes);
     if (!chunks.hasNext()) {
       throw HoldfastException.of(
           new Failure.InvalidInput("endpoints", "a plan names at least one endpoint"));

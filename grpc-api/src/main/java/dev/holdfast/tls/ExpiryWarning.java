@@ -16,7 +16,7 @@ final class ExpiryWarning {
   private Optional<Instant> lastWarning = Optional.empty();
 
   /// The warning to log now, if any, for a certificate valid from `begin` to `end`.
-  Optional<String> look(Instant begin, Instant end, Instant now) {
+  Optional<String> check(Instant begin, Instant end, Instant now) {
     Instant near = end.minus(Duration.between(begin, end).dividedBy(LAST_PART));
     boolean warnedLately = lastWarning.filter(at -> now.isBefore(at.plus(AGAIN_AFTER))).isPresent();
     if (now.isBefore(near) || warnedLately) {

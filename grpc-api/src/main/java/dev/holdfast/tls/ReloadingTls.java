@@ -26,18 +26,18 @@ import org.slf4j.LoggerFactory;
 public final class ReloadingTls implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(ReloadingTls.class);
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
   private final TlsFiles files;
   private final boolean expiredToo;
   private final AdvancedTlsX509KeyManager key = new AdvancedTlsX509KeyManager();
   private final AdvancedTlsX509TrustManager trust;
-  private final ScheduledExecutorService looking =
+  private final ScheduledExecutorService poller =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("certificates"));
   private final ExpiryWarning nearEnd = new ExpiryWarning();
   private volatile TlsMaterial loaded;
   private List<Object> seen;
-  private List<Object> complainedOf = List.of();
+  private List<Object> loggedFailure = List.of();
 
   private ReloadingTls(TlsFiles files, boolean expiredToo) {
     this.files = files;
@@ -70,15 +70,15 @@ public final class ReloadingTls implements AutoCloseable {
 
   private static ReloadingTls open(TlsFiles files, boolean expiredToo) {
     ReloadingTls opened = new ReloadingTls(files, expiredToo);
-    opened.looking.scheduleWithFixedDelay(
-        new RepeatedWork("reloading certificates", opened::look),
-        LOOK_EVERY.toMillis(),
-        LOOK_EVERY.toMillis(),
+    opened.poller.scheduleWithFixedDelay(
+        new RepeatedWork("reloading certificates", opened::poll),
+        POLL_INTERVAL.toMillis(),
+        POLL_INTERVAL.toMillis(),
         TimeUnit.MILLISECONDS);
     return opened;
   }
 
-  private void look() {
+  private void poll() {
     List<Object> now = stamps();
     if (now.equals(seen)) {
       loaded.own().ifPresent(this::warnOfEnd);
@@ -92,13 +92,13 @@ public final class ReloadingTls implements AutoCloseable {
       seen = now;
       log.info("Certificates were reloaded: {}", files.all());
     } catch (UnusableTlsException | GeneralSecurityException | IOException unusable) {
-      complain(now, unusable);
+      logFailure(now, unusable);
     }
   }
 
   private synchronized void warnOfEnd(TlsMaterial.Own own) {
     nearEnd
-        .look(own.begin(), own.end(), Instant.now())
+        .poll(own.begin(), own.end(), Instant.now())
         .ifPresent(warning ->
             log.warn(
                 "The certificate of {} {}. Replace its files; they are reloaded automatically",
@@ -107,9 +107,9 @@ public final class ReloadingTls implements AutoCloseable {
   }
 
   /// Logs the problem once for each version of the files.
-  private void complain(List<Object> version, Exception unusable) {
-    if (!version.equals(complainedOf)) {
-      complainedOf = version;
+  private void logFailure(List<Object> version, Exception unusable) {
+    if (!version.equals(loggedFailure)) {
+      loggedFailure = version;
       log.warn(
           "The changed certificates cannot be used, so the previous ones stay in use: {}",
           unusable.getMessage());
@@ -185,6 +185,6 @@ public final class ReloadingTls implements AutoCloseable {
 
   @Override
   public void close() {
-    looking.shutdownNow();
+    poller.shutdownNow();
   }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// Certificates and key as read from their files, and checked to belong together.
 record TlsMaterial(List<X509Certificate> ca, Optional<Own> own) {
 
-  private static final byte[] SPECIMEN = {1, 2, 3};
+  private static final byte[] TEST_MESSAGE = {1, 2, 3};
 
   record Own(List<X509Certificate> chain, PrivateKey key) {
 
@@ -99,10 +99,10 @@ record TlsMaterial(List<X509Certificate> ca, Optional<Own> own) {
     try {
       Signature signing = Signature.getInstance(algorithm);
       signing.initSign(key);
-      signing.update(SPECIMEN);
+      signing.update(TEST_MESSAGE);
       byte[] signature = signing.sign();
       signing.initVerify(publicKey);
-      signing.update(SPECIMEN);
+      signing.update(TEST_MESSAGE);
       return signing.verify(signature);
     } catch (GeneralSecurityException unusable) {
       return false;

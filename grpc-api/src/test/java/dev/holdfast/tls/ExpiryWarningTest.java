@@ -16,7 +16,7 @@ class ExpiryWarningTest {
   private final ExpiryWarning warning = new ExpiryWarning();
 
   private Optional<String> after(Duration passed) {
-    return warning.look(BEGIN, END, BEGIN.plus(passed));
+    return warning.check(BEGIN, END, BEGIN.plus(passed));
   }
 
   @Test

@@ -40,9 +40,9 @@ final class GrpcPort implements AutoCloseable {
 
   /// The largest message that gRPC accepts. It refuses a larger one itself, with a status that has
   /// no details. So this limit is well above ours, and most oversized requests get our own refusal.
-  private static final int INBOUND_OCTETS = 4 * Limits.REQUEST_OCTETS;
+  private static final int INBOUND_BYTES = 4 * Limits.REQUEST_OCTETS;
 
-  private static final int METADATA_OCTETS = 16 << 10;
+  private static final int METADATA_BYTES = 16 << 10;
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(20);
   private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration KEEP_ALIVE_PERMITTED = Duration.ofSeconds(5);
@@ -85,8 +85,8 @@ final class GrpcPort implements AutoCloseable {
         connections
             .serve(NettyServerBuilder.forAddress(addresses.getFirst(), credentials))
             .executor(threads)
-            .maxInboundMessageSize(INBOUND_OCTETS)
-            .maxInboundMetadataSize(METADATA_OCTETS)
+            .maxInboundMessageSize(INBOUND_BYTES)
+            .maxInboundMetadataSize(METADATA_BYTES)
             .maxConcurrentCallsPerConnection(limits.callsPerConnection())
             .keepAliveTime(KEEP_ALIVE.toNanos(), TimeUnit.NANOSECONDS)
             .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
@@ -95,7 +95,7 @@ final class GrpcPort implements AutoCloseable {
             .addServices(Reflection.services());
     addresses.stream().skip(1).forEach(builder::addListenAddress);
     Stream.concat(services.stream(), Stream.of(exchanges))
-        .map(service -> UnreadableRequests.handedOn(service.bindService()))
+        .map(service -> UnreadableRequests.withDeferredParseErrors(service.bindService()))
         .forEach(builder::addService);
     // gRPC runs the interceptor that was added last first.
     interceptors.reversed().forEach(builder::intercept);
@@ -180,7 +180,7 @@ final class GrpcPort implements AutoCloseable {
             connection.remoteAddress(),
             connection::close,
             callback -> connection.closeFuture().addListener(_ -> callback.run()),
-            callback -> connection.pipeline().addFirst(new FirstOctets(callback)))) {
+            callback -> connection.pipeline().addFirst(new FirstBytes(callback)))) {
           context.fireChannelRead(accepted);
         } else {
           connection.unsafe().closeForcibly();
@@ -189,11 +189,11 @@ final class GrpcPort implements AutoCloseable {
     }
 
     /// Runs a callback once the client has sent anything.
-    private static final class FirstOctets extends ChannelInboundHandlerAdapter {
+    private static final class FirstBytes extends ChannelInboundHandlerAdapter {
 
       private final Runnable callback;
 
-      FirstOctets(Runnable callback) {
+      FirstBytes(Runnable callback) {
         this.callback = callback;
       }
 

@@ -113,12 +113,12 @@ public final class Node implements AutoCloseable {
 
   /// A transfer of leadership takes one round of messages. The timeout is short, because when a
   /// whole cluster stops, no node is left to take over.
-  private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration LEADERSHIP_TRANSFER_TIMEOUT = Duration.ofSeconds(1);
 
   /// The history for incremental zone transfers holds one changed name for this many bytes of heap.
-  private static final int HEAP_OCTETS_PER_CHANGED_NAME = 1 << 13;
+  private static final int HEAP_BYTES_PER_CHANGED_NAME = 1 << 13;
 
-  private static final Duration PLACES_CHECKED_EVERY = Duration.ofSeconds(2);
+  private static final Duration GEO_IP_POLL_INTERVAL = Duration.ofSeconds(2);
 
   private final NodeConfig config;
   private final OwnAddresses addresses;
@@ -186,7 +186,7 @@ public final class Node implements AutoCloseable {
     RecentChanges changes = new RecentChanges(limits.watchRevisions(), limits.watchEntries());
     ZoneHistory history =
         new ZoneHistory(
-            Runtime.getRuntime().maxMemory() / HEAP_OCTETS_PER_CHANGED_NAME,
+            Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_CHANGED_NAME,
             config.dns().transfers()::hasSecondaries);
     BackendHistory backends = new BackendHistory();
     LostPlanners lostPlanners = new LostPlanners();
@@ -220,7 +220,7 @@ public final class Node implements AutoCloseable {
     PlannerMeter.bind(replica, metrics);
     ConditionMeter.bind(replica, refresher, metrics);
     BackendMeter.bind(replica, metrics);
-    followPlaces(metrics);
+    watchGeoIpDatabase(metrics);
     nodeTls.tls().ifPresent(tls -> CertificateMeter.bind(tls, metrics.registry()));
     AuditSignal audit = closing.add(AuditSignal.of(replica));
     CurrentMembers currentMembers = new CurrentMembers(replica.members(), config);
@@ -288,8 +288,8 @@ public final class Node implements AutoCloseable {
     NodeReadiness readiness =
         new NodeReadiness(
                 replica::standing, services::upToDate, replica::durable, config, System::nanoTime)
-            .heeding(keys::check)
-            .heeding(() -> replica.failedEntry().map(FailedEntry::toString).stream().toList());
+            .withChecks(keys::check)
+            .withChecks(() -> replica.failedEntry().map(FailedEntry::toString).stream().toList());
     readinessOfServices.complete(readiness);
     HealthReporter health = new HealthReporter(readiness);
     Authentication authentication = authentication(nodeTls, replica, expiries.callers());
@@ -319,7 +319,7 @@ public final class Node implements AutoCloseable {
     closing.add(audit::endStreams);
     closing.add(health).begin();
     updateReadiness = health::update;
-    closing.add(new LeadershipTransfer(replica, HAND_OVER_TIMEOUT));
+    closing.add(new LeadershipTransfer(replica, LEADERSHIP_TRANSFER_TIMEOUT));
     addresses.remember();
     logAddresses();
   }
@@ -338,7 +338,7 @@ public final class Node implements AutoCloseable {
     return () -> new TrafficSampler(lists.map(it -> it::add), tap);
   }
 
-  private void followPlaces(Metrics metrics) {
+  private void watchGeoIpDatabase(Metrics metrics) {
     GeoIpMeter.bind(places, metrics.registry());
     if (config.dns().places().isPresent()) {
       AtomicBoolean open = new AtomicBoolean(true);
@@ -348,7 +348,7 @@ public final class Node implements AutoCloseable {
           open::get,
           () -> {
             places.reload();
-            Thread.sleep(PLACES_CHECKED_EVERY);
+            Thread.sleep(GEO_IP_POLL_INTERVAL);
           });
     }
   }

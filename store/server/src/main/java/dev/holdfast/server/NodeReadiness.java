@@ -22,15 +22,15 @@ import java.util.stream.Stream;
 /// is older than `dns.max_age`. Only a node that has just started holds its answers back, because
 /// the data on its disk may be outdated. It waits until it has caught up, or until it has had no
 /// leader for `dns.start_wait`. If leaders come and go, for example because another node keeps
-/// crashing, it waits until its time without a leader adds up to [#WAITS] times that setting.
+/// crashing, it waits until its time without a leader adds up to [#START_WAIT_FACTOR] times that setting.
 ///
 /// A node without data, such as one that is about to join, would refuse the queries of all zones.
 /// So its wait only begins when it has some.
 public final class NodeReadiness {
 
-  private static final int WAITS = 4;
+  private static final int START_WAIT_FACTOR = 4;
 
-  private final Supplier<ReplicaStatus> standing;
+  private final Supplier<ReplicaStatus> replicaStatus;
   private final Supplier<CompletableFuture<Applied>> upToDate;
   private final Supplier<Applied> durable;
   private final Duration contactLost;
@@ -42,7 +42,7 @@ public final class NodeReadiness {
   /// When the node last had a leader; before the first one, when it started.
   private long ledNanos;
 
-  private long lookedNanos;
+  private long polledNanos;
   private Duration leaderless = Duration.ZERO;
 
   private final List<Supplier<List<String>>> others = new ArrayList<>();
@@ -53,13 +53,13 @@ public final class NodeReadiness {
   /// @param durable the state that DNS is answered from
   /// @param nanos the monotonic clock
   NodeReadiness(
-      Supplier<ReplicaStatus> standing,
+      Supplier<ReplicaStatus> replicaStatus,
       Supplier<CompletableFuture<Applied>> upToDate,
       Supplier<Applied> durable,
       NodeConfig config,
       LongSupplier nanos) {
     this(
-        standing,
+        replicaStatus,
         upToDate,
         durable,
         config.replication().electionTimeoutMax(),
@@ -69,31 +69,31 @@ public final class NodeReadiness {
 
   /// Takes the two settings directly instead of from a configuration.
   public NodeReadiness(
-      Supplier<ReplicaStatus> standing,
+      Supplier<ReplicaStatus> replicaStatus,
       Supplier<CompletableFuture<Applied>> upToDate,
       Supplier<Applied> durable,
       Duration electionTimeoutMax,
       NodeConfig.Dns dns,
       LongSupplier nanos) {
-    this.standing = standing;
+    this.replicaStatus = replicaStatus;
     this.upToDate = upToDate;
     this.durable = durable;
     this.contactLost = electionTimeoutMax.multipliedBy(2);
     this.dns = dns;
     this.nanos = nanos;
     this.ledNanos = nanos.getAsLong();
-    this.lookedNanos = ledNanos;
+    this.polledNanos = ledNanos;
   }
 
   /// Adds a further source of reasons why the node is not ready.
-  NodeReadiness heeding(Supplier<List<String>> more) {
+  NodeReadiness withChecks(Supplier<List<String>> more) {
     others.add(more);
     return this;
   }
 
   /// Updates the result from the node's current state.
   public synchronized void look() {
-    ReplicaStatus now = standing.get();
+    ReplicaStatus now = replicaStatus.get();
     List<String> found = new ArrayList<>();
     boolean led = now.leader().isPresent() && now.sinceLeader().compareTo(contactLost) <= 0;
     if (!led) {
@@ -109,9 +109,9 @@ public final class NodeReadiness {
     if (led) {
       ledNanos = at;
     } else {
-      leaderless = leaderless.plusNanos(at - lookedNanos);
+      leaderless = leaderless.plusNanos(at - polledNanos);
     }
-    lookedNanos = at;
+    polledNanos = at;
     answersDns = mayAnswerDns(now, led, found);
     others.forEach(source -> found.addAll(source.get()));
     obstacles = List.copyOf(found);
@@ -132,7 +132,7 @@ public final class NodeReadiness {
 
   private boolean mayAnswerDns(ReplicaStatus now, boolean led, List<String> found) {
     if (!dnsHasBegun && durable.get().state().revision() == 0) {
-      ledNanos = lookedNanos;
+      ledNanos = polledNanos;
       leaderless = Duration.ZERO;
       found.add("DNS waits for the node to catch up, because it has no data to answer from");
       return false;
@@ -154,9 +154,9 @@ public final class NodeReadiness {
   }
 
   private boolean hasWaited() {
-    Duration sinceLed = Duration.ofNanos(lookedNanos - ledNanos);
+    Duration sinceLed = Duration.ofNanos(polledNanos - ledNanos);
     return sinceLed.compareTo(dns.startWait()) >= 0
-        || leaderless.compareTo(dns.startWait().multipliedBy(WAITS)) >= 0;
+        || leaderless.compareTo(dns.startWait().multipliedBy(START_WAIT_FACTOR)) >= 0;
   }
 
   /// Whether DNS may answer from the node's state.

@@ -105,7 +105,7 @@ public final class AccessInterceptor implements ServerInterceptor {
   }
 
   private void requireKnown(Identity caller) {
-    if (caller instanceof Identity.Stranger && (isProtected || state.get().access().enabled())) {
+    if (caller instanceof Identity.Anonymous && (isProtected || state.get().access().enabled())) {
       throw Authentication.unauthenticated(
           "The caller is not identified: use a certificate of the cluster's authority, or a token");
     }
@@ -124,7 +124,7 @@ public final class AccessInterceptor implements ServerInterceptor {
       case Identity.Node _ -> {
         // A node has a copy of all data anyway.
       }
-      case Identity.Stranger _ -> requireKnown(caller);
+      case Identity.Anonymous _ -> requireKnown(caller);
       case Identity.Named named -> {
         State now = state.get();
         if (now.access().enabled()) {

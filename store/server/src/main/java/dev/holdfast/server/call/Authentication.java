@@ -93,7 +93,7 @@ public final class Authentication {
     return acceptsUnprovenName
         ? Identity.named(
             shown.caller().map(Authentication::printable).orElse(CallMetadata.ANONYMOUS))
-        : new Identity.Stranger();
+        : new Identity.Anonymous();
   }
 
   private Identity identify(X509Certificate certificate, Shown shown) {
@@ -183,7 +183,7 @@ public final class Authentication {
   /// token, been removed.
   boolean isStillValid(Identity identity) {
     return switch (identity) {
-      case Identity.Stranger _, Identity.Node _ -> true;
+      case Identity.Anonymous _, Identity.Node _ -> true;
       case Identity.Named(String _, Optional<Instant> until, Optional<String> token) ->
           until
                   .filter(

@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
 /// waits must therefore take its limit from this class.
 public final class CallDeadline {
 
-  private static final Context.Key<Deadline> CARRIED = Context.key("holdfast-deadline");
+  private static final Context.Key<Deadline> MULTIPLEXED = Context.key("holdfast-deadline");
 
   private CallDeadline() {}
 
   public static Optional<Deadline> ofThisCall() {
-    Optional<Deadline> carried = Optional.ofNullable(CARRIED.get());
+    Optional<Deadline> multiplexed = Optional.ofNullable(MULTIPLEXED.get());
     Optional<Deadline> own = Optional.ofNullable(Context.current().getDeadline());
-    return carried.isPresent() && own.isPresent()
-        ? Optional.of(carried.get().minimum(own.get()))
-        : carried.or(() -> own);
+    return multiplexed.isPresent() && own.isPresent()
+        ? Optional.of(multiplexed.get().minimum(own.get()))
+        : multiplexed.or(() -> own);
   }
 
   /// The current context, with a deadline after this timeout.
@@ -30,6 +30,6 @@ public final class CallDeadline {
     Context here = Context.current();
     return timeoutMillis == 0
         ? here
-        : here.withValue(CARRIED, Deadline.after(timeoutMillis, TimeUnit.MILLISECONDS));
+        : here.withValue(MULTIPLEXED, Deadline.after(timeoutMillis, TimeUnit.MILLISECONDS));
   }
 }

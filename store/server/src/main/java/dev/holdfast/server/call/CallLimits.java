@@ -85,7 +85,7 @@ public final class CallLimits implements ServerInterceptor {
     return capacities.get(lane).streams().taken();
   }
 
-  public int octetsHeld(Lane lane) {
+  public int bytesHeld(Lane lane) {
     return capacities.get(lane).octets().taken();
   }
 
@@ -208,16 +208,16 @@ public final class CallLimits implements ServerInterceptor {
   private record Capacity(SharedQuota calls, SharedQuota streams, SharedQuota octets) {
 
     private static final int FAST_CALLS = 64;
-    private static final int FAST_OCTETS = 8 << 20;
+    private static final int FAST_BYTES = 8 << 20;
 
     /// Each planner sends one report at a time.
     private static final int REPORT_CALLS = 2 * (int) Limit.PLANNERS.usual();
 
-    private static final int REPORT_OCTETS = 16 << 20;
+    private static final int REPORT_BYTES = 16 << 20;
 
     /// The capacity for rare calls that must always succeed. It has no limit for each caller.
     static Capacity ofFast() {
-      return shared("urgent calls", FAST_CALLS, FAST_CALLS, FAST_OCTETS);
+      return shared("urgent calls", FAST_CALLS, FAST_CALLS, FAST_BYTES);
     }
 
     /// Capacity for reports of backends, of which no caller may take more than half.
@@ -228,8 +228,8 @@ public final class CallLimits implements ServerInterceptor {
           new SharedQuota(
               "reports under way at this node together",
               " octets",
-              REPORT_OCTETS,
-              half(REPORT_OCTETS)));
+              REPORT_BYTES,
+              half(REPORT_BYTES)));
     }
 
     /// Capacity for reads. Their requests are small.

@@ -35,7 +35,7 @@ public final class CallerInterceptor implements ServerInterceptor {
     return switch (identity()) {
       case Identity.Named named -> named.name();
       case Identity.Node node -> node.id();
-      case Identity.Stranger _ -> CallMetadata.ANONYMOUS;
+      case Identity.Anonymous _ -> CallMetadata.ANONYMOUS;
     };
   }
 

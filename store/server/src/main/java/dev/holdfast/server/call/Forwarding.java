@@ -26,15 +26,15 @@ public final class Forwarding implements ServerInterceptor {
   private static final Duration RETRY_AFTER = Duration.ofMillis(50);
 
   private final Lanes lanes;
-  private final Supplier<ReplicaStatus> standing;
+  private final Supplier<ReplicaStatus> replicaStatus;
   private final Peers peers;
   private final List<ClientInterceptor> onward;
 
   /// @param onward interceptors of the forwarded calls
   public Forwarding(
-      Lanes lanes, Supplier<ReplicaStatus> standing, Peers peers, List<ClientInterceptor> onward) {
+      Lanes lanes, Supplier<ReplicaStatus> replicaStatus, Peers peers, List<ClientInterceptor> onward) {
     this.lanes = lanes;
-    this.standing = standing;
+    this.replicaStatus = replicaStatus;
     this.peers = peers;
     this.onward = List.copyOf(onward);
   }
@@ -45,7 +45,7 @@ public final class Forwarding implements ServerInterceptor {
     if (!lanes.isChanging(call.getMethodDescriptor())) {
       return next.startCall(call, headers);
     }
-    ReplicaStatus here = standing.get();
+    ReplicaStatus here = replicaStatus.get();
     if (here.leader().filter(here.node()::equals).isPresent()) {
       return next.startCall(call, headers);
     }

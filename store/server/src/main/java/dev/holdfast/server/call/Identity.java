@@ -7,7 +7,7 @@ import java.util.Optional;
 public sealed interface Identity {
 
   /// A caller without a certificate, token or name.
-  record Stranger() implements Identity {}
+  record Anonymous() implements Identity {}
 
   /// Another node of the cluster that calls on its own behalf.
   record Node(String id) implements Identity {}

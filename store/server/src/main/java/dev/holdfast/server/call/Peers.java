@@ -25,7 +25,7 @@ public final class Peers implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
   private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(3);
-  private static final int METADATA_OCTETS = 32 << 10;
+  private static final int METADATA_BYTES = 32 << 10;
 
   private final ChannelCredentials credentials;
   private final Map<String, InetSocketAddress> shortcuts;
@@ -56,7 +56,7 @@ public final class Peers implements AutoCloseable {
         .keepAliveTime(KEEP_ALIVE.toNanos(), TimeUnit.NANOSECONDS)
         .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
         .maxInboundMessageSize(Limits.INBOUND_OCTETS)
-        .maxInboundMetadataSize(METADATA_OCTETS)
+        .maxInboundMetadataSize(METADATA_BYTES)
         .disableRetry()
         .build();
   }

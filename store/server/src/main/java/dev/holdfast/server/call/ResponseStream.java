@@ -51,7 +51,7 @@ public final class ResponseStream<R> {
   ///
   /// @return whether the receiver is still there
   public boolean send(R message) {
-    if (awaitRoom()) {
+    if (awaitReady()) {
       observer.onNext(message);
     }
     return isOpen();
@@ -61,7 +61,7 @@ public final class ResponseStream<R> {
     return !observer.isCancelled();
   }
 
-  private boolean awaitRoom() {
+  private boolean awaitReady() {
     lock.lock();
     try {
       while (isOpen() && !observer.isReady()) {

@@ -22,7 +22,7 @@ import java.util.List;
 public final class UnreadableRequests {
 
   /// The largest message that is parsed: the largest request, and the overhead of a stream's frame.
-  private static final int PARSED_OCTETS = Limits.REQUEST_OCTETS + (64 << 10);
+  private static final int PARSED_BYTES = Limits.REQUEST_OCTETS + (64 << 10);
 
   private UnreadableRequests() {}
 
@@ -30,9 +30,9 @@ public final class UnreadableRequests {
   private record Unreadable(Exception why) {}
 
   /// `service`, changed so that unreadable requests reach [FailureInterceptor].
-  public static ServerServiceDefinition handedOn(ServerServiceDefinition service) {
+  public static ServerServiceDefinition withDeferredParseErrors(ServerServiceDefinition service) {
     List<? extends ServerMethodDefinition<?, ?>> methods =
-        service.getMethods().stream().map(method -> handedOn(method)).toList();
+        service.getMethods().stream().map(method -> withDeferredParseErrors(method)).toList();
     ServiceDescriptor.Builder descriptor =
         ServiceDescriptor.newBuilder(service.getServiceDescriptor().getName())
             .setSchemaDescriptor(service.getServiceDescriptor().getSchemaDescriptor());
@@ -42,11 +42,11 @@ public final class UnreadableRequests {
     return changed.build();
   }
 
-  private static <Q, R> ServerMethodDefinition<Q, R> handedOn(ServerMethodDefinition<Q, R> method) {
+  private static <Q, R> ServerMethodDefinition<Q, R> withDeferredParseErrors(ServerMethodDefinition<Q, R> method) {
     MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
     return ServerMethodDefinition.create(
         descriptor.toBuilder()
-            .setRequestMarshaller(new HandingOn<>(descriptor.getRequestMarshaller()))
+            .setRequestMarshaller(new DeferringMarshaller<>(descriptor.getRequestMarshaller()))
             .build(),
         method.getServerCallHandler());
   }
@@ -63,7 +63,7 @@ public final class UnreadableRequests {
     }
   }
 
-  private record HandingOn<Q>(Marshaller<Q> marshaller) implements Marshaller<Q> {
+  private record DeferringMarshaller<Q>(Marshaller<Q> marshaller) implements Marshaller<Q> {
 
     @Override
     public InputStream stream(Q message) {
@@ -75,7 +75,7 @@ public final class UnreadableRequests {
     public Q parse(InputStream octets) {
       try {
         int size = octets.available();
-        return size > PARSED_OCTETS
+        return size > PARSED_BYTES
             ? (Q) new Unreadable(RequestSize.failure(size).toException())
             : marshaller.parse(octets);
       } catch (IOException | RuntimeException unreadable) {

@@ -31,7 +31,7 @@ final class ChangeLog {
         .log(
             "{} was {}{}",
             command(request),
-            fate(committed.reply().outcome()),
+            result(committed.reply().outcome()),
             committed.reply().repeat() ? ", as this request was before" : "");
   }
 
@@ -57,7 +57,7 @@ final class ChangeLog {
     return request.command().getClass().getSimpleName();
   }
 
-  private static String fate(Outcome outcome) {
+  private static String result(Outcome outcome) {
     return outcome instanceof Outcome.Refused refused
         ? "refused by "
             + refused.refusals().stream()

@@ -36,7 +36,7 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
   public static final List<MethodDescriptor<?, ?>> CHANGING =
       List.of(BackupServiceGrpc.getReportBackupMethod());
 
-  private static final int PIECE_OCTETS = 256 << 10;
+  private static final int CHUNK_BYTES = 256 << 10;
 
   private final Changes changes;
   private final Reads reads;
@@ -126,7 +126,7 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
   private static final class Pieces extends OutputStream {
 
     private final ResponseStream<SaveBackupResponse> out;
-    private byte[] piece = new byte[PIECE_OCTETS];
+    private byte[] piece = new byte[CHUNK_BYTES];
     private int filled;
 
     Pieces(ResponseStream<SaveBackupResponse> out) {
@@ -154,7 +154,7 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
     /// Sends the buffer and starts a new one, because the message keeps using the old array.
     private void send() throws IOException {
       var octets = UnsafeByteOperations.unsafeWrap(piece, 0, filled);
-      piece = new byte[PIECE_OCTETS];
+      piece = new byte[CHUNK_BYTES];
       filled = 0;
       if (!out.send(SaveBackupResponse.newBuilder().setOctets(octets).build())) {
         throw new ReceiverGoneException();

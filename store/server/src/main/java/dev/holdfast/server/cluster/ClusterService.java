@@ -83,28 +83,28 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
   }
 
   public StatusResponse status(StatusRequest request) {
-    ReplicaStatus standing = replica.standing();
+    ReplicaStatus replicaStatus = replica.standing();
     Applied applied = replica.applied();
     State state = applied.state();
     Configuration configuration = node.members().get();
     StatusResponse.Builder status =
         StatusResponse.newBuilder()
-            .setNodeId(standing.node())
-            .setRole(role(standing.role()))
-            .setTerm(standing.term())
-            .setLeaderId(standing.leader().orElse(""))
+            .setNodeId(replicaStatus.node())
+            .setRole(role(replicaStatus.role()))
+            .setTerm(replicaStatus.term())
+            .setLeaderId(replicaStatus.leader().orElse(""))
             .setLeaderAddress(
-                standing.leader().flatMap(configuration::member).map(Member::grpc).orElse(""))
+                replicaStatus.leader().flatMap(configuration::member).map(Member::grpc).orElse(""))
             .addAllMembers(
                 configuration.members().values().stream()
                     .map(member -> message(member, configuration))
                     .toList())
             .setAppliedIndex(Math.max(0, applied.index()))
-            .setCommitIndex(Math.max(0, Math.max(standing.committedIndex(), applied.index())))
+            .setCommitIndex(Math.max(0, Math.max(replicaStatus.committedIndex(), applied.index())))
             .setRevision(state.revision())
             .setDnsRevision(replica.durable().state().revision())
             .addAllSecretIds(node.secret().get().ids())
-            .setLeaderContactAge(TimeMessages.message(standing.sinceLeader()))
+            .setLeaderContactAge(TimeMessages.message(replicaStatus.sinceLeader()))
             .setVersion(node.version())
             .setCommit(node.commit())
             .setUptime(TimeMessages.message(Duration.ofNanos(System.nanoTime() - startedNanos)));

@@ -64,7 +64,7 @@ public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
   private final Reads reads;
   private final ResponseHeaders headers;
   private final Replica replica;
-  private final AuditSignal news;
+  private final AuditSignal auditSignal;
   private final WaitingNames waiting;
   private final Duration bookmarkInterval;
 
@@ -80,7 +80,7 @@ public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
     this.reads = reads;
     this.headers = headers;
     this.replica = replica;
-    this.news = audit;
+    this.auditSignal = audit;
     this.waiting = waiting;
     this.bookmarkInterval = bookmarkInterval;
   }
@@ -161,17 +161,17 @@ public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
             : DrainMessages.drain(drain, DrainScopes.visible(drain, readable, state)));
     // Other calls must not wait behind a scan of the whole store.
     SerialExecutor.pass();
-    var survey = new DrainScan(waiting, state, moment.now(), drain, readable);
+    var scan = new DrainScan(waiting, state, moment.now(), drain, readable);
     List<NameState> names =
-        survey.remaining(after, after.isEmpty() ? Integer.MAX_VALUE : page.size() + 1);
+        scan.remaining(after, after.isEmpty() ? Integer.MAX_VALUE : page.size() + 1);
     if (after.isEmpty()) {
-      response.setSummary(survey.summary(names, request.getProgressOnly()));
+      response.setSummary(scan.summary(names, request.getProgressOnly()));
     }
     var filled =
         page.fill(
             request.getProgressOnly() ? List.<NameState>of().iterator() : names.iterator(),
             name -> DrainScan.Place.of(name).text(),
-            name -> Optional.of(survey.message(name)));
+            name -> Optional.of(scan.message(name)));
     observer.onNext(
         response.addAllNames(filled.messages()).setNextPageToken(filled.nextToken()).build());
     observer.onCompleted();
@@ -231,20 +231,20 @@ public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
 
     void follow() {
       while (out.isOpen()) {
-        long sequence = sendNews();
+        long sequence = sendChanges();
         Duration wait = Duration.ofNanos(dueNanos - System.nanoTime());
         Instant now = replica.clock().now();
-        news.after(
+        auditSignal.after(
             sequence,
             nextExpiry.isBefore(now.plus(wait)) ? Duration.between(now, nextExpiry) : wait);
-        if (news.isClosed()) {
+        if (auditSignal.isClosed()) {
           throw unavailable("is being shut down");
         }
       }
     }
 
     /// @return the sequence of the last audit entry in the state that was read
-    private long sendNews() {
+    private long sendChanges() {
       State state = replica.applied().state();
       Instant clock = replica.clock().now();
       Instant now = clock.isAfter(state.clock()) ? clock : state.clock();

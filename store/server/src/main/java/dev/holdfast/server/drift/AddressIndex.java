@@ -138,7 +138,7 @@ public final class AddressIndex {
             .boxed()
             .sorted(
                 Comparator.comparingInt(
-                    at -> sharedOctets(addresses.get(at - 1), addresses.get(at))))
+                    at -> commonPrefixBytes(addresses.get(at - 1), addresses.get(at))))
             .limit(gaps)
             .sorted()
             .toList();
@@ -153,7 +153,7 @@ public final class AddressIndex {
   }
 
   /// The length of the common prefix of two different addresses; 0 if their families differ.
-  private static int sharedOctets(Rdata one, Rdata other) {
+  private static int commonPrefixBytes(Rdata one, Rdata other) {
     int shared = 0;
     while (one.length() == other.length() && one.octetAt(shared) == other.octetAt(shared)) {
       shared++;

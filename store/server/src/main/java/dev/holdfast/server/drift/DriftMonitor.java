@@ -41,7 +41,7 @@ public final class DriftMonitor implements AutoCloseable {
 
   private record Finished(Optional<Result> result, long beganNanos) {}
 
-  private final Supplier<DriftScan> surveys;
+  private final Supplier<DriftScan> scans;
   private final ScheduledExecutorService thread;
   private volatile Finished last = new Finished(Optional.empty(), System.nanoTime());
 
@@ -49,9 +49,9 @@ public final class DriftMonitor implements AutoCloseable {
   /// meanwhile share that survey, so requests cannot pile up.
   private Optional<CountDownLatch> queued = Optional.empty();
 
-  /// @param surveys surveys the newest state
-  public DriftMonitor(String node, Supplier<DriftScan> surveys) {
-    this.surveys = surveys;
+  /// @param scans surveys the newest state
+  public DriftMonitor(String node, Supplier<DriftScan> scans) {
+    this.scans = scans;
     this.thread = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("drift at " + node));
   }
 
@@ -103,22 +103,22 @@ public final class DriftMonitor implements AutoCloseable {
   private synchronized CountDownLatch request() {
     if (queued.isEmpty()) {
       CountDownLatch done = new CountDownLatch(1);
-      thread.execute(() -> survey(done));
+      thread.execute(() -> scan(done));
       queued = Optional.of(done);
     }
     return queued.get();
   }
 
-  private void survey(CountDownLatch done) {
+  private void scan(CountDownLatch done) {
     synchronized (this) {
       queued = Optional.empty();
     }
     long beganNanos = System.nanoTime();
     try {
-      DriftScan survey = surveys.get();
+      DriftScan scan = scans.get();
       Result result =
           new Result(
-              survey.summary(), survey.now(), survey.waitingSince(), survey.unfrozenWaitingSince());
+              scan.summary(), scan.now(), scan.waitingSince(), scan.unfrozenWaitingSince());
       last = new Finished(Optional.of(result), beganNanos);
     } catch (RuntimeException failure) {
       LOG.error("Drift cannot be counted; the status and the metrics keep the last count", failure);

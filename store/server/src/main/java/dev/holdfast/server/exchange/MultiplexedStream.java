@@ -140,16 +140,16 @@ final class MultiplexedStream extends ServerCall.Listener<ExchangeRequest> {
   /// Admits or refuses a call in the order of the stream. The call then runs without waiting for
   /// those before it.
   private <Q, R> void carry(ServerMethodDefinition<Q, R> method, CarriedCall call) {
-    MultiplexedServerCall<Q, R> carried =
+    MultiplexedServerCall<Q, R> serverCall =
         new MultiplexedServerCall<>(
             stream,
             method.getMethodDescriptor(),
             call.getId(),
             CallDeadline.within(call.getTimeoutMillis()),
             this::answer);
-    if (carried.begin(method.getServerCallHandler(), headers)) {
+    if (serverCall.begin(method.getServerCallHandler(), headers)) {
       ByteString request = call.getRequest();
-      serial.execute(() -> carried.receive(request));
+      serial.execute(() -> serverCall.receive(request));
     }
   }
 
@@ -216,7 +216,7 @@ final class MultiplexedStream extends ServerCall.Listener<ExchangeRequest> {
   private static final class ResponseFrames {
 
     /// How many bytes of results may wait for a client that does not read.
-    private static final long WAITING_OCTETS = 1 << 20;
+    private static final long MAX_QUEUED_BYTES = 1 << 20;
 
     private static final int FRAME_OCTETS = 256 << 10;
     private static final int FEW_CALLS = 4;
@@ -225,7 +225,7 @@ final class MultiplexedStream extends ServerCall.Listener<ExchangeRequest> {
     private final Executor threads;
     private final IntSupplier underWay;
     private final Queue<CarriedResult> waiting = new ConcurrentLinkedQueue<>();
-    private final AtomicLong waitingOctets = new AtomicLong();
+    private final AtomicLong queuedBytes = new AtomicLong();
 
     /// How many times sending was requested since a thread began to send; 0 if no thread is
     /// sending.
@@ -246,11 +246,11 @@ final class MultiplexedStream extends ServerCall.Listener<ExchangeRequest> {
 
     /// Whether the client reads as fast as calls are answered.
     boolean isClientReading() {
-      return waitingOctets.get() < WAITING_OCTETS;
+      return queuedBytes.get() < MAX_QUEUED_BYTES;
     }
 
     void add(CarriedResult result) {
-      waitingOctets.addAndGet(result.getSerializedSize());
+      queuedBytes.addAndGet(result.getSerializedSize());
       waiting.add(result);
       if (sendRequests.getAndIncrement() > 0) {
         return;
@@ -302,7 +302,7 @@ final class MultiplexedStream extends ServerCall.Listener<ExchangeRequest> {
         frame.addResults(waiting.remove());
         next = waiting.peek();
       }
-      waitingOctets.addAndGet(-octets);
+      queuedBytes.addAndGet(-octets);
       return frame.build();
     }
   }

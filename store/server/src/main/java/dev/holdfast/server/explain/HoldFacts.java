@@ -53,7 +53,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
         .findFirst()
         .ifPresent(plan -> addWaiting(name, plan));
     name.zone().flatMap(Zone::rollOut).ifPresent(it -> addRollOut(name, it));
-    addHandEdit(name);
+    addManualChange(name);
     addFiles(name);
   }
 
@@ -158,7 +158,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
     }
   }
 
-  private void addHandEdit(NameState name) {
+  private void addManualChange(NameState name) {
     if (name.provenance() instanceof Provenance.ByHand edit
         && edit.types().contains(hop.type())
         && state.rejections().against(name.owner(), edit.wanted()).stream()

@@ -115,7 +115,7 @@ final class PastRecords {
   void read(Collection<DomainName> names) {
     Set<DomainName> open = new HashSet<>(names);
     open.removeAll(byName.keySet());
-    Set<DomainName> doubted = new HashSet<>();
+    Set<DomainName> uncertain = new HashSet<>();
     // A possible apex stays in the search, because its zone may come or go after its first change.
     Set<DomainName> searched = new HashSet<>(open);
     search(
@@ -132,11 +132,11 @@ final class PastRecords {
         },
         gap -> {
           gaps.put(gap.getFirstSequence(), gap);
-          doubted.addAll(open);
+          uncertain.addAll(open);
         });
     open.forEach(it -> byName.put(it, Held.of(state.zones().at(it))));
-    doubted.removeIf(this::isUnchanged);
-    readEarlier(doubted);
+    uncertain.removeIf(this::isUnchanged);
+    readEarlier(uncertain);
   }
 
   private void noteZone(AuditEntry entry) {

@@ -36,7 +36,7 @@ public final class AuditService extends AuditServiceGrpc.AuditServiceImplBase {
   private final Replica replica;
   private final Reads reads;
   private final ResponseHeaders headers;
-  private final AuditSignal news;
+  private final AuditSignal auditSignal;
   private final JournalPages journal;
   private final Duration bookmarkInterval;
 
@@ -45,13 +45,13 @@ public final class AuditService extends AuditServiceGrpc.AuditServiceImplBase {
       Replica replica,
       Reads reads,
       ResponseHeaders headers,
-      AuditSignal news,
+      AuditSignal auditSignal,
       JournalPages journal,
       Duration bookmarkInterval) {
     this.replica = replica;
     this.reads = reads;
     this.headers = headers;
-    this.news = news;
+    this.auditSignal = auditSignal;
     this.journal = journal;
     this.bookmarkInterval = bookmarkInterval;
   }
@@ -94,7 +94,7 @@ public final class AuditService extends AuditServiceGrpc.AuditServiceImplBase {
   }
 
   private AuditStream stream(ResponseStream<StreamAuditResponse> out) {
-    return new AuditStream(replica.standing().node(), news, bookmarkInterval, out);
+    return new AuditStream(replica.standing().node(), auditSignal, bookmarkInterval, out);
   }
 
   @Override

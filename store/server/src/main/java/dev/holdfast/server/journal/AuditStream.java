@@ -22,17 +22,17 @@ final class AuditStream {
   private static final Duration RETRY_AFTER = Duration.ofMillis(200);
 
   private final String node;
-  private final AuditSignal news;
+  private final AuditSignal auditSignal;
   private final Duration bookmarkInterval;
   private final ResponseStream<StreamAuditResponse> out;
 
   AuditStream(
       String node,
-      AuditSignal news,
+      AuditSignal auditSignal,
       Duration bookmarkInterval,
       ResponseStream<StreamAuditResponse> out) {
     this.node = node;
-    this.news = news;
+    this.auditSignal = auditSignal;
     this.bookmarkInterval = bookmarkInterval;
     this.out = out;
   }
@@ -41,7 +41,7 @@ final class AuditStream {
   void follow(long sequence) {
     long last = sequence;
     while (out.isOpen()) {
-      StreamAuditResponse next = next(last, newsAfter(last));
+      StreamAuditResponse next = next(last, awaitEntriesAfter(last));
       if (!out.send(next)) {
         return;
       }
@@ -49,9 +49,9 @@ final class AuditStream {
     }
   }
 
-  private AuditLog newsAfter(long sequence) {
-    AuditLog log = news.after(sequence, bookmarkInterval);
-    if (news.isClosed()) {
+  private AuditLog awaitEntriesAfter(long sequence) {
+    AuditLog log = auditSignal.after(sequence, bookmarkInterval);
+    if (auditSignal.isClosed()) {
       throw closed(sequence);
     }
     return log;

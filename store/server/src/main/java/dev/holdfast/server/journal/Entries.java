@@ -101,12 +101,12 @@ final class Entries {
     head.setChangedNameCount(changed.size());
     Map<DomainName, String> mentioned = mentioned(step.answered().orElseThrow());
     for (Changed one : changed) {
-      makeRoom();
+      flushIfFull();
       mentioned.remove(one.name(), "");
       changes.computeIfAbsent(alike(one), it -> change(it, one)).addNames(one.name().toString());
     }
     for (Map.Entry<DomainName, String> one : mentioned.entrySet()) {
-      makeRoom();
+      flushIfFull();
       mentions
           .computeIfAbsent(one.getValue(), rule -> NameMention.newBuilder().setRefusedBy(rule))
           .addNames(one.getKey().toString());
@@ -124,7 +124,7 @@ final class Entries {
   }
 
   /// Counts one more name, for which it begins a new line if the present one is full.
-  private void makeRoom() throws IOException {
+  private void flushIfFull() throws IOException {
     if (names == NAMES_PER_LINE || bytes > BYTES_PER_LINE) {
       writer.add(line(head.clone()), false);
       changes.clear();

@@ -110,7 +110,7 @@ public final class JournalReader implements JournalPages {
                 request.toBuilder()
                     .setAfterSequence(gap.getFirstSequence() - 1)
                     .setBeforeSequence(gap.getLastSequence() + 1)
-                    .setLimit(page.room())
+                    .setLimit(page.remaining())
                     .setOwnFilesOnly(true)
                     .setRead(ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL))
                     .build()));

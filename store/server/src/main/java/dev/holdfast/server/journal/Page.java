@@ -13,17 +13,17 @@ final class Page {
 
   private final ReadJournalResponse.Builder response = ReadJournalResponse.newBuilder();
   private final boolean isNewestFirst;
-  private int room;
+  private int remaining;
   private long bytes;
 
   Page(ReadJournalRequest request) {
     isNewestFirst = request.getNewestFirst();
-    room = request.getLimit() == 0 ? USUAL_LIMIT : request.getLimit();
+    remaining = request.getLimit() == 0 ? USUAL_LIMIT : request.getLimit();
   }
 
   /// How many more entries and gaps fit.
-  int room() {
-    return room;
+  int remaining() {
+    return remaining;
   }
 
   boolean isFull() {
@@ -46,8 +46,8 @@ final class Page {
   }
 
   private void count(long first, long last) {
-    room--;
-    if (room == 0 || bytes > Limits.RESPONSE_OCTETS) {
+    remaining--;
+    if (remaining == 0 || bytes > Limits.RESPONSE_OCTETS) {
       endBehind(first, last);
     }
   }

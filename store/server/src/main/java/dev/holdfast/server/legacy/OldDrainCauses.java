@@ -101,7 +101,7 @@ public final class OldDrainCauses {
   private boolean mayDrain(Plan.Sealed plan, DomainName listedAs, NameState name) {
     PlanOrigin origin = plan.origin();
     if (!(origin.source() == PlanOrigin.Source.HEALTH
-        || origin.isPlanner() && handEdit(name).isPresent())) {
+        || origin.isPlanner() && manualChange(name).isPresent())) {
       return false;
     }
     return !addresses(name.contents()).equals(addresses(plan.contents().endpoints().get(listedAs)));
@@ -137,7 +137,7 @@ public final class OldDrainCauses {
   private Optional<Finding> keptBy(
       NameState name, RecordType type, List<Rdata> addresses, Predicate<Rdata> isFree) {
     List<Rdata> pooled = pools(name, type).flatMap(List::stream).toList();
-    Optional<Provenance.ByHand> edit = handEdit(name).filter(it -> it.types().contains(type));
+    Optional<Provenance.ByHand> edit = manualChange(name).filter(it -> it.types().contains(type));
     if (!pooled.isEmpty() && edit.isPresent()) {
       // A planner replaces a manual change only if its own choice of addresses changes.
       if (edit.get().planned().find(type).filter(it -> drained.hasAny(it.answered())).isEmpty()) {
@@ -277,7 +277,7 @@ public final class OldDrainCauses {
         .map(Pools.Pool::values);
   }
 
-  private static Optional<Provenance.ByHand> handEdit(NameState name) {
+  private static Optional<Provenance.ByHand> manualChange(NameState name) {
     return name.endpoint().map(Endpoint::provenance).orElse(Provenance.UNKNOWN)
             instanceof Provenance.ByHand edit
         ? Optional.of(edit)

@@ -12,7 +12,7 @@ final class ReleaseSchedule {
   /// A load allocates more than this in a second, or takes more than this share of a CPU.
   private static final long BUSY_BYTES_PER_SECOND = 8L << 20;
 
-  private static final double BUSY_PROCESSOR = 0.25;
+  private static final double BUSY_CPU_SHARE = 0.25;
 
   /// A heap is shrunk again only if it has grown by this share, and by this size.
   private static final double GROWTH = 0.25;
@@ -26,7 +26,7 @@ final class ReleaseSchedule {
   /// The counters of the process at one moment.
   ///
   /// @param heapBytes the size of the heap, with its free part
-  record Usage(long nanos, long processorNanos, long allocatedBytes, long heapBytes) {
+  record Usage(long nanos, long cpuNanos, long allocatedBytes, long heapBytes) {
 
     /// A time of less than a second counts as a second, so that one scrape is no load.
     boolean allocatedMuchSince(Usage earlier) {
@@ -35,7 +35,7 @@ final class ReleaseSchedule {
     }
 
     private boolean computedMuchSince(Usage earlier) {
-      return processorNanos - earlier.processorNanos > BUSY_PROCESSOR * (nanos - earlier.nanos);
+      return cpuNanos - earlier.cpuNanos > BUSY_CPU_SHARE * (nanos - earlier.nanos);
     }
   }
 
@@ -81,7 +81,7 @@ final class ReleaseSchedule {
   }
 
   private void pause(Usage now) {
-    notBeforeNanos = now.nanos() + PAUSE_FACTOR * (now.processorNanos() - last.processorNanos());
+    notBeforeNanos = now.nanos() + PAUSE_FACTOR * (now.cpuNanos() - last.cpuNanos());
     last = now;
   }
 }

@@ -58,7 +58,7 @@ public final class CallMeter implements ServerInterceptor {
           "request.octets",
           "Total size of the requests of all calls in progress, in bytes. The setting"
               + " `limits.request_octets` limits it",
-          it -> it.octetsHeld(lane),
+          it -> it.bytesHeld(lane),
           limits,
           lane);
     }

@@ -102,7 +102,7 @@ public final class ReplicaMeter {
         r -> r.applied().state().plans().byGeneration().size(),
         registry);
     bindBounds(replica, registry);
-    bindCheckup(replica, registry);
+    bindConsistencyCheck(replica, registry);
     bindClock(replica, registry);
     bindProgress(replica, registry);
   }
@@ -152,7 +152,7 @@ public final class ReplicaMeter {
   }
 
   /// The comparison of copies, and the free space.
-  private static void bindCheckup(Replica replica, MeterRegistry registry) {
+  private static void bindConsistencyCheck(Replica replica, MeterRegistry registry) {
     for (Alarm.Kind kind : Alarm.Kind.values()) {
       Gauge.builder("holdfast.alarm", replica, r -> raised(r, kind))
           .description(

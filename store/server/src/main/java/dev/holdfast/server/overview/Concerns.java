@@ -22,7 +22,7 @@ final class Concerns {
 
   private static final int MAX_PER_KIND = 10;
 
-  private static final Comparator<Concern> GRAVEST_FIRST =
+  private static final Comparator<Concern> BY_SEVERITY =
       Comparator.comparing(Concern::getSeverity).reversed().thenComparing(Concern::getKind);
 
   private final List<Concern.Builder> all = new ArrayList<>();
@@ -37,9 +37,9 @@ final class Concerns {
     Map<ConcernKind, List<Concern>> byKind =
         all.stream()
             .map(Concern.Builder::build)
-            .sorted(GRAVEST_FIRST)
+            .sorted(BY_SEVERITY)
             .collect(Collectors.groupingBy(Concern::getKind));
-    return byKind.values().stream().flatMap(Concerns::shortened).sorted(GRAVEST_FIRST).toList();
+    return byKind.values().stream().flatMap(Concerns::shortened).sorted(BY_SEVERITY).toList();
   }
 
   private static Stream<Concern> shortened(List<Concern> ofKind) {
@@ -73,7 +73,7 @@ final class Concerns {
     };
   }
 
-  Severity gravest() {
+  Severity highestSeverity() {
     return all.stream()
         .map(Concern.Builder::getSeverity)
         .max(Comparator.naturalOrder())
@@ -83,7 +83,7 @@ final class Concerns {
   String summary() {
     long urgent = all.stream().filter(it -> it.getSeverity() != SEVERITY_NOTICE).count();
     String needs = counted(urgent, "thing needs", "things need") + " attention.";
-    if (gravest() == SEVERITY_CRITICAL) {
+    if (highestSeverity() == SEVERITY_CRITICAL) {
       return "DNS is in trouble. " + needs;
     }
     return urgent == 0 ? "DNS is well. Nothing needs attention." : "DNS works, but " + needs;

@@ -25,13 +25,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The concerns about drift, and the plans that wait.
-record DriftConcerns(Viewer viewer, DriftScan survey, Concerns concerns) {
+record DriftConcerns(Viewer viewer, DriftScan scan, Concerns concerns) {
 
   /// Every edit waits for a moment, and that needs nobody.
   private static final Duration USUAL_WAIT = Duration.ofMinutes(1);
 
   void add() {
-    survey
+    scan
         .byCause(viewer.readable())
         .forEach((cause, entries) ->
             add(
@@ -49,10 +49,10 @@ record DriftConcerns(Viewer viewer, DriftScan survey, Concerns concerns) {
   /// Also adds a concern for each plan of a person, because those are no drift.
   List<UnfinishedPlan> waitingPlans() {
     List<UnfinishedPlan> plans = new ArrayList<>();
-    survey
+    scan
         .byWaitingPlan(viewer.readable())
         .forEach((generation, entries) -> {
-          DriftCause cause = survey.affordableCause(entries.first());
+          DriftCause cause = scan.affordableCause(entries.first());
           boolean needsApproval =
               cause == DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE
                   && viewer
@@ -102,7 +102,7 @@ record DriftConcerns(Viewer viewer, DriftScan survey, Concerns concerns) {
     if (cause == DriftCause.DRIFT_CAUSE_NOT_EXAMINED) {
       return Optional.of(concern.setNextStep("'holdfast drift' shows the causes."));
     }
-    DriftEntry example = survey.message(first);
+    DriftEntry example = scan.message(first);
     // The detail can mention names of other zones.
     return Optional.of(
         concern

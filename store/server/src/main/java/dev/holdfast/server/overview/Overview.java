@@ -70,7 +70,7 @@ public final class Overview {
                 viewer.now(),
                 Optional.empty()),
             concerns);
-    new ControlConcerns(viewer, drift.survey().index(), concerns).add();
+    new ControlConcerns(viewer, drift.scan().index(), concerns).add();
     drift.add();
     Participants participants = new Participants(viewer, concerns);
     GetOverviewResponse.Builder overview =
@@ -96,7 +96,7 @@ public final class Overview {
     }
     return overview
         .addAllConcerns(concerns.listed())
-        .setSeverity(concerns.gravest())
+        .setSeverity(concerns.highestSeverity())
         .setSummary(concerns.summary());
   }
 

@@ -188,15 +188,15 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
                 .sum());
     addEndpoints(files, preview, names, out);
     PreviewedVersions.outdated(state, described.build(), isReadable)
-        .forEach(zone -> partWithRoom(zone, out).addOutdatedZones(zone));
+        .forEach(zone -> partWithSpace(zone, out).addOutdatedZones(zone));
     names
         .fates()
         .forEach((owner, fate) -> {
           Orphan orphan = RetirementMessages.previewed(owner, fate, state);
-          partWithRoom(orphan, out).addOrphans(orphan);
+          partWithSpace(orphan, out).addOrphans(orphan);
         });
     for (DomainName owner : names.undecided()) {
-      DiffPlanResponse.Builder next = partWithRoom(StringValue.of(owner.toString()), out);
+      DiffPlanResponse.Builder next = partWithSpace(StringValue.of(owner.toString()), out);
       if (isDescribed) {
         next.addUndecidedNames(owner.toString());
       } else {
@@ -236,11 +236,11 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
                   .setChangesPools(preview.changeAt(owner).changesPools())
                   .build()
               : diff.leftOut(desired, files.ofOtherSources().get(owner));
-      partWithRoom(endpoint, out).addEndpoints(endpoint);
+      partWithSpace(endpoint, out).addEndpoints(endpoint);
     });
   }
 
-  private DiffPlanResponse.Builder partWithRoom(
+  private DiffPlanResponse.Builder partWithSpace(
       MessageLite entry, ResponseStream<DiffPlanResponse> out) {
     if (partBytes >= Limits.RESPONSE_OCTETS) {
       out.send(part.build());

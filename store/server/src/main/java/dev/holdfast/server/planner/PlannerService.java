@@ -137,23 +137,23 @@ public final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplB
     Pagination page = Pagination.of(request);
     Optional<DriftScan.Key> after = page.afterAs(DriftScan.Key::parse);
     ReadState moment = reads.at(request.getRead());
-    DriftScan survey =
+    DriftScan scan =
         new DriftScan(waiting, refresher.currentConditions(), moment.state(), moment.now(), zone);
     var response = ListDriftResponse.newBuilder().setHeader(headers.of(moment));
     if (after.isEmpty()) {
       response
-          .setSummary(survey.summary())
-          .addAllPlanners(survey.planners())
-          .addAllSources(survey.sources());
+          .setSummary(scan.summary())
+          .addAllPlanners(scan.planners())
+          .addAllSources(scan.sources());
       if (response.getSummary().equals(DriftSummary.getDefaultInstance())) {
         zone.ifPresent(apex -> requireZone(moment.state(), apex));
       }
     }
     var filled =
         page.fill(
-            owner.isPresent() ? survey.entriesOf(owner.get(), after) : survey.entries(after),
+            owner.isPresent() ? scan.entriesOf(owner.get(), after) : scan.entries(after),
             entry -> entry.key().text(),
-            entry -> Optional.of(survey.message(entry)));
+            entry -> Optional.of(scan.message(entry)));
     observer.onNext(
         response.addAllEntries(filled.messages()).setNextPageToken(filled.nextToken()).build());
     observer.onCompleted();

@@ -32,9 +32,9 @@ public final class ResponseHeaders {
   }
 
   private ResponseHeader.Builder here() {
-    ReplicaStatus standing = replica.standing();
+    ReplicaStatus replicaStatus = replica.standing();
     return ResponseHeader.newBuilder()
-        .setNodeId(standing.node())
-        .setLeaderId(standing.leader().orElse(""));
+        .setNodeId(replicaStatus.node())
+        .setLeaderId(replicaStatus.leader().orElse(""));
   }
 }

@@ -146,7 +146,7 @@ public final class WatchStarter {
     ///   positions
     record Pace(Duration bookmarks, Optional<Duration> outOfTouch) {}
 
-    private final Supplier<ReplicaStatus> standing;
+    private final Supplier<ReplicaStatus> replicaStatus;
     private final RecentChanges changes;
     private final long gaps;
     private final WatchStarter.EventMessages<R> events;
@@ -156,13 +156,13 @@ public final class WatchStarter {
 
     /// @param gaps the number of gaps in `changes` when the watch began
     WatchStream(
-        Supplier<ReplicaStatus> standing,
+        Supplier<ReplicaStatus> replicaStatus,
         RecentChanges changes,
         long gaps,
         WatchStarter.EventMessages<R> events,
         Pace pace,
         ResponseStream<R> out) {
-      this.standing = standing;
+      this.replicaStatus = replicaStatus;
       this.changes = changes;
       this.gaps = gaps;
       this.events = events;
@@ -201,7 +201,7 @@ public final class WatchStarter {
 
     /// A bookmark confirms that no change was missed, which a node that is cut off cannot know.
     private void checkTouch(long revision) {
-      ReplicaStatus now = standing.get();
+      ReplicaStatus now = replicaStatus.get();
       if (pace.outOfTouch()
           .filter(longest -> now.sinceLeader().compareTo(longest) > 0)
           .isPresent()) {
@@ -240,7 +240,7 @@ public final class WatchStarter {
           ? new Failure.HistoryGone(revision, oldest).toException()
           : new Failure.Unavailable(
                   "Node %s installed a snapshot and lacks the changes after revision %d; resume after it"
-                          .formatted(standing.get().node(), revision)
+                          .formatted(replicaStatus.get().node(), revision)
                       + " at another node",
                   RETRY_AFTER)
               .toException();
@@ -249,7 +249,7 @@ public final class WatchStarter {
     private StatusRuntimeException closed(long revision) {
       return new Failure.Unavailable(
               "Node %s is being shut down; resume after revision %d at another"
-                  .formatted(standing.get().node(), revision),
+                  .formatted(replicaStatus.get().node(), revision),
               RETRY_AFTER)
           .toException();
     }

@@ -44,7 +44,7 @@ public final class Refresher implements AutoCloseable {
   private static final Duration READER_TIMEOUT = Duration.ofSeconds(2);
 
   private final Replica replica;
-  private final Semaphore news = new Semaphore(0);
+  private final Semaphore wakeUps = new Semaphore(0);
   private final AtomicLong failures = new AtomicLong();
   private final Thread thread;
 
@@ -72,18 +72,18 @@ public final class Refresher implements AutoCloseable {
     if (before.backends() != after.backends()
         || before.drains() != after.drains()
         || before.freezes() != after.freezes()) {
-      news.release();
+      wakeUps.release();
     }
   }
 
   /// Failures are handled here, because [RepeatedWork] would take the node out of service. The
   /// cause may lie in the state, and would then affect all nodes at once.
   private void run() throws InterruptedException {
-    news.drainPermits();
+    wakeUps.drainPermits();
     try {
       Optional<Command.Refresh> next = nextRefresh();
       if (next.isEmpty() || !propose(next.get())) {
-        var _ = news.tryAcquire(TICK.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = wakeUps.tryAcquire(TICK.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (RuntimeException failure) {
       count(failure);

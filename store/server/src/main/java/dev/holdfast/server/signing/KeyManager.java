@@ -129,14 +129,14 @@ public final class KeyManager implements AutoCloseable {
   }
 
   private KeyChange advance(State state, Zone zone, Signing signing) {
-    Optional<String> laggard =
+    Optional<String> laggingServer =
         UnsignedServers.withoutSignatures(state, zone)
             .or(() ->
                 propagation
-                    .laggard(zone, signing.version(), this::members)
+                    .laggingServer(zone, signing.version(), this::members)
                     .map(KeyManager::waitingFor));
     ParentWatch.Result parent =
-        laggard
+        laggingServer
             .map(problem -> new ParentWatch.Result(Optional.empty(), problem))
             .orElseGet(() -> parent(state, zone.name(), signing));
     List<Integer> due = dueKeys(new KeySteps(zone.name(), signing));
@@ -147,7 +147,7 @@ public final class KeyManager implements AutoCloseable {
         replica.clock().timeOfDay(),
         steady(),
         signing.version(),
-        new KeySteps.Observation(laggard.isEmpty(), parent.view()),
+        new KeySteps.Observation(laggingServer.isEmpty(), parent.view()),
         due.stream().filter(_ -> lacking.isEmpty()).map(fresh::random).toList(),
         lacking.map("no new key can be made: %s"::formatted).orElse(parent.problem()));
   }
@@ -187,7 +187,7 @@ public final class KeyManager implements AutoCloseable {
         };
     String problem = isAwaited ? unchangeable(state, parent.get(), apex) : "";
     return propagation
-        .laggard(parent.get(), revision, this::members)
+        .laggingServer(parent.get(), revision, this::members)
         .map(server -> new ParentWatch.Result(Optional.empty(), waitingFor(server)))
         .orElse(new ParentWatch.Result(Optional.of(view), problem));
   }

@@ -49,14 +49,14 @@ final class Propagation {
 
   /// A server that may still answer for `zone` from a state before `revision`, or empty if there is
   /// none.
-  Optional<String> laggard(Zone zone, long revision, Supplier<MemberReports> members) {
+  Optional<String> laggingServer(Zone zone, long revision, Supplier<MemberReports> members) {
     Step step = new Step(zone.name(), revision);
     asked.add(step);
     if (everywhere.contains(step)) {
       return Optional.empty();
     }
     Serial serial = serials.computeIfAbsent(step, _ -> zone.serial());
-    Optional<String> laggard =
+    Optional<String> laggingServer =
         members
             .get()
             .silent()
@@ -67,10 +67,10 @@ final class Propagation {
                     .filter(address -> !has(zone, address, serial))
                     .findFirst()
                     .map(address -> "secondary " + HostAndPort.of(address)));
-    if (laggard.isEmpty()) {
+    if (laggingServer.isEmpty()) {
       everywhere.add(step);
     }
-    return laggard;
+    return laggingServer;
   }
 
   /// A serial says nothing about a secondary that did not copy it from the nodes. A secondary may

@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 /// has identified.
 ///
 /// @param peers the channels to all members, including this node
-public record LeaderCalls(Supplier<ReplicaStatus> standing, Peers peers) implements Leader {
+public record LeaderCalls(Supplier<ReplicaStatus> replicaStatus, Peers peers) implements Leader {
 
   @Override
   public TransactResponse transact(TransactRequest request, String caller, Duration timeout) {
-    ReplicaStatus here = standing.get();
+    ReplicaStatus here = replicaStatus.get();
     Metadata identity = new Metadata();
     identity.put(CallMetadata.CALLER, caller);
     identity.put(CallMetadata.FORWARDED_BY, here.node());

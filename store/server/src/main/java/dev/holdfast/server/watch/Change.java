@@ -36,11 +36,11 @@ public record Change(
     long revision, List<Enacted> endpoints, List<Gone> gone, List<PlanEvent> plans, boolean rules) {
 
   /// An endpoint counts as one more entry for each KiB of its contents.
-  private static final int OCTETS_PER_ENTRY = 1 << 10;
+  private static final int BYTES_PER_ENTRY = 1 << 10;
 
   /// Histories keep the contents of edits anyway. The answers of earlier failovers stay in memory
   /// only for watches, so they count for more.
-  private static final int OCTETS_PER_FAIL_OVER_ENTRY = 1 << 7;
+  private static final int BYTES_PER_FAILOVER_ENTRY = 1 << 7;
 
   public record Enacted(DomainName zone, DomainName owner, Live live) {
 
@@ -49,12 +49,12 @@ public record Change(
       if (live.change().isRefresh()) {
         return live.contents() == previous
             ? 1
-            : 1 + PlanContents.octets(owner, live.contents()) / OCTETS_PER_FAIL_OVER_ENTRY;
+            : 1 + PlanContents.octets(owner, live.contents()) / BYTES_PER_FAILOVER_ENTRY;
       }
       // Packed contents are smaller than that.
       return live.contents().isPacked()
           ? 1
-          : 1 + PlanContents.octets(owner, live.contents()) / OCTETS_PER_ENTRY;
+          : 1 + PlanContents.octets(owner, live.contents()) / BYTES_PER_ENTRY;
     }
   }
 

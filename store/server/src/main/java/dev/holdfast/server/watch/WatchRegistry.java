@@ -32,7 +32,7 @@ public final class WatchRegistry implements AutoCloseable {
   private final Thread notifier;
   private long announced;
   private long gaps;
-  private boolean resting;
+  private boolean idle;
   private volatile boolean closed;
 
   private WatchRegistry(RecentChanges changes) {
@@ -52,8 +52,8 @@ public final class WatchRegistry implements AutoCloseable {
   public WatchCursor follow(long revision, Set<WatchTarget> interests) {
     lock.lock();
     try {
-      if (resting) {
-        resting = false;
+      if (idle) {
+        idle = false;
         announced = changes.last();
         joined.signal();
       }
@@ -156,8 +156,8 @@ public final class WatchRegistry implements AutoCloseable {
   private boolean awaitWatch() {
     lock.lock();
     try {
-      resting = all.isEmpty();
-      while (resting && !closed) {
+      idle = all.isEmpty();
+      while (idle && !closed) {
         joined.awaitUninterruptibly();
       }
       return !closed;

@@ -106,7 +106,7 @@ record RecordSetEventMessages(EndpointSelection selected, long namesOnlyFrom, bo
   /// Endpoints in messages of bounded size, made one by one as they are sent.
   private static final class Split implements Iterator<WatchRecordSetsResponse> {
 
-    private static final int MESSAGE_OCTETS = Limits.RESPONSE_OCTETS / 4;
+    private static final int MESSAGE_BYTES = Limits.RESPONSE_OCTETS / 4;
 
     private final Iterator<LiveEndpoint> endpoints;
     private final WatchRecordSetsResponse frame;
@@ -128,7 +128,7 @@ record RecordSetEventMessages(EndpointSelection selected, long namesOnlyFrom, bo
       }
       WatchRecordSetsResponse.Builder message = frame.toBuilder();
       int octets = 0;
-      while (endpoints.hasNext() && octets < MESSAGE_OCTETS) {
+      while (endpoints.hasNext() && octets < MESSAGE_BYTES) {
         LiveEndpoint endpoint = endpoints.next();
         message.addEndpoints(endpoint);
         octets += endpoint.getSerializedSize();

@@ -68,7 +68,7 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
           ZoneServiceGrpc.getListSecondariesMethod());
 
   /// The size of one message of an export. It is small, so that a slow reader holds little memory.
-  private static final int CHUNK_OCTETS = Limits.RESPONSE_OCTETS / 4;
+  private static final int CHUNK_BYTES = Limits.RESPONSE_OCTETS / 4;
 
   private final Changes changes;
   private final ZoneImports imports;
@@ -255,7 +255,7 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
       }
       LiveEndpoint endpoint =
           EndpointMessages.live(zone.name(), entry.getKey(), entry.getValue().live());
-      if (octets > 0 && octets + endpoint.getSerializedSize() > CHUNK_OCTETS) {
+      if (octets > 0 && octets + endpoint.getSerializedSize() > CHUNK_BYTES) {
         if (!out.send(ExportZoneResponse.newBuilder().setChunk(chunk).build())) {
           return;
         }

@@ -90,7 +90,7 @@ class ReleaseScheduleTest {
     now =
         new Usage(
             now.nanos() + SECOND,
-            now.processorNanos() + (long) (processors * SECOND),
+            now.cpuNanos() + (long) (processors * SECOND),
             now.allocatedBytes() + allocatedMib * MIB,
             heapMib * MIB);
     return now;

@@ -54,7 +54,7 @@ class PropagationTest {
 
     assertThat(
             propagation
-                .laggard(zone(false), 1, () -> new MemberReports(new TreeMap<>()))
+                .laggingServer(zone(false), 1, () -> new MemberReports(new TreeMap<>()))
                 .isPresent())
         .isEqualTo(lags);
   }
