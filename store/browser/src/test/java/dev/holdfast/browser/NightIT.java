@@ -180,8 +180,11 @@ class NightIT {
     page.keyboard().press("7");
     awaitQueries(page.locator("tbody tr").first());
     look("zones", "of %d in 1 h".formatted((NAMES + 1) * 4 / 5));
+    assertThat(page.locator("tbody")).containsText("always on: never-empty, cname-alone");
     look("endpoint", "app0." + ZONE);
-    look("endpoint/www." + ZONE, "pool main: %s %s".formatted(EAST, WEST));
+    look(
+        "endpoint/www." + ZONE,
+        "pools.main: {values: [{value: %s}, {value: %s}]}".formatted(EAST, WEST));
     assertThat(region(page, "Why this answer").locator("tbody tr").first())
         .containsText(Pattern.compile("down.*drained.*left out"));
     look("plan", "waiting for approval");

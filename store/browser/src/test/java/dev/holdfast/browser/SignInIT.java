@@ -3,6 +3,7 @@ package dev.holdfast.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
@@ -47,8 +48,12 @@ class SignInIT {
       Page page = chromium.openWithCertificate(node.console(), directory, "admin");
       assertThat(page.locator("header")).containsText("admin at n1");
       assertThat(Pages.region(page, "Nodes")).containsText("leader");
-      assertThat(Pages.region(page, "What runs out")).containsText("certificate of node");
-      assertThat(Pages.region(page, "What runs out")).containsText("admin");
+      Locator expiry = Pages.region(page, "Expiry");
+      assertThat(expiry).containsText("certificate of node");
+      assertThat(expiry).containsText("admin");
+      assertThat(expiry.getByText("certificate of node").first()).isHidden();
+      expiry.locator("summary").click();
+      assertThat(expiry.getByText("certificate of node").first()).isVisible();
       assertThat(page.getByText("Sign out")).hasCount(0);
       chromium.assertNoProblems();
     }

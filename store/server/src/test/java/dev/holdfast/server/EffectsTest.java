@@ -134,7 +134,7 @@ class EffectsTest {
     assertThat(kinds(pinned))
         .containsExactly(EFFECT_KIND_STOPS_FAILING_OVER, EFFECT_KIND_HELD_BY_HAND);
     assertThat(pinned.getNames(0).getRecordSets(0).getDefinitionBefore())
-        .endsWith(FIRST + ", " + SECOND);
+        .contains("{values: [{value: %s}, {value: %s}]}".formatted(FIRST, SECOND));
     assertThat(names.condition(WEB).getNextStep()).contains("give-back");
 
     assertThat(kinds(act(rollBack(WEB))))

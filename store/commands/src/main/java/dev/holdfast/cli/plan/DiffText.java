@@ -16,18 +16,20 @@ import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Prints the differences as `-` and `+` lines below each endpoint's name.
+/// Prints the differences as `-` and `+` lines below each DNS name.
 public final class DiffText {
 
   private DiffText() {}
 
-  /// One endpoint: its name, then what would go and what would come.
+  /// One DNS name, followed by the lines that it would lose and gain.
   public static String of(EndpointDiff endpoint) {
     return String.join("\n", lines(endpoint, outcome(endpoint)));
   }
@@ -99,7 +101,7 @@ public final class DiffText {
         "Plan %d would go live at %s, is live already at %d, and would be refused at %d."
                 .formatted(
                     generation,
-                    Texts.counted(diff.getWouldEnactCount(), "endpoint"),
+                    Texts.counted(diff.getWouldEnactCount(), "name"),
                     diff.getAlreadyLiveCount(),
                     diff.getWouldRefuseCount())
             + waiting(diff));
@@ -109,9 +111,9 @@ public final class DiffText {
   private static List<String> lines(EndpointDiff endpoint, String outcome) {
     List<String> lines = new ArrayList<>();
     lines.add("%s  %s".formatted(endpoint.getName(), outcome));
-    TreeSet<String> live =
+    Set<String> live =
         records(endpoint.getLive().getRecordSetsList(), endpoint.getLive().getDefinition());
-    TreeSet<String> planned =
+    Set<String> planned =
         records(endpoint.getPlanned().getRecordSetsList(), endpoint.getPlanned().getDefinition());
     if (!endpoint.getChangesContent()
         && !endpoint.getChangesPools()
@@ -129,7 +131,7 @@ public final class DiffText {
         .map("  + "::concat)
         .forEach(lines::add);
     if (endpoint.getChangesPools() && endpoint.getRefusalsCount() > 0) {
-      lines.add("  ~ other pools");
+      lines.add("  ~ the routing policy changes");
     }
     if (!endpoint.getRejected().isEmpty()) {
       lines.add(
@@ -164,7 +166,7 @@ public final class DiffText {
           endpoint.getChangesContent()
               ? "would change; live now: " + live
               : (endpoint.getChangesPools()
-                      ? "would get other pools"
+                      ? "would get another routing policy"
                       : "would only get the new generation")
                   + "; live now: "
                   + live;
@@ -177,19 +179,21 @@ public final class DiffText {
     };
   }
 
-  private static boolean isSameButForCapitals(TreeSet<String> one, TreeSet<String> other) {
+  private static boolean isSameButForCapitals(Set<String> one, Set<String> other) {
     TreeSet<String> folded = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     folded.addAll(one);
     return one.size() == other.size() && folded.containsAll(other);
   }
 
-  private static TreeSet<String> records(List<RecordSet> sets, Definition definition) {
-    TreeSet<String> records = new TreeSet<>();
+  /// The records in alphabetical order, and then the routing policy in the order of a plan file.
+  private static Set<String> records(List<RecordSet> sets, Definition definition) {
+    Set<String> sorted = new TreeSet<>();
     for (RecordSet set : sets) {
       for (String value : WeightedValues.print(set)) {
-        records.add("%d %s %s".formatted(set.getTtlSeconds(), set.getType(), value));
+        sorted.add("%d %s %s".formatted(set.getTtlSeconds(), set.getType(), value));
       }
     }
+    Set<String> records = new LinkedHashSet<>(sorted);
     DefinitionText.lines(DefinitionMessages.definition(definition))
         .forEach(
             line -> records.add("%d %s %s".formatted(line.ttlSeconds(), line.type(), line.text())));

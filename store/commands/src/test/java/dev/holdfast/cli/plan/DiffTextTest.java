@@ -2,8 +2,11 @@ package dev.holdfast.cli.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.v1.BackendCheck;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
+import dev.holdfast.v1.PoolMember;
+import dev.holdfast.v1.PooledRecordSet;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.Verdict;
 import java.util.List;
@@ -30,7 +33,7 @@ class DiffTextTest {
     diff.setWouldRefuseCount(1);
 
     assertThat(DiffText.of(7, diff, true)).isEqualTo(REFUSED);
-    assertThat(DiffText.of(7, diff, false)).contains("would go live at 8 endpoints");
+    assertThat(DiffText.of(7, diff, false)).contains("would go live at 8 names");
   }
 
   @Test
@@ -66,14 +69,36 @@ class DiffTextTest {
   }
 
   @Test
+  void showsANewPoolAsThePlanFileHasIt() {
+    EndpointDiff.Builder www = EndpointDiff.newBuilder().setName("www.").setChangesPools(true);
+    PooledRecordSet.Builder set = www.getPlannedBuilder().getDefinitionBuilder().addPooledBuilder();
+    set.setType("A").setTtlSeconds(30).addValues("192.0.2.1");
+    set.setMinHealthyPercent(50).setPolicy(PooledRecordSet.Policy.POLICY_FAIL_OPEN);
+    set.addPoolsBuilder()
+        .setName("main")
+        .addMembersBuilder()
+        .setValue("192.0.2.1")
+        .setWeight(1)
+        .setStatus(PoolMember.Status.STATUS_OBEY);
+    set.getCheckBuilder()
+        .setProtocol(BackendCheck.Protocol.PROTOCOL_TCP)
+        .setPort(443)
+        .setRise(5)
+        .setFall(3);
+
+    assertThat(DiffText.of(www.build()).lines().skip(1))
+        .containsExactly("  + 30 A values: [192.0.2.1]", "  + 30 A healthcheck: tcp://:443");
+  }
+
+  @Test
   void showsAChangeThatOnlyConcernsThePools() {
     EndpointDiff.Builder www = EndpointDiff.newBuilder().setName("www.").setChangesPools(true);
 
     assertThat(DiffText.of(www.setOutcome(Verdict.Outcome.OUTCOME_ENACTED).build()))
-        .contains("would get other pools");
+        .contains("would get another routing policy");
     www.setOutcome(Verdict.Outcome.OUTCOME_REFUSED)
         .addRefusals(Refusal.newBuilder().setMessage("frozen"));
     assertThat(DiffText.of(www.build()).lines())
-        .endsWith("  ~ other pools", "  ! Refused: frozen.");
+        .endsWith("  ~ the routing policy changes", "  ! Refused: frozen.");
   }
 }

@@ -50,7 +50,7 @@ final class ApiJson {
 
   static String print(MessageOrBuilder message) {
     try {
-      return PRINTER.print(message);
+      return PlanFileLines.addTo(PRINTER.print(message));
     } catch (InvalidProtocolBufferException unknownDetail) {
       throw new IllegalStateException("a detail of an error has no descriptor", unknownDetail);
     }

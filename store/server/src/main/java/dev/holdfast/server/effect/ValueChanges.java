@@ -95,13 +95,8 @@ final class ValueChanges {
         .toList();
   }
 
-  /// A definition that comes or goes as a whole is named by its first part, which is its first pool
-  /// or its ALIAS.
   private static String difference(List<String> these, List<String> others) {
-    return cut(
-        others.isEmpty() && !these.isEmpty()
-            ? these.getFirst()
-            : String.join("; ", onlyIn(these, others)));
+    return cut(String.join("; ", onlyIn(these, others)));
   }
 
   private static String cut(String text) {

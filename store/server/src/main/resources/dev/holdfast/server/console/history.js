@@ -3,7 +3,7 @@ import { actionButton } from './actions.js';
 import { LOCAL, all, findPlan, unlessMissing } from './api.js';
 import { chosenSpan, filterForm, spanFields } from './filters.js';
 import { author, changedRecords, failOverCause, followJournal, journalTable, otherChanges, reasonOf, selection } from './journal.js';
-import { badge, grid, lines, loaded, part, planLink, planReason, tags, wantedLines, when } from './parts.js';
+import { badge, grid, lines, loaded, part, planLink, planReason, policyLines, tags, when } from './parts.js';
 const { a, div, p } = tags;
 
 const UNDOS = { RollBack: 'rollback', AbortRollOut: 'abort' };
@@ -19,7 +19,7 @@ export const followHistory = (name, done) => followJournal({ names: [name], chan
 // The answer of a pool or an ALIAS is left out, because the store selects it anew after a rollback.
 function wanted({ recordSets = [], definition = {} }) {
   const selected = [...definition.pooled || [], ...definition.aliases || []].map(({ type }) => type);
-  const texts = [...lines(recordSets.filter(({ type }) => !selected.includes(type))), ...wantedLines(definition)];
+  const texts = [...lines(recordSets.filter(({ type }) => !selected.includes(type))), ...policyLines(definition)];
   return texts.length > 0 ? div({ class: 'records' }, texts.map(text => div({}, text))) : 'no records';
 }
 

@@ -92,8 +92,15 @@ const minute = time => (time ? `${time.slice(0, 16).replace('T', ' ')} UTC` : 'n
 const expiry = ({ kind, name, beganAt, endsAt, warnsAt, needsAttention }) =>
   [EXPIRY_KINDS[kind], name, minute(beganAt), minute(endsAt), needsAttention ? strong({}, 'needs attention') : minute(warnsAt)];
 
-const runningOut = expiries =>
-  part('What runs out', grid('Expiries', ['what', 'name', 'from', 'until', 'warns from'], expiries.map(expiry)));
+const expiryTable = (caption, expiries) => grid(caption, ['what', 'name', 'from', 'until', 'warns from'], expiries.map(expiry));
+
+// Only the entries that need attention are visible at first. The whole list is one click away.
+function expiring(expiries) {
+  const soon = expiries.filter(({ needsAttention }) => needsAttention);
+  return part('Expiry',
+    soon.length > 0 && expiryTable('Expiring soon', soon),
+    details({}, summary({}, `All certificates, tokens, keys and backups (${expiries.length})`), expiryTable('All expiries', expiries)));
+}
 
 function headline(overview, error) {
   const [severity, text] = error || isOld() ? ['warning', 'The state of DNS is unknown.']
@@ -113,7 +120,7 @@ export function view(data, user) {
       overview.concerns && ol({ class: 'concerns', 'aria-label': 'Concerns' }, overview.concerns.map(one => concern(one, set, user))),
       part('The cluster', picture(overview, rates)),
       !overview.partial && recent(overview, set),
-      overview.expiries && runningOut(overview.expiries),
+      overview.expiries && expiring(overview.expiries),
     ])),
     confirmation(data, set));
 }

@@ -140,30 +140,12 @@ export const lines = recordSets =>
 
 export const records = recordSets => div({ class: 'records' }, lines(recordSets).map(line => div({}, line)));
 
-// `fail-open`, from `POLICY_FAIL_OPEN`.
-const word = constant => constant.split('_').slice(1).join('-').toLowerCase();
-
-const member = ({ value, weight = 0, status }) => value + (weight === 1 ? '' : ` (weight ${weight})`) + (status === 'STATUS_OBEY' ? '' : ` (always ${word(status)})`);
-
-const poolLines = (pools = [], clients = '') => pools.map(({ name, members = [] }, i) => `${i ? 'fallback ' + i : 'pool'} ${name}${clients}: ${members.map(member).join(' ')}`);
-
-const checkLine = ({ protocol, port, host, path, intervalMillis, rise, fall }) =>
-  ['check', word(protocol), host, 'port ' + port, path, intervalMillis && `every ${intervalMillis / SECOND} s`, `rise ${rise} fall ${fall}`].filter(Boolean).join(' ');
-
-// A definition, with one line for each pool, check and ALIAS.
-export const wantedLines = ({ pooled = [], aliases = [] } = {}) => [
-  ...pooled.flatMap(set => [
-    ...(set.rules || []).flatMap(({ subnets = [], places = [], pools }) => poolLines(pools, ` for ${[...subnets, ...places].join(' ')}`)),
-    ...poolLines(set.pools),
-    `below ${set.minHealthyPercent || 0} % healthy: ${word(set.policy)}; own values: ${values(set).join(' ')}`,
-    checkLine(set.check),
-  ].map(line => `${set.type} ${line}`)),
-  ...aliases.map(({ type, target }) => `${type} ALIAS ${target}`),
-];
+// A routing policy with the keys of a plan file. The node writes these lines with the same code as the commands.
+export const policyLines = ({ planFileLines = [] } = {}) => planFileLines;
 
 // What is removed and added between two versions of an endpoint.
 export function difference(before, after) {
-  const [old, fresh] = [before, after].map(endpoint => [...lines(endpoint?.recordSets), ...wantedLines(endpoint?.definition)]);
+  const [old, fresh] = [before, after].map(endpoint => [...lines(endpoint?.recordSets), ...policyLines(endpoint?.definition)]);
   const changed = [
     ...old.filter(line => !fresh.includes(line)).map(line => ['removed', '− ' + line]),
     ...fresh.filter(line => !old.includes(line)).map(line => ['added', '+ ' + line]),

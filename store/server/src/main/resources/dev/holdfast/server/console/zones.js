@@ -3,7 +3,7 @@ import { LOCAL, all } from './api.js';
 import { poll } from './polling.js';
 import { badge, cut, duration, grid, loaded, planLink, tags, version, when } from './parts.js';
 import { followRates, rateText, zoneRates } from './rates.js';
-const { a, details, div, form, h1, input, label, summary } = tags;
+const { a, details, div, form, h1, input, label, span, summary } = tags;
 
 const SHOWN = 200;
 
@@ -55,7 +55,10 @@ const stages = zone => div({},
 const row = ({ zone, guards, budget, rollout, signing, signingProblem }, codes) => [
   [a({ href: '#/drift/' + encodeURIComponent(zone.name), class: 'name' }, zone.name), zone.freeze && [' ', badge('bad', 'frozen')]],
   zone.endpointCount,
-  guards ? details({}, summary({}, `${guards.length} set`), guards.map(({ rule, limit }) => div({}, `${rule}: ${limit}`))) : 'none',
+  [
+    guards && details({}, summary({}, `${guards.length} set`), guards.map(({ rule, limit }) => div({}, `${rule}: ${limit}`))),
+    div({ class: 'quiet' }, 'always on: ', span({ class: 'word' }, 'never-empty,'), ' ', span({ class: 'word' }, 'cname-alone')),
+  ],
   budget ? badge(budget.left ? '' : 'bad', `${budget.left || 0} of ${budget.allowed} in ${duration(parseFloat(budget.window))}`) : 'no budget',
   rollout.policy ? stages(rollout) : 'no stages',
   [SIGNING[signing] || (zone.signed ? 'signed elsewhere' : 'unsigned'), signingProblem && div({ class: 'removed' }, signingProblem)],
