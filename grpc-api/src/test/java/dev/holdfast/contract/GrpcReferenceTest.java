@@ -37,7 +37,10 @@ class GrpcReferenceTest {
       # gRPC reference
 
       This page lists every service, call, message, field and enum value of the package `holdfast.v1`. [The API](api.md) shows how to use
-      them, and the [glossary](glossary.md) defines terms such as endpoint, plan and generation.
+      them, and the [glossary](glossary.md) defines terms such as plan and generation.
+
+      In the names of calls, messages, fields and rules, **endpoint** means one DNS name with all its record sets, and never a backend.
+      A **definition** is the routing policy of a name, and a **caller** is the principal of a call.
 
       The errors of a call are given as a gRPC status code, followed by the rules that can refuse the call with that code.
       [`Refusal`](#refusal) explains each rule.
