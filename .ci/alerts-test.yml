@@ -40,7 +40,7 @@ tests:
         alertname: HoldfastUpdateQueueFull
         exp_alerts:
           - exp_labels: {severity: ticket, instance: n1}
-            exp_annotations: {summary: 'DNS updates have found no space in the queue of n1', runbook: runbook.md#HoldfastUpdateQueueFull}
+            exp_annotations: {summary: 'The queue of DNS updates has overflowed at n1', runbook: runbook.md#HoldfastUpdateQueueFull}
       - {eval_time: 20m, alertname: HoldfastUpdateQueueFull, exp_alerts: []}
 
   - name: a node cannot apply a log entry
@@ -71,7 +71,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, job: holdfast}
             exp_annotations:
-              summary: '1 members are behind the leader and make no progress'
+              summary: 'Members that are behind the leader and make no progress: 1'
               runbook: runbook.md#HoldfastMemberStalled
 
   - name: 10 elections in 10 minutes, or one
@@ -98,7 +98,7 @@ tests:
         alertname: HoldfastCopyDiffers
         exp_alerts:
           - exp_labels: {severity: page, instance: n1}
-            exp_annotations: {summary: n1 found a copy of the store that differs, runbook: runbook.md#HoldfastCopyDiffers}
+            exp_annotations: {summary: n1 found a diverged replica, runbook: runbook.md#HoldfastCopyDiffers}
 
   - name: a journal fails, and another one only for a moment
     interval: 1m
@@ -187,7 +187,7 @@ tests:
         alertname: HoldfastDnsSlow
         exp_alerts:
           - exp_labels: {severity: ticket, instance: n1}
-            exp_annotations: {summary: One in a hundred DNS answers of n1 takes over 75ms, runbook: runbook.md#HoldfastDnsSlow}
+            exp_annotations: {summary: The p99 DNS latency of n1 is 75ms, runbook: runbook.md#HoldfastDnsSlow}
 
   - name: 5 % of the DNS answers are SERVFAIL, or 0.5 %
     interval: 1m
@@ -242,7 +242,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page}
             exp_annotations:
-              summary: 'Resolvers reject 2 signed zones: the DS records at the parent match none of their keys'
+              summary: 'Signed zones that resolvers reject, because no DS record at the parent matches their keys: 2'
               runbook: runbook.md#HoldfastZoneBogus
 
   - name: keys wait for a day
@@ -256,7 +256,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket}
             exp_annotations:
-              summary: 'The keys of 3 zones wait for a node, a secondary or the parent'
+              summary: 'Zones whose keys wait for a node, a secondary or the parent: 3'
               runbook: runbook.md#HoldfastSigningWaits
 
   - name: signatures of one node are not renewed
@@ -311,7 +311,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, cause: removal-limited}
             exp_annotations:
-              summary: 'Names have differed from what their planner wants for 20m 0s: removal-limited'
+              summary: 'Names have differed from the desired state for 20m 0s: removal-limited'
               runbook: runbook.md#HoldfastDrift
       - {eval_time: 20m, alertname: HoldfastDriftByOperator, exp_alerts: []}
       - {eval_time: 4m, alertname: HoldfastPlanFileError, exp_alerts: []}
@@ -338,7 +338,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, cause: files-diverged}
             exp_annotations:
-              summary: 'The store does not take the plan files of a planner: files-diverged'
+              summary: 'The store refuses the plan files of a planner: files-diverged'
               runbook: runbook.md#HoldfastPlannerHasOtherFiles
       - eval_time: 20m
         alertname: HoldfastFilesNotLive
@@ -377,7 +377,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, cause: refused-by-guard}
             exp_annotations:
-              summary: 'Names have differed from what their planner wants for 20m 0s: refused-by-guard'
+              summary: 'Names have differed from the desired state for 20m 0s: refused-by-guard'
               runbook: runbook.md#HoldfastDrift
 
   - name: names fail in one zone, have failed over in another, and look worse to a node that is cut off
@@ -401,14 +401,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, zone: eu.example.}
             exp_annotations:
-              summary: '7 names of eu.example. answer with dead or drained backends, or have failed closed'
+              summary: 'Names of eu.example. that answer with dead or drained backends, or have failed closed: 7'
               runbook: runbook.md#HoldfastNamesFailing
       - eval_time: 16m
         alertname: HoldfastNamesUnchecked
         exp_alerts:
           - exp_labels: {severity: page, zone: eu.example.}
             exp_annotations:
-              summary: '8 names of eu.example. are unchecked, and would not fail over'
+              summary: 'Names of eu.example. that are unchecked, and would not fail over: 8'
               runbook: runbook.md#HoldfastNamesUnchecked
 
   - name: the refreshes of the leader fail, and a follower lags a little
@@ -434,7 +434,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: n1}
             exp_annotations:
-              summary: 'n1 fails to let answers follow health checks and drains'
+              summary: 'n1 cannot update its answers after health checks and drains'
               runbook: runbook.md#HoldfastRefreshFails
 
   - name: rollouts need an operator
@@ -457,7 +457,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, zone: eu.example.}
             exp_annotations:
-              summary: 'The gate of eu.example. gives no verdict, so its rollout stands still'
+              summary: 'The gate of eu.example. returns no result, so its rollout is stalled'
               runbook: runbook.md#HoldfastGateSilent
       - eval_time: 5m
         alertname: HoldfastStageAwaitsApproval
@@ -532,7 +532,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, planner: p1}
             exp_annotations:
-              summary: 'Planner p1 noticed a difference only in its slow comparison of all names'
+              summary: 'Planner p1 noticed a difference only in its full reconciliation of all names'
               runbook: runbook.md#HoldfastPlannerMissedChange
 
   # The reader of n1 is slow, that of n2 is absent, and that of n3 was restarted once.
@@ -568,7 +568,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: n2}
             exp_annotations:
-              summary: 'The private zones of n2 do not fit the store'
+              summary: 'The private zones of n2 do not match the zones in the store'
               runbook: runbook.md#HoldfastPrivateZonesWrong
       - eval_time: 33m
         alertname: HoldfastPrivateZonesDiffer
@@ -598,7 +598,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: n2}
             exp_annotations:
-              summary: 'n2 has rules for provinces, but a file of places without provinces'
+              summary: 'n2 has rules for provinces, but a GeoIP database without provinces'
               runbook: runbook.md#HoldfastProvincesMissing
       - eval_time: 15m
         alertname: HoldfastSigningOverloaded
@@ -612,21 +612,21 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: n2}
             exp_annotations:
-              summary: 'n2 cannot use its file of places'
+              summary: 'n2 cannot use its GeoIP database'
               runbook: runbook.md#HoldfastPlacesUnusable
       - eval_time: 10m
         alertname: HoldfastPlacesMissing
         exp_alerts:
           - exp_labels: {severity: page, instance: n1}
             exp_annotations:
-              summary: 'n1 has no table of places, and ignores the rules that need one'
+              summary: 'n1 has no GeoIP database, and ignores the rules that need one'
               runbook: runbook.md#HoldfastPlacesMissing
       - eval_time: 25h
         alertname: HoldfastPlacesDiffer
         exp_alerts:
           - exp_labels: {severity: ticket}
             exp_annotations:
-              summary: 'The nodes have different files of places'
+              summary: 'The nodes have different GeoIP databases'
               runbook: runbook.md#HoldfastPlacesDiffer
 
   - name: a fallback lasts through an election, a planner is lost, and an edit waits for dead backends; n3 has an old state
@@ -648,7 +648,7 @@ tests:
         alertname: HoldfastNamesOnFallback
         exp_alerts:
           - exp_labels: {severity: ticket, zone: eu.}
-            exp_annotations: {summary: '3 names of eu. answer from a fallback', runbook: runbook.md#HoldfastNamesOnFallback}
+            exp_annotations: {summary: 'Names of eu. that answer from a fallback: 3', runbook: runbook.md#HoldfastNamesOnFallback}
       - {eval_time: 4m, alertname: HoldfastPlannerLost, exp_alerts: []}
       - eval_time: 6m
         alertname: HoldfastPlannerLost
@@ -663,5 +663,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, cause: dead-answer}
             exp_annotations:
-              summary: 'Names have differed from what their planner wants for 16m 0s: dead-answer'
+              summary: 'Names have differed from the desired state for 16m 0s: dead-answer'
               runbook: runbook.md#HoldfastDrift

@@ -5,7 +5,7 @@
 #   restart [IMAGE]   applies the manifests, and restarts the nodes one after the other
 #   replace OLD NEW   replaces a node, for example one that has lost its volume
 #   force ID [IMAGE]  restarts one node with the manifests, even if it must not stop
-#   renew             renews the certificates of all nodes and callers
+#   renew             renews the certificates of all nodes and clients
 # If a command is interrupted, run it again. WAIT_SECONDS limits each wait; the default is 600.
 set -euo pipefail
 manifests=$(dirname -- "$0")
@@ -161,7 +161,7 @@ restart() {
   local image left next budget
   image=${1:-$(image)}
   left=$(nodes)
-  # A cluster of release 0.3.0 lacks the callers 'budget' and 'backup', and its image lacks their commands.
+  # A cluster of release 0.3.0 lacks the principals 'budget' and 'backup', and its image lacks their commands.
   budget=$(kubectl get deployment holdfast-budget --ignore-not-found -o name)
   if [ -z "$budget" ]; then
     [ $# -eq 1 ] || fail "This cluster was created by an earlier release. Give the image of this release to upgrade it."

@@ -33,7 +33,7 @@ spec:
   selector: {app: holdfast, role: node}
   ports: [{name: grpc, port: 7201}, {name: http, port: 7301}]
 ---
-# The outside address for resolvers. With 'Local', nodes see the client's address, which rules and rate limits need.
+# The external address for resolvers. With 'Local', nodes see the client's address, which rules and rate limits need.
 apiVersion: v1
 kind: Service
 metadata: {name: holdfast-dns}
@@ -134,7 +134,7 @@ spec:
         - {name: certs, secret: {secretName: holdfast-enactor, defaultMode: 0440}}
         - {name: temporary, emptyDir: {}}
 ---
-# A place for commands, with the administrator's certificate. It gets a new image before the nodes do.
+# A pod for running commands, with the administrator's certificate. It gets a new image before the nodes do.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: holdfast-admin, labels: {stage: commands}}
@@ -202,7 +202,7 @@ kind: PersistentVolumeClaim
 metadata: {name: holdfast-backups}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
 ---
-# A daily backup. The caller has the role 'backup', which allows nothing else.
+# A daily backup. Its principal has the role 'backup', which allows nothing else.
 apiVersion: batch/v1
 kind: CronJob
 metadata: {name: holdfast-backup}

@@ -31,7 +31,7 @@ groups:
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: '{{ $value }} members are behind the leader and make no progress'
+          summary: 'Members that are behind the leader and make no progress: {{ $value }}'
           runbook: runbook.md#HoldfastMemberStalled
 
       - alert: HoldfastElections
@@ -45,14 +45,14 @@ groups:
         expr: holdfast_alarm > 0
         labels: {severity: page}
         annotations:
-          summary: 'Alarm {{ $labels.rule }}: changes that add data are refused, unless the member is a learner. Failover goes on'
+          summary: 'Alarm {{ $labels.rule }}: changes that add data are refused, unless the member is a learner. Failover continues'
           runbook: runbook.md#HoldfastAlarm
 
       - alert: HoldfastCopyDiffers
         expr: holdfast_differing_members > 0 or increase(holdfast_miscounts_total[1h]) > 0
         labels: {severity: page}
         annotations:
-          summary: '{{ $labels.instance }} found a copy of the store that differs'
+          summary: '{{ $labels.instance }} found a diverged replica'
           runbook: runbook.md#HoldfastCopyDiffers
 
       - alert: HoldfastNodeBehind
@@ -140,7 +140,7 @@ groups:
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: '{{ $value }} names of {{ $labels.zone }} answer with dead or drained backends, or have failed closed'
+          summary: 'Names of {{ $labels.zone }} that answer with dead or drained backends, or have failed closed: {{ $value }}'
           runbook: runbook.md#HoldfastNamesFailing
 
       - alert: HoldfastNamesUnchecked
@@ -150,7 +150,7 @@ groups:
         for: 15m
         labels: {severity: page}
         annotations:
-          summary: '{{ $value }} names of {{ $labels.zone }} are unchecked, and would not fail over'
+          summary: 'Names of {{ $labels.zone }} that are unchecked, and would not fail over: {{ $value }}'
           runbook: runbook.md#HoldfastNamesUnchecked
 
       - alert: HoldfastNamesOnFallback
@@ -161,7 +161,7 @@ groups:
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: '{{ $value }} names of {{ $labels.zone }} answer from a fallback'
+          summary: 'Names of {{ $labels.zone }} that answer from a fallback: {{ $value }}'
           runbook: runbook.md#HoldfastNamesOnFallback
 
       - alert: HoldfastRefreshLags
@@ -175,7 +175,7 @@ groups:
         expr: increase(holdfast_refresh_failures_total[1h]) > 0 or holdfast_refresh_lag_seconds > 300
         labels: {severity: ticket}
         annotations:
-          summary: '{{ $labels.instance }} fails to let answers follow health checks and drains'
+          summary: '{{ $labels.instance }} cannot update its answers after health checks and drains'
           runbook: runbook.md#HoldfastRefreshFails
 
       # Nodes of earlier releases export only the second gauge.
@@ -200,7 +200,7 @@ groups:
           min by (job, cause) (holdfast_drift_age_seconds{cause!~"changed-by-hand|rolled-back|frozen|file-error|waiting-for-stage|rollout-aborted|not-in-files|retiring|files-.+"}) > 900
         labels: {severity: page}
         annotations:
-          summary: 'Names have differed from what their planner wants for {{ $value | humanizeDuration }}: {{ $labels.cause }}'
+          summary: 'Names have differed from the desired state for {{ $value | humanizeDuration }}: {{ $labels.cause }}'
           runbook: runbook.md#HoldfastDrift
 
       - alert: HoldfastDriftByOperator
@@ -221,7 +221,7 @@ groups:
         expr: min by (job, zone) (holdfast_rollout_gate_overdue_seconds) > 120
         labels: {severity: page}
         annotations:
-          summary: 'The gate of {{ $labels.zone }} gives no verdict, so its rollout stands still'
+          summary: 'The gate of {{ $labels.zone }} returns no result, so its rollout is stalled'
           runbook: runbook.md#HoldfastGateSilent
 
       - alert: HoldfastStageAwaitsApproval
@@ -243,7 +243,7 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: 'The store does not take the plan files of a planner: {{ $labels.cause }}'
+          summary: 'The store refuses the plan files of a planner: {{ $labels.cause }}'
           runbook: runbook.md#HoldfastPlannerHasOtherFiles
 
       - alert: HoldfastFilesNotLive
@@ -290,7 +290,7 @@ groups:
         expr: max by (job, planner) (increase(holdfast_planner_missed_changes[1h])) > 0
         labels: {severity: ticket}
         annotations:
-          summary: 'Planner {{ $labels.planner }} noticed a difference only in its slow comparison of all names'
+          summary: 'Planner {{ $labels.planner }} noticed a difference only in its full reconciliation of all names'
           runbook: runbook.md#HoldfastPlannerMissedChange
 
       - alert: HoldfastFrozen
@@ -306,7 +306,7 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: 'Planners disagree about the health of {{ $value }} backends'
+          summary: 'Backends on whose health the planners disagree: {{ $value }}'
           runbook: runbook.md#HoldfastPlannersDisagree
 
       - alert: HoldfastNoHealthChecks
@@ -328,7 +328,7 @@ groups:
         expr: increase(holdfast_dns_updates_overflows_total[15m]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: 'DNS updates have found no space in the queue of {{ $labels.instance }}'
+          summary: 'The queue of DNS updates has overflowed at {{ $labels.instance }}'
           runbook: runbook.md#HoldfastUpdateQueueFull
 
       - alert: HoldfastDnsSlow
@@ -337,7 +337,7 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: 'One in a hundred DNS answers of {{ $labels.instance }} takes over {{ $value | humanizeDuration }}'
+          summary: 'The p99 DNS latency of {{ $labels.instance }} is {{ $value | humanizeDuration }}'
           runbook: runbook.md#HoldfastDnsSlow
 
       - alert: HoldfastDnsServfail
@@ -354,7 +354,7 @@ groups:
         expr: max(holdfast_signing_zones_rejected) > 0
         labels: {severity: page}
         annotations:
-          summary: 'Resolvers reject {{ $value }} signed zones: the DS records at the parent match none of their keys'
+          summary: 'Signed zones that resolvers reject, because no DS record at the parent matches their keys: {{ $value }}'
           runbook: runbook.md#HoldfastZoneBogus
 
       - alert: HoldfastSignaturesEnd
@@ -370,7 +370,7 @@ groups:
         for: 1d
         labels: {severity: ticket}
         annotations:
-          summary: 'The keys of {{ $value }} zones wait for a node, a secondary or the parent'
+          summary: 'Zones whose keys wait for a node, a secondary or the parent: {{ $value }}'
           runbook: runbook.md#HoldfastSigningWaits
 
       - alert: HoldfastDnstapLoses
@@ -386,7 +386,7 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: 'The private zones of {{ $labels.instance }} do not fit the store'
+          summary: 'The private zones of {{ $labels.instance }} do not match the zones in the store'
           runbook: runbook.md#HoldfastPrivateZonesWrong
 
       - alert: HoldfastPrivateZonesDiffer
@@ -402,14 +402,14 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: '{{ $labels.instance }} cannot use its file of places'
+          summary: '{{ $labels.instance }} cannot use its GeoIP database'
           runbook: runbook.md#HoldfastPlacesUnusable
 
       - alert: HoldfastPlacesMissing
         expr: increase(holdfast_dns_places_missed_total[15m]) > 0 and holdfast_dns_places_built_timestamp_seconds == 0
         labels: {severity: page}
         annotations:
-          summary: '{{ $labels.instance }} has no table of places, and ignores the rules that need one'
+          summary: '{{ $labels.instance }} has no GeoIP database, and ignores the rules that need one'
           runbook: runbook.md#HoldfastPlacesMissing
 
       - alert: HoldfastPlacesDiffer
@@ -417,14 +417,14 @@ groups:
         for: 1d
         labels: {severity: ticket}
         annotations:
-          summary: 'The nodes have different files of places'
+          summary: 'The nodes have different GeoIP databases'
           runbook: runbook.md#HoldfastPlacesDiffer
 
       - alert: HoldfastProvincesMissing
         expr: holdfast_dns_places_provinces_missing == 1
         labels: {severity: ticket}
         annotations:
-          summary: '{{ $labels.instance }} has rules for provinces, but a file of places without provinces'
+          summary: '{{ $labels.instance }} has rules for provinces, but a GeoIP database without provinces'
           runbook: runbook.md#HoldfastProvincesMissing
 
       - alert: HoldfastSigningOverloaded
