@@ -156,7 +156,7 @@ final class Attempts {
     }
     mayHaveHappened = true;
     return finalException(
-        sentence("The node at %s failed inside".formatted(address), broken.message()));
+        sentence("The node at %s had an internal error".formatted(address), broken.message()));
   }
 
   /// Waits for the time that `full` asks for, plus a random part, so that refused clients do not

@@ -1,6 +1,7 @@
 package dev.holdfast.client;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.v1.BackupHeader;
 import dev.holdfast.v1.BackupServiceGrpc;
 import dev.holdfast.v1.SaveBackupRequest;
@@ -45,8 +46,7 @@ public final class BackupDownload implements AutoCloseable {
     } catch (StatusException thrown) {
       close();
       throw new UnreachableException(
-          "The backup broke off after %d octets; start it again. %s"
-              .formatted(byteCount, Failure.of(thrown).message()));
+          Plural.format("The backup was interrupted after %d {byte|bytes}; start it again. %s", byteCount, Failure.of(thrown).message()));
     }
   }
 

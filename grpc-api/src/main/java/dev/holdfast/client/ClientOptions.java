@@ -5,8 +5,8 @@ import java.time.Duration;
 
 /// The settings of a client.
 ///
-/// @param caller the name that the store records as the author of changes, if the nodes accept
-///   unproven names. Otherwise they record the name that `credentials` prove
+/// @param caller the name that the store records as the author of changes, if the nodes do not
+///   authenticate clients. Otherwise they record the principal of `credentials`
 /// @param deadline how long a call may take with all its attempts
 /// @param tryTimeout how long the first attempt may take before another node is tried. Each further
 ///   attempt gets twice as long, so that a call which is merely slow still succeeds

@@ -47,7 +47,7 @@ public final class ClusterClient {
   }
 
   /// Asks the node at `address` for its status, without a retry. A request for the hash of the
-  /// state gets the client's whole deadline, because hashing a million endpoints takes seconds.
+  /// state gets the client's whole deadline, because hashing a million names takes seconds.
   public NodeReport report(String address, StatusRequest request) {
     ClientOptions options = calls.options();
     Node node = calls.nodes().at(address);

@@ -1,6 +1,7 @@
 package dev.holdfast.client;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.Plural;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -129,7 +130,7 @@ final class ConcurrencyLimit {
           Optional.of(
               new Failure.OverLimit(
                   "concurrent calls of this client at %s, which refused more".formatted(address),
-                  "%d calls at present".formatted(allowed),
+                  Plural.format("%d {call|calls} at present", allowed),
                   "one more, which was not sent",
                   Optional.of(pause)));
     }

@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /// The client's certificate or token, and the certificate authority that it trusts.
 ///
-/// @param tls the cluster's certificate authority, and the client's own certificate if it has one;
-///   empty for connections without TLS
+/// @param tls the cluster's certificate authority, and the client's own certificate for mTLS if it
+///   has one; empty for connections without TLS
 /// @param token a bearer token, for clients without a certificate
 public record Credentials(Optional<TlsFiles> tls, Optional<String> token) {
 

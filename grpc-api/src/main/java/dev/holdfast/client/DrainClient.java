@@ -33,7 +33,7 @@ public final class DrainClient {
     return calls.change(DrainServiceGrpc.getUndrainMethod(), request);
   }
 
-  /// The drains in force that concern names which the caller may read, fetched page by page.
+  /// The drains in force that concern names which the principal may read, fetched page by page.
   public Stream<DrainInForce> list(ListDrainsRequest request) {
     return Paging.stream(
         token ->

@@ -25,7 +25,7 @@ public final class GuardClient {
     return calls.change(GuardServiceGrpc.getSetGuardsMethod(), request);
   }
 
-  /// The guards that apply to an endpoint, and where each is set.
+  /// The guards that apply to a name, and where each is set.
   public GetGuardsResponse at(GetGuardsRequest request) {
     return calls.read(GuardServiceGrpc.getGetGuardsMethod(), request);
   }

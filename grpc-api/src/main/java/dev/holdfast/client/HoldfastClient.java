@@ -19,8 +19,8 @@ import java.util.List;
 /// }
 /// ```
 ///
-/// Every change is sent under a request id, which stays the same for all attempts. The client
-/// generates one unless the request's header has it.
+/// Every change is sent under a request id, which stays the same for all attempts, so that retries
+/// are idempotent. The client generates one unless the request's header has it.
 public final class HoldfastClient implements AutoCloseable {
 
   private final Nodes nodes;

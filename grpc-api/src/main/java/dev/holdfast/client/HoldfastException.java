@@ -4,8 +4,7 @@ import dev.holdfast.contract.Failure;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A call that did not bring what was asked for. The message is a sentence for people: what
-/// happened, where, and what to do.
+/// A failed call. The message is a sentence for people: what happened, where, and what to do.
 public abstract sealed class HoldfastException extends RuntimeException
     permits RefusedException,
         InvalidInputException,
@@ -32,7 +31,7 @@ public abstract sealed class HoldfastException extends RuntimeException
     return Optional.empty();
   }
 
-  /// The exception for a failure that another try would not mend.
+  /// The exception for a failure that a retry would not fix.
   static HoldfastException of(Failure failure) {
     return switch (failure.kind()) {
       case REFUSED -> new RefusedException((Failure.Refused) failure);

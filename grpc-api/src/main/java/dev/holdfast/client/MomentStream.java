@@ -59,7 +59,7 @@ final class MomentStream<Q, R> implements AutoCloseable {
     try {
       return Optional.ofNullable(call.read(timeout.toNanos(), TimeUnit.NANOSECONDS));
     } catch (TimeoutException late) {
-      throw Status.DEADLINE_EXCEEDED.withDescription("the node fell silent").asException();
+      throw Status.DEADLINE_EXCEEDED.withDescription("the node stopped responding").asException();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw Status.CANCELLED.withDescription("interrupted").asException();

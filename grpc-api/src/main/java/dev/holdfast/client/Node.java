@@ -94,8 +94,8 @@ final class Node {
     mayRequireTls = TlsProbe.isAnswered(address);
     return mayRequireTls
         ? new Failure.TlsMismatch(
-            "the node accepts only TLS connections, and the client was given no certificate of the"
-                + " cluster's authority")
+            "the node accepts only TLS connections, and the client was given no"
+                + " certificate of the cluster's CA")
         : failure;
   }
 
@@ -161,7 +161,7 @@ final class Node {
       return (R) prototype.getParserForType().parseFrom(octets);
     } catch (InvalidProtocolBufferException malformed) {
       throw Status.INTERNAL
-          .withDescription("the node's answer is no message of " + method.getFullMethodName())
+          .withDescription("the node's answer is not a valid message of " + method.getFullMethodName())
           .withCause(malformed)
           .asRuntimeException();
     }

@@ -67,7 +67,7 @@ final class Nodes implements AutoCloseable {
   private void keepTokenPrivate(String address) {
     if (!channels.keepsTokenPrivate(address)) {
       throw new IllegalArgumentException(
-          "a token must not be sent over the unencrypted connection to %s; also give the certificate of the cluster's authority"
+          "a token must not be sent over the unencrypted connection to %s; also give the certificate of the cluster's CA"
               .formatted(address));
     }
   }

@@ -4,8 +4,8 @@ import dev.holdfast.contract.Failure;
 import dev.holdfast.v1.Refusal;
 import java.util.List;
 
-/// The caller has no role for the request, and nothing was changed. The message names the role and
-/// its scope; an admin of that scope can grant it.
+/// The principal has no role for the request, and nothing was changed. The message names the role
+/// and its scope; an admin of that scope can grant it.
 public final class NotPermittedException extends HoldfastException {
 
   private static final long serialVersionUID = 1L;
@@ -17,7 +17,7 @@ public final class NotPermittedException extends HoldfastException {
     this.refusals = denied.refusals();
   }
 
-  /// At least one; each names the role and over what, and what the caller has.
+  /// At least one; each names the required role, its scope, and the roles that the principal has.
   public List<Refusal> refusals() {
     return refusals;
   }

@@ -4,7 +4,7 @@ import dev.holdfast.contract.Failure;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The request is larger, or one of more, than a limit allows. Nothing was changed.
+/// The request exceeds a limit on size or on concurrency. Nothing was changed.
 public final class OverLimitException extends HoldfastException {
 
   private static final long serialVersionUID = 1L;

@@ -47,9 +47,9 @@ public final class PlanClient {
 
   /// Opens, stages and seals a plan.
   ///
-  /// @param contents supplies the endpoints. It is called after the plan got its generation, so
-  ///   that a slow planner's plan is as old as its data. The result must return the same endpoints
-  ///   in the same order each time it is iterated
+  /// @param contents supplies the names. It is called after the plan got its generation, so that a
+  ///   slow planner's plan is as old as its data. The result must return the same names in the same
+  ///   order each time it is iterated
   /// @return the sealed plan
   public Plan submit(String reason, Supplier<? extends Iterable<PlannedEndpoint>> contents) {
     return submitWithGeneration(reason, generation -> contents.get());
@@ -88,7 +88,7 @@ public final class PlanClient {
     }
   }
 
-  /// Abandons an open or sealed plan. Endpoints at which it is live keep their records.
+  /// Abandons an open or sealed plan. Names at which it is live keep their records.
   public AbandonPlanResponse abandon(long generation, String reason) {
     return abandon(
         AbandonPlanRequest.newBuilder()
@@ -111,11 +111,11 @@ public final class PlanClient {
     return calls.change(PlanServiceGrpc.getOpenPlanMethod(), request);
   }
 
-  /// Stages all contents of an open plan in chunks, and checks that the store has as many endpoints
-  /// and record sets as were sent.
+  /// Stages all contents of an open plan in chunks, and checks that the store has as many names and
+  /// record sets as were sent.
   ///
-  /// @param endpoints iterated again if the stream breaks, and must then return the same endpoints
-  ///   in the same order
+  /// @param endpoints iterated again if the stream breaks, and must then return the same names in
+  ///   the same order
   public StagedPlan stage(long generation, Iterable<PlannedEndpoint> endpoints) {
     return new Staging(calls, generation, endpoints, Chunks.OCTETS).run();
   }
@@ -157,12 +157,12 @@ public final class PlanClient {
     return calls.read(PlanServiceGrpc.getGetPlanMethod(), request);
   }
 
-  /// The plan's endpoints, in canonical order of names, fetched page by page.
+  /// The plan's names with their record sets, in canonical order, fetched page by page.
   public Stream<PlannedEndpoint> contents(long generation) {
     return contents(GetPlanRequest.newBuilder().setGeneration(generation).build());
   }
 
-  /// The endpoints that `request` asks for, fetched page by page.
+  /// The names that `request` asks for, fetched page by page.
   public Stream<PlannedEndpoint> contents(GetPlanRequest request) {
     return Paging.stream(
         token -> page(request.toBuilder().setWithContents(true).setPage(largest(token)).build()),
@@ -212,8 +212,7 @@ public final class PlanClient {
     return PageRequest.newBuilder().setPageSize(Limits.PAGE_SIZE_MAX).setPageToken(token).build();
   }
 
-  /// What a plan of these endpoints would do, and what would become of the orphans. Nothing is
-  /// stored.
+  /// What a plan of these names would do, and what would become of the orphans. Nothing is stored.
   public DiffPlanResponse preview(
       Iterable<PlannedEndpoint> endpoints, List<OrphanList> orphans, ReadOptions read) {
     return preview(endpoints, orphans, List.of(), read);

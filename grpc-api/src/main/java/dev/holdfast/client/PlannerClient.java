@@ -21,7 +21,7 @@ public final class PlannerClient {
     this.calls = calls;
   }
 
-  /// The status of the endpoints, or of as many of the first ones as fit into one response.
+  /// The status of the names, or of as many of the first ones as fit into one response.
   public InspectEndpointsResponse inspect(InspectEndpointsRequest request) {
     return calls.read(PlannerServiceGrpc.getInspectEndpointsMethod(), request);
   }
@@ -39,7 +39,7 @@ public final class PlannerClient {
     return calls.change(PlannerServiceGrpc.getForgetPlannerMethod(), request);
   }
 
-  /// The next part of the definitions whose backends planners have to check.
+  /// The next part of the routing policies whose backends planners have to check.
   public FollowDefinitionsResponse definitions(FollowDefinitionsRequest request) {
     return calls.read(PlannerServiceGrpc.getFollowDefinitionsMethod(), request);
   }

@@ -37,7 +37,7 @@ public final class RecordSetClient {
     return calls.read(RecordSetServiceGrpc.getGetRecordSetsMethod(), request);
   }
 
-  /// The endpoint of this name, if it ever had records. A retired endpoint has no record sets.
+  /// The live records of this name, if it ever had any. A retired name has no record sets.
   public Optional<LiveEndpoint> find(String name) {
     return read(GetRecordSetsRequest.newBuilder().addNames(name).build())
         .getEndpointsList()
@@ -50,7 +50,7 @@ public final class RecordSetClient {
     return calls.read(RecordSetServiceGrpc.getListRecordSetsMethod(), request);
   }
 
-  /// All endpoints that `request` selects, fetched page by page.
+  /// All names that `request` selects, fetched page by page.
   public Stream<LiveEndpoint> list(ListRecordSetsRequest request) {
     PageRequest page =
         request.getPage().getPageSize() > 0
@@ -62,7 +62,7 @@ public final class RecordSetClient {
         ListRecordSetsResponse::getNextPageToken);
   }
 
-  /// One page of an endpoint's current and earlier contents, newest first.
+  /// One page of a name's current and earlier contents, newest first.
   public GetHistoryResponse history(GetHistoryRequest request) {
     return calls.read(RecordSetServiceGrpc.getGetHistoryMethod(), request);
   }
@@ -79,7 +79,7 @@ public final class RecordSetClient {
     return calls.change(RecordSetServiceGrpc.getTransactMethod(), request);
   }
 
-  /// Gives names that were changed by hand back to their planner.
+  /// Gives names that were changed manually back to their planner.
   public GiveBackResponse giveBack(GiveBackRequest request) {
     return calls.change(RecordSetServiceGrpc.getGiveBackMethod(), request);
   }

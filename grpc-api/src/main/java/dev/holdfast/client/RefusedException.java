@@ -19,8 +19,7 @@ public final class RefusedException extends HoldfastException {
     this.refused = refused;
   }
 
-  /// The refusals, at least one; there can be more than travelled with the answer, see
-  /// [#totalCount].
+  /// The refusals, at least one; the response may have left some out, see [#totalCount].
   public List<Refusal> refusals() {
     return refused.refusals();
   }
@@ -29,7 +28,7 @@ public final class RefusedException extends HoldfastException {
     return refused.totalCount();
   }
 
-  /// The revision and log position at which it was decided, where the log was asked.
+  /// The revision and log position at which it was decided, if the request entered the log.
   public Optional<ResponseHeader> header() {
     return refused.header();
   }

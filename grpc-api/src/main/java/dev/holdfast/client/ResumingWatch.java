@@ -124,7 +124,7 @@ final class ResumingWatch<Q, E> implements Watch<E> {
       return whole(message);
     } catch (TimeoutException late) {
       if (System.nanoTime() >= from.silentAtNanos) {
-        broken(from, new Failure.Unavailable("the node fell silent", Duration.ZERO));
+        broken(from, new Failure.Unavailable("the node stopped responding", Duration.ZERO));
       }
     } catch (StatusException thrown) {
       broken(from, from.node.failure(thrown));

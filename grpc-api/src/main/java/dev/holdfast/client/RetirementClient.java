@@ -27,7 +27,7 @@ public final class RetirementClient {
     return calls.change(RetirementServiceGrpc.getSetRetirementMethod(), request);
   }
 
-  /// The permissions that the caller may read, fetched page by page.
+  /// The permissions that the principal may read, fetched page by page.
   public Stream<RetirementPermission> list(ListRetirementsRequest request) {
     return Paging.stream(
         token ->

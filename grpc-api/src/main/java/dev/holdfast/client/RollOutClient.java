@@ -37,7 +37,7 @@ public final class RollOutClient {
     return calls.read(RollOutServiceGrpc.getGetRollOutMethod(), request);
   }
 
-  /// The zones with a policy that the caller may read, fetched page by page.
+  /// The zones with a policy that the principal may read, fetched page by page.
   public Stream<ZoneRollOut> list(ListRollOutsRequest request) {
     return Paging.stream(
         token ->

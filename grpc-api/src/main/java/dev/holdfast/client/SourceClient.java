@@ -55,7 +55,7 @@ public final class SourceClient {
     return calls.read(SourceServiceGrpc.getListSourceNamesMethod(), request);
   }
 
-  /// One page of the heads that the caller may read.
+  /// One page of the heads that the principal may read.
   public ListHeadsResponse list(ListHeadsRequest request) {
     return calls.read(SourceServiceGrpc.getListHeadsMethod(), request);
   }

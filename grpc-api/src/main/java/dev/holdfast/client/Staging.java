@@ -1,6 +1,7 @@
 package dev.holdfast.client;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannedEndpoint;
@@ -68,7 +69,7 @@ final class Staging {
     Chunks chunks = new Chunks(generation, endpoints, chunkBytes);
     if (!chunks.hasNext()) {
       throw HoldfastException.of(
-          new Failure.InvalidInput("endpoints", "a plan names at least one endpoint"));
+          new Failure.InvalidInput("endpoints", "a plan needs at least one name"));
     }
     BlockingClientCall<StageRecordSetsRequest, StageRecordSetsResponse> call =
         node.upload(PlanServiceGrpc.getStageRecordSetsMethod());
@@ -135,6 +136,6 @@ final class Staging {
   }
 
   private static String counted(long endpoints, long recordSets) {
-    return "%d endpoints and %d record sets".formatted(endpoints, recordSets);
+    return Plural.format("%d {name|names} and %d record {set|sets}", endpoints, recordSets);
   }
 }

@@ -30,7 +30,7 @@ public final class TargetClient {
     return calls.change(TargetServiceGrpc.getClaimEnactmentMethod(), request);
   }
 
-  /// Reports one slice, of at most [Limits#NAMES_PER_CALL] endpoints.
+  /// Reports one slice, of at most [Limits#NAMES_PER_CALL] names.
   public ReportEnactmentResponse report(ReportEnactmentRequest request) {
     return calls.change(TargetServiceGrpc.getReportEnactmentMethod(), request);
   }

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The store holds as much as it may of what the request would add to: open plans, staged octets,
-/// sealed plans. Nothing was changed. The same request may pass later, once there is room again.
+/// A quota of the store is exhausted, such as that of open plans, staged bytes or sealed plans.
+/// Nothing was changed. The same request may pass later, once the quota has headroom again.
 public final class ThrottledException extends HoldfastException {
 
   private static final long serialVersionUID = 1L;

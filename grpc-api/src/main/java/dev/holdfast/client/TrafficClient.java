@@ -14,7 +14,7 @@ public final class TrafficClient {
     this.calls = calls;
   }
 
-  /// The DNS queries of the last minutes. This needs no leader. During an upgrade, one upgraded
+  /// Traffic statistics of the last minutes. This needs no leader. During an upgrade, one upgraded
   /// node is enough.
   public ReadTrafficResponse read(ReadTrafficRequest request) {
     for (int asked = 1; ; asked++) {

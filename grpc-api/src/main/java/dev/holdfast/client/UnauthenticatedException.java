@@ -2,7 +2,7 @@ package dev.holdfast.client;
 
 import dev.holdfast.contract.Failure;
 
-/// The caller's certificate or token is missing or invalid. Nothing was changed.
+/// The client's certificate or token is missing or invalid. Nothing was changed.
 public final class UnauthenticatedException extends HoldfastException {
 
   private static final long serialVersionUID = 1L;

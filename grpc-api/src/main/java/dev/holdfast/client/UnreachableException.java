@@ -1,6 +1,6 @@
 package dev.holdfast.client;
 
-/// No node took the call in time. Nothing was changed by it.
+/// No node accepted the call in time. Nothing was changed.
 public final class UnreachableException extends HoldfastException {
 
   private static final long serialVersionUID = 1L;

@@ -44,7 +44,7 @@ public final class ZoneClient {
     return calls.change(ZoneServiceGrpc.getDeleteZoneMethod(), request);
   }
 
-  /// Sets how many earlier contents each endpoint of a zone keeps.
+  /// Sets how many earlier contents each name of a zone keeps.
   public SetHistoryLimitResponse setHistoryLimit(SetHistoryLimitRequest request) {
     return calls.change(ZoneServiceGrpc.getSetHistoryLimitMethod(), request);
   }

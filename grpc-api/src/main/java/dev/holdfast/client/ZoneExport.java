@@ -13,9 +13,9 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 
-/// A zone as of one moment: its header, and then its endpoints in canonical order of names. It is
-/// complete when [#hasNext] returns false. An interrupted export throws and has to be started
-/// again, because that moment is over.
+/// A zone as of one moment: its header, and then its names in canonical order. It is complete when
+/// [#hasNext] returns false. An interrupted export throws and has to be started again, because that
+/// moment is over.
 public final class ZoneExport implements Iterator<LiveEndpoint>, AutoCloseable {
 
   private final MomentStream<ExportZoneRequest, ExportZoneResponse> messages;
@@ -63,7 +63,7 @@ public final class ZoneExport implements Iterator<LiveEndpoint>, AutoCloseable {
       } catch (StatusException thrown) {
         close();
         throw new UnreachableException(
-            "The export of %s broke off (endpoints read: %d); start it again. %s"
+            "The export of %s was interrupted (names read: %d); start it again. %s"
                 .formatted(zone().getName(), endpointCount, Failure.of(thrown).message()));
       }
     }

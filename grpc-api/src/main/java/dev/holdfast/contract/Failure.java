@@ -77,7 +77,7 @@ public sealed interface Failure {
       refusals = List.copyOf(refusals);
       if (refusals.isEmpty() || totalCount < refusals.size()) {
         throw new IllegalArgumentException(
-            "%d refusals of %d".formatted(refusals.size(), totalCount));
+            Plural.format("%d {refusal|refusals} of %d", refusals.size(), totalCount));
       }
     }
 
@@ -109,7 +109,7 @@ public sealed interface Failure {
       refusals = List.copyOf(refusals);
       if (refusals.isEmpty() || totalCount < refusals.size()) {
         throw new IllegalArgumentException(
-            "%d refusals of %d".formatted(refusals.size(), totalCount));
+            Plural.format("%d {refusal|refusals} of %d", refusals.size(), totalCount));
       }
     }
 
@@ -187,7 +187,7 @@ public sealed interface Failure {
   /// The request is larger, or one of more, than a limit allows. Nothing was changed.
   ///
   /// @param subject what is limited: `request size`
-  /// @param limit with its unit: `1048576 octets`
+  /// @param limit with its unit: `1048576 bytes`
   /// @param figure what it came to, with its unit
   /// @param retryAfter how long to wait before another try; absent where the request itself is too
   ///   large

@@ -12,7 +12,7 @@ public final class Limits {
   /// Octets of one message of a response stream, and about what a page of a list may have.
   public static final int RESPONSE_OCTETS = 1 << 20;
 
-  /// Largest message in octets that a client should accept: a single endpoint can be larger than a
+  /// Largest message in bytes that a client should accept: a single endpoint can be larger than a
   /// page.
   public static final int INBOUND_OCTETS = 8 << 20;
 

@@ -14,9 +14,9 @@ public final class RequestSize {
     return octets > Limits.REQUEST_OCTETS ? Optional.of(failure(octets)) : Optional.empty();
   }
 
-  /// The failure of a request of so many octets.
+  /// The failure of a request of so many bytes.
   public static Failure.OverLimit failure(long octets) {
     return new Failure.OverLimit(
-        "request size", Limits.REQUEST_OCTETS + " octets", octets + " octets");
+        "request size", Limits.REQUEST_OCTETS + " bytes", octets + " bytes");
   }
 }

@@ -134,7 +134,7 @@ final class StatusReader {
   private static Failure tooLarge(long limit, long octets) {
     return limit < Limits.INBOUND_OCTETS
         ? RequestSize.failure(octets)
-        : new Failure.OverLimit("response size", limit + " octets", octets + " octets");
+        : new Failure.OverLimit("response size", limit + " bytes", octets + " bytes");
   }
 
   /// Without a node's own word that it did not take the call, and with the connection made, the
@@ -162,10 +162,10 @@ final class StatusReader {
                 "the node's certificate was not accepted: "
                     + (refused instanceof CertificateException
                         ? refused.getMessage()
-                        : "it was not signed by an authority that this client trusts")))
+                        : "it was not signed by a CA that this client trusts")))
         .orElseGet(() ->
             new Failure.Unavailable(
-                "the TLS handshake broke off; does the node use TLS?", Duration.ZERO));
+                "the TLS handshake failed; does the node use TLS?", Duration.ZERO));
   }
 
   private Optional<Duration> retryAfter() {

@@ -1,5 +1,6 @@
 package dev.holdfast.tls;
 
+import dev.holdfast.contract.Plural;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -33,6 +34,8 @@ final class ExpiryWarning {
     Duration left = Duration.between(now, end);
     return left.toDays() > 1
         ? left.toDays() + " days"
-        : left.toHours() > 1 ? left.toHours() + " hours" : left.toMinutes() + " minutes";
+        : left.toHours() > 1
+            ? left.toHours() + " hours"
+            : Plural.format("%d {minute|minutes}", left.toMinutes());
   }
 }

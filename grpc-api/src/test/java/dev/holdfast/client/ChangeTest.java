@@ -302,11 +302,11 @@ class ChangeTest {
     cluster.leader().onPut =
         (_, caller) ->
             caller.onError(
-                new Failure.OverLimit("request size", "1048576 octets", "2 MiB").toException());
+                new Failure.OverLimit("request size", "1048576 bytes", "2 MiB").toException());
 
     assertThatExceptionOfType(OverLimitException.class)
         .isThrownBy(() -> client.recordSets().put(PUT))
-        .satisfies(over -> assertThat(over.limit()).isEqualTo("1048576 octets"))
+        .satisfies(over -> assertThat(over.limit()).isEqualTo("1048576 bytes"))
         .satisfies(over -> assertThat(over.figure()).isEqualTo("2 MiB"));
     assertThat(cluster.tries).hasSize(1);
   }

@@ -240,7 +240,7 @@ class ReadTest {
       assertThat(export.next().getName()).isEqualTo("a.example.");
       assertThatThrownBy(export::hasNext)
           .isInstanceOf(UnreachableException.class)
-          .hasMessageContaining("broke off (endpoints read: 1); start it again");
+          .hasMessageContaining("was interrupted (names read: 1); start it again");
     }
   }
 

@@ -132,8 +132,8 @@ class SubmitTest {
     assertThatExceptionOfType(RefusedException.class)
         .isThrownBy(() -> client.plans().submit("test", () -> ChunksTest.endpoints(10)))
         .satisfies(refused -> assertThat(refused.names("count-mismatch")).isTrue())
-        .withMessageContaining("10 endpoints and 10 record sets, as sent")
-        .withMessageContaining("9 endpoints and 10 record sets, as staged");
+        .withMessageContaining("10 names and 10 record sets, as sent")
+        .withMessageContaining("9 names and 10 record sets, as staged");
     assertThat(plans.events).doesNotContain("sealed");
   }
 
@@ -141,7 +141,7 @@ class SubmitTest {
   void refusesAPlanThatNamesNoEndpoint() {
     assertThatExceptionOfType(InvalidInputException.class)
         .isThrownBy(() -> client.plans().submit("test", List::of))
-        .withMessage("endpoints: a plan names at least one endpoint");
+        .withMessage("endpoints: a plan needs at least one name");
     assertThat(plans.events).containsExactly("opened");
   }
 

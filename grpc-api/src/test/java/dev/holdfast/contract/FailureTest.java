@@ -51,7 +51,7 @@ class FailureTest {
         new Failure.NotFound("no-such-zone", "There is no zone example."),
         new Failure.HistoryGone(17, 1234),
         new Failure.AuditGone(17, 1234),
-        new Failure.OverLimit("request size", "1048576 octets", "2097152 octets"),
+        new Failure.OverLimit("request size", "1048576 bytes", "2097152 bytes"),
         new Failure.OverLimit("calls", "3", "4", Optional.of(Duration.ofSeconds(1))),
         new Failure.Throttled(
             List.of(FULL, FULL),

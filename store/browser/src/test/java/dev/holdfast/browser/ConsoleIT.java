@@ -197,7 +197,7 @@ class ConsoleIT {
       press(page, "Roll back");
       assertThat(page.locator("dialog")).containsText("never-empty");
       assertThat(page.locator("dialog .go")).hasCount(0);
-      page.getByLabel("Numbers of overrides")
+      page.getByLabel("Override ids")
           .fill(Long.toString(data.grantOverride("never-empty", name)));
       assertThat(page.locator("dialog .removed")).hasText("− A 60 192.0.2.8");
       confirm(page, "Roll back");
@@ -270,10 +270,10 @@ class ConsoleIT {
                   "198.51.100.7",
                   List.of("name-7.eu.example.", "name-10.eu.example.", "name-11.eu.example."));
       try (Page page = open("plan/" + plan)) {
-        assertThat(page.locator("main")).containsText("2 endpoints would change");
+        assertThat(page.locator("main")).containsText("2 names would change");
         press(page, "Enact");
         assertThat(page.locator("dialog"))
-            .containsText("2 endpoints change to plan %d, and 1 that are refused".formatted(plan));
+            .containsText("Plan %d goes live at 2 names, and is refused at 1".formatted(plan));
         confirm(page, "Enact");
         assertThat(page.locator("main")).containsText("2 of 3");
       }
@@ -327,7 +327,7 @@ class ConsoleIT {
                   .setAllEndpoints(true)
                   .setMode(EnactMode.ENACT_MODE_INDEPENDENT)
                   .build());
-      assertThat(page.locator("details")).containsText("name-7.eu.example. is frozen by");
+      assertThat(page.locator("details")).containsText("name-7.eu.example. was frozen by");
     }
   }
 

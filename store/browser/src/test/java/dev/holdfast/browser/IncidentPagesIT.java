@@ -242,7 +242,7 @@ class IncidentPagesIT {
     inspect(page, "plan-rolled-back");
     open("");
     assertThat(concerns(page)).containsText("2 names are frozen against plans");
-    assertThat(concerns(page)).containsText("Failover goes on");
+    assertThat(concerns(page)).containsText("Failover continues");
     assertThat(concerns(page))
         .containsText("rejected values of plan %d at 2 names".formatted(wrong));
     inspect(page, "overview-rolled-back");

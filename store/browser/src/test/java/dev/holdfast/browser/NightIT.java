@@ -97,7 +97,7 @@ class NightIT {
                 "http://%s/console".formatted(cluster.nodes().getFirst().httpAddress()),
                 ColorScheme.LIGHT,
                 DESKTOP);
-        assertThat(page.locator("h1")).containsText("DNS is well");
+        assertThat(page.locator("h1")).containsText("DNS is healthy");
         assertThat(region(page, "Enactors")).containsText("enactor-1");
       }
       drainTheFailedSite();
@@ -170,7 +170,7 @@ class NightIT {
     assertThat(concerns(page)).containsText("stage 2 of 2, and has changed 4 names");
     choose("Approve …");
     confirm("can no longer be aborted", "all names work");
-    assertThat(page.locator("h1")).containsText("DNS is well");
+    assertThat(page.locator("h1")).containsText("DNS is healthy");
     choose("Roll back …");
     confirm("This changes 4 names at once", "the new server is too slow");
     awaitAnswer("app3", "192.0.2.1");

@@ -70,7 +70,7 @@ class OldDataIT {
   @Test
   void theOverviewStopsSayingThatDnsIsWellWhileItsNodeHangs() {
     NodeProcess node = cluster.nodes().getFirst();
-    try (Page page = openAndPause("", "DNS is well")) {
+    try (Page page = openAndPause("", "DNS is healthy")) {
       node.hold();
       try {
         page.clock().runFor(PROMISED_MILLIS);
@@ -82,7 +82,7 @@ class OldDataIT {
       } finally {
         node.release();
       }
-      assertThat(page.locator("h1")).containsText("DNS is well");
+      assertThat(page.locator("h1")).containsText("DNS is healthy");
       assertThat(page.locator(".outdated")).hasCount(0);
     }
   }

@@ -27,7 +27,7 @@ class SignInIT {
 
       page.getByLabel("Token").fill("holdfast_wrong");
       Pages.press(page, "Sign in");
-      assertThat(page.getByRole(AriaRole.ALERT)).containsText("no token");
+      assertThat(page.getByRole(AriaRole.ALERT)).containsText("not a token");
 
       page.getByLabel("Token").fill(token);
       Pages.press(page, "Sign in");

@@ -266,7 +266,7 @@ public final class DefinitionMessages {
     }
     throw field.invalid(
         field.isOfRequest()
-            ? "is missing, or is no value that this node supports"
+            ? "is missing, or is not a value that this node supports"
             : "has a %s of a later release; upgrade this program"
                 .formatted(sent.getDeclaringClass().getSimpleName().toLowerCase(Locale.ROOT)));
   }

@@ -101,7 +101,7 @@ public final class Field {
   public long generation(long unsigned) {
     if (unsigned < 1) {
       throw invalid(
-          "%s is no generation; the first is 1".formatted(Long.toUnsignedString(unsigned)));
+          "%s is not a generation; the first is 1".formatted(Long.toUnsignedString(unsigned)));
     }
     return unsigned;
   }

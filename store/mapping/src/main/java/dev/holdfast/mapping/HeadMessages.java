@@ -116,7 +116,7 @@ public final class HeadMessages {
   private static Offer.OfZone zone(Field field, OfferedZone message) {
     Checkout.Ancestry ancestry = VersionMessages.ancestry(field, message.getAncestry());
     if (message.getExtent() == HeadExtent.UNRECOGNIZED) {
-      throw field.child("extent").invalid("is no value that this node knows");
+      throw field.child("extent").invalid("is not a value that this node knows");
     }
     return new Offer.OfZone(
         Names.read(field.child("zone"), message.getZone()),

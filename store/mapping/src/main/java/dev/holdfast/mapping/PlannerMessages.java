@@ -88,7 +88,7 @@ public final class PlannerMessages {
 
   public static Command.OpenPlan open(OpenPlanRequest request) {
     if (request.getSource() == PlanSource.UNRECOGNIZED) {
-      throw Field.of("source").invalid("is no source this node knows");
+      throw Field.of("source").invalid("is not a source that this node knows");
     }
     boolean needsOrigin = request.getStatesDefinitions() || request.hasFiles();
     Optional<PlanOrigin.Source> source =
@@ -181,7 +181,7 @@ public final class PlannerMessages {
           DRIFT_CAUSE_ROLLED_BACK,
           DRIFT_CAUSE_UNSPECIFIED,
           UNRECOGNIZED ->
-          throw field.invalid("is no cause that a planner reports");
+          throw field.invalid("is not a cause that a planner reports");
     };
   }
 
@@ -203,7 +203,7 @@ public final class PlannerMessages {
     Field field = Field.of("planner");
     field.count(name.length(), least, Limits.PLANNER_NAME, "characters");
     if (name.chars().anyMatch(Character::isISOControl)) {
-      throw field.invalid("holds a control character");
+      throw field.invalid("contains a control character");
     }
     return name;
   }

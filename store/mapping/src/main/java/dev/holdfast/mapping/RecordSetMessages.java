@@ -1,6 +1,7 @@
 package dev.holdfast.mapping;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.dns.text.ConditionText;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
@@ -77,7 +78,7 @@ public final class RecordSetMessages {
       Field nameField = field.at(i).child("name");
       if (!name.isEmpty() && !Names.endpoint(nameField, name).equals(owner)) {
         throw nameField.invalid(
-            "%s is not the endpoint's name, %s; leave it out".formatted(name, owner));
+            "%s is not the name of its endpoint, %s; leave it out".formatted(name, owner));
       }
       sets.add(recordSet(field.at(i), messages.get(i)));
     }
@@ -157,8 +158,7 @@ public final class RecordSetMessages {
     }
     if (count != values) {
       throw field.invalid(
-          "holds %d weights for %d values; give one for each value, or none"
-              .formatted(count, values));
+          Plural.format("has %d {weight|weights} for %d {value|values}; give one for each value, or none", count, values));
     }
     for (int i = 0; i < count; i++) {
       field.at(i).number(weights.get(i), 0, RecordSet.MAX_WEIGHT);

@@ -26,7 +26,7 @@ public final class Times {
       return TimeMessages.duration(message);
     }
     if (message.getSeconds() < -MAX_SECONDS || message.getSeconds() > MAX_SECONDS) {
-      throw field.child("seconds").invalid("%d is no duration".formatted(message.getSeconds()));
+      throw field.child("seconds").invalid("%d is not a valid duration".formatted(message.getSeconds()));
     }
     if (message.getNanos() <= -NANOS_PER_SECOND || message.getNanos() >= NANOS_PER_SECOND) {
       throw field.child("nanos").invalid("%d is a second or more".formatted(message.getNanos()));
@@ -48,7 +48,7 @@ public final class Times {
         || message.getSeconds() > LAST_SECOND
         || message.getNanos() < 0
         || message.getNanos() >= NANOS_PER_SECOND) {
-      throw field.invalid("is no time of the years 1 to 9999");
+      throw field.invalid("is not a time in the years 1 to 9999");
     }
     return TimeMessages.instant(message);
   }

@@ -124,7 +124,7 @@ public final class VersionMessages {
       case COMMIT_ANCESTRY_APART -> Checkout.Ancestry.APART;
       case COMMIT_ANCESTRY_UNKNOWN, COMMIT_ANCESTRY_UNSPECIFIED -> Checkout.Ancestry.UNKNOWN;
       case UNRECOGNIZED ->
-          throw field.child("ancestry").invalid("is no value that this node knows");
+          throw field.child("ancestry").invalid("is not a value that this node knows");
     };
   }
 }

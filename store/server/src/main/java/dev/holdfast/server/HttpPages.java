@@ -48,7 +48,7 @@ final class HttpPages {
     private static final Page UNKNOWN_CALLER =
         Page.text(
             401,
-            "This page is for callers with a role: show a client certificate, or a token as"
+            "This page needs a role: present a client certificate, or a token as"
                 + " 'Authorization: Bearer TOKEN'");
 
     private final Authentication authentication;

@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.contract.Plural;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.ReplicaStatus;
@@ -99,11 +100,11 @@ public final class NodeReadiness {
     if (!led) {
       proof = Optional.empty();
       found.add(
-          "no leader is known, or none was heard of for %d ms".formatted(contactLost.toMillis()));
+          "no leader is known, or there was no contact with it for %d ms".formatted(contactLost.toMillis()));
     } else if (!proven()) {
       found.add(
-          "the node has not caught up with the leader, %s, who has committed %d log entries"
-              .formatted(now.leader().get(), Math.max(0, now.committedIndex() + 1)));
+          Plural.format("the node has not caught up with the leader, %s, which has committed %d log"
+              + " {entry|entries}", now.leader().get(), Math.max(0, now.committedIndex() + 1)));
     }
     long at = nanos.getAsLong();
     if (led) {
@@ -139,13 +140,14 @@ public final class NodeReadiness {
     }
     if (!dnsHasBegun && (led || !hasWaited())) {
       found.add(
-          "DNS waits for the node to catch up before its first answers, until it has heard of no leader for %d s (dns.start_wait)"
+          "DNS waits for the node to catch up before its first answers, until it has had no contact with a leader for %d s (dns.start_wait)"
               .formatted(dns.startWait().toSeconds()));
       return false;
     }
     if (dns.maxAge().filter(age -> now.sinceLeader().compareTo(age) > 0).isPresent()) {
       found.add(
-          "DNS answers SERVFAIL: no leader was heard of for %d s, and dns.max_age is %d s"
+          ("DNS answers SERVFAIL: there was no contact with a leader for %d s, and"
+              + " dns.max_age is %d s")
               .formatted(now.sinceLeader().toSeconds(), dns.maxAge().get().toSeconds()));
       return false;
     }

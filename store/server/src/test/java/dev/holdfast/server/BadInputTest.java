@@ -116,7 +116,7 @@ class BadInputTest {
                             .build())),
         bad(
             "apex[0].name",
-            "is not the endpoint's name",
+            "is not the name of its endpoint",
             node ->
                 node.zones()
                     .createZone(
@@ -127,7 +127,7 @@ class BadInputTest {
                             .build())),
         bad(
             "generation",
-            "0 is no generation",
+            "0 is not a generation",
             node ->
                 node.zones()
                     .importZone(
@@ -151,7 +151,7 @@ class BadInputTest {
                             .build())),
         bad(
             "open_older_than.seconds",
-            "is no duration",
+            "is not a valid duration",
             node ->
                 node.cleanUp()
                     .cleanUp(
@@ -263,12 +263,12 @@ class BadInputTest {
                             .build())),
         bad(
             "states",
-            "a state this node does not know",
+            "a state that this node does not know",
             node ->
                 node.plans().listPlans(ListPlansRequest.newBuilder().addStatesValue(12).build())),
         bad(
             "generation",
-            "0 is no generation",
+            "0 is not a generation",
             node -> node.plans().diffPlan(DiffPlanRequest.getDefaultInstance())),
         bad(
             "selection.under",
@@ -331,7 +331,7 @@ class BadInputTest {
           .as(method.getFullMethodName())
           .isEqualTo(Status.Code.INVALID_ARGUMENT);
       assertThat(end.getDescription())
-          .contains("request", "is no message of " + method.getFullMethodName());
+          .contains("request", "is not a valid message of " + method.getFullMethodName());
       assertThat(one.replica().applied()).isSameAs(before);
     }
   }

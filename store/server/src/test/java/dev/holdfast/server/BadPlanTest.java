@@ -111,7 +111,7 @@ class BadPlanTest {
                 "www.example.", set("", "A", "192.0.2.1").toBuilder().setTtlSeconds(-1).build())),
         badChunk(
             "endpoints[0].record_sets[1].name",
-            "is not the endpoint's name, www.example.",
+            "is not the name of its endpoint, www.example.",
             endpoint(
                 "www.example.",
                 set("WWW.example", "A", "192.0.2.1"),
@@ -128,7 +128,7 @@ class BadPlanTest {
                             .build())),
         bad(
             "endpoints",
-            "name the endpoints, or set all_endpoints",
+            "list the DNS names, or set all_endpoints",
             node -> node.plans().enactPlan(EnactPlanRequest.newBuilder().setGeneration(1).build())),
         bad(
             "endpoints",
@@ -154,7 +154,7 @@ class BadPlanTest {
                             .build())),
         bad(
             "mode",
-            "no mode this node knows",
+            "not a mode that this node knows",
             node ->
                 node.plans()
                     .enactPlan(
@@ -169,7 +169,7 @@ class BadPlanTest {
             node -> node.plans().rollBack(RollBackRequest.getDefaultInstance())),
         bad(
             "to_generation",
-            "0 is no generation",
+            "0 is not a generation",
             node ->
                 node.plans()
                     .rollBack(

@@ -102,7 +102,7 @@ class BadRecordSetTest {
             set("api.example.", "TXT", "text").toBuilder().addWeights(1).build()),
         badPut(
             "record_sets[0].weights",
-            "holds 1 weights for 2 values",
+            "has 1 weight for 2 values",
             set("api.example.", "A", "192.0.2.1", "192.0.2.2").toBuilder().addWeights(1).build()),
         badPut(
             "record_sets[0].weights[1]",

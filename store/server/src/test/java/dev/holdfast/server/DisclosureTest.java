@@ -97,7 +97,7 @@ class DisclosureTest {
         Failure.NotPermitted refused = Failures.of(Failure.NotPermitted.class, call::run);
         assertThat(refused.refusals()).hasSize(1);
         assertThat(refused.toString())
-            .contains("over everything that this is about")
+            .contains("over all names in the request")
             .doesNotContain("merger");
       }
     }
@@ -145,7 +145,7 @@ class DisclosureTest {
               .getRefused()
               .getRefusals(0);
 
-      assertThat(fresh.getMessage()).startsWith("www.other. is frozen by tester since");
+      assertThat(fresh.getMessage()).startsWith("www.other. was frozen by tester at");
       assertThat(fresh.getFieldsMap()).containsEntry("author", "tester");
       assertThat(List.of(repeated, remembered))
           .allSatisfy(refusal -> {

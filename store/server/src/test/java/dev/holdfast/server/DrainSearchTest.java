@@ -107,7 +107,7 @@ class DrainSearchTest {
                 .getRemainingCount())
         .isEqualTo(5);
     assertThatThrownBy(() -> CallDeadline.within(-1).run(() -> survey.summary(names, false)))
-        .hasMessage("DEADLINE_EXCEEDED: The survey of 5 names did not finish in time");
+        .hasMessage("DEADLINE_EXCEEDED: The scan of 5 names did not finish in time");
   }
 
   @ParameterizedTest

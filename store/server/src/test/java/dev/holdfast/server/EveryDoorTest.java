@@ -46,9 +46,9 @@ class EveryDoorTest {
       """
       # The role for each call
 
-      These tables give the least [role](../tasks/access.md#roles) that a request needs, and what the [scope](../tasks/access.md#scopes) of that
-      role must cover. A request that names several names needs the role at **every** one of them. "Any scope" means that the role may
-      have any scope at all. [Access control](../tasks/access.md#roles) lists the further rules.
+      These tables give the least [role](../tasks/security.md#roles) that a request needs, and what the [scope](../tasks/security.md#scopes) of that
+      role must cover. A request with several names needs the role at **every** one of them. "Any scope" means that the role may
+      have any scope at all. [Access control](../tasks/security.md#roles) lists the further rules.
 
       ## gRPC
 

@@ -60,7 +60,7 @@ class ExpiryTest {
             assertThat(node.get("/metrics").body())
                 .contains("holdfast_expiry_warning{kind=\"caller\",name=\"planner-eu\"} 1.0"));
         assertThat(warnings(node))
-            .containsExactly("The certificate of caller planner-eu expires in 23 hours");
+            .containsExactly("The certificate of client planner-eu expires in 23 hours");
       }
 
       CertificateAuthority.load(certificates.directory())

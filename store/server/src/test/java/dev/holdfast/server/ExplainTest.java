@@ -184,7 +184,7 @@ class ExplainTest {
     assertThat(text(explain(query(WWW).setClient("2001:db8::1"))))
         .contains("Rule 2 answers", "is in 2001:db8::/32", "192.0.2.3=3, 192.0.2.4=1");
     assertThat(text(explain(query(WWW).setClient("198.51.100.1"))))
-        .contains("The catch-all answers", "no table of places");
+        .contains("The default rule answers", "no GeoIP database");
   }
 
   private void startPools() {
@@ -237,9 +237,9 @@ class ExplainTest {
         .contains(
             "!drain: 192.0.2.1 is in drain",
             "by tester at T: new disks.",
-            "a freeze holds it back",
+            "a freeze blocks it",
             "by tester at T: looking into it.",
-            "next: Failover goes on when the freeze ends");
+            "next: Failover continues when the freeze ends");
   }
 
   @Test
@@ -249,7 +249,7 @@ class ExplainTest {
     long plan = one.planner().seal(address(WWW, "192.0.2.3"), address("new.example.", "192.0.2.4"));
     assertThat(text("new.example."))
         .contains(
-            "\nwaits: Plan %d waits since T to give new.example. A 192.0.2.4".formatted(plan),
+            "\nwaits: Plan %d has been waiting since T to give new.example. A 192.0.2.4".formatted(plan),
             "check that an enactor runs");
 
     TestRequests.setGuards(one.node(), GuardSettings.newBuilder().setMinAddresses(2));
@@ -282,7 +282,7 @@ class ExplainTest {
         .contains("commit aaaaaaaa by Ada: Move the shop")
         .doesNotContain("by-hand");
     assertThat(text(explain(query(WWW).setType("TXT"))))
-        .contains("!by-hand:", "Caller tester wrote", "give-back www.example.")
+        .contains("!by-hand:", "Principal tester wrote", "give-back www.example.")
         .doesNotContain("rollback");
 
     one.node()
@@ -295,7 +295,7 @@ class ExplainTest {
 
     assertThat(text(WWW))
         .contains(
-            "Caller tester restored the records at T: wrong address.",
+            "Principal tester restored the records at T: wrong address.",
             "!rejected: No plan may bring A 192.0.2.66 (TTL 60). Plan " + wrong,
             "stops plans, but not failovers");
   }
@@ -374,7 +374,7 @@ class ExplainTest {
 
     assertThat(text(WWW))
         .contains(
-            "!check: The planners' lookup of cdn.invalid. fails since T: timed out.", "outside:");
+            "!check: The planners' lookup of cdn.invalid. has failed since T: timed out.", "outside:");
   }
 
   private void reportLookup(String problem, Optional<List<Rdata>> found) {

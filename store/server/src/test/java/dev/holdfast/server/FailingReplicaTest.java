@@ -131,7 +131,7 @@ class FailingReplicaTest {
         Failures.of(Failure.Unavailable.class, () -> one.node().recordSets().putRecordSets(put));
 
     assertThat(unavailable.retryAfter()).isPositive();
-    assertThat(unavailable.message()).contains("n1 does not lead");
+    assertThat(unavailable.message()).contains("n1 is not the leader");
   }
 
   @Test
@@ -141,7 +141,7 @@ class FailingReplicaTest {
     assertThat(
             Failures.of(Failure.Unavailable.class, () -> one.node().recordSets().putRecordSets(put))
                 .message())
-        .contains("knows no leader");
+        .contains("has no leader");
     assertThat(
             Failures.of(
                     Failure.Unavailable.class,
@@ -214,7 +214,7 @@ class FailingReplicaTest {
     Failure.OverLimit over =
         Failures.of(Failure.OverLimit.class, () -> one.node().recordSets().putRecordSets(put));
 
-    assertThat(over.limit()).isEqualTo("1048576 octets");
+    assertThat(over.limit()).isEqualTo("1048576 bytes");
     assertThat(over.figure()).contains("1300000");
   }
 

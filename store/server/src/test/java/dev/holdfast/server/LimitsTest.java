@@ -69,7 +69,7 @@ class LimitsTest {
     assertThat(over)
         .isEqualTo(
             new Failure.OverLimit(
-                "request size", "1048576 octets", large.getSerializedSize() + " octets"));
+                "request size", "1048576 bytes", large.getSerializedSize() + " bytes"));
   }
 
   @Test
@@ -108,8 +108,8 @@ class LimitsTest {
             Failure.OverLimit.class, () -> one.node().recordSets().getRecordSets(all.build()));
 
     assertThat(over.subject()).isEqualTo("response size");
-    assertThat(over.limit()).isEqualTo("8388608 octets");
-    assertThat(over.figure()).endsWith("octets; ask for fewer names or types");
+    assertThat(over.limit()).isEqualTo("8388608 bytes");
+    assertThat(over.figure()).endsWith("bytes; ask for fewer names or types");
   }
 
   @Test
@@ -197,11 +197,11 @@ class LimitsTest {
     Failure.OverLimit over =
         Failures.of(Failure.OverLimit.class, () -> one.node().recordSets().putRecordSets(large));
 
-    assertThat(over.limit()).isEqualTo("1048576 octets");
+    assertThat(over.limit()).isEqualTo("1048576 bytes");
     assertThat(over.subject())
         .isEqualTo("requests for changes under way at this node together by tester");
     int size = large.getSerializedSize();
-    assertThat(over.figure()).isEqualTo("%d octets, and %d more".formatted(size, size));
+    assertThat(over.figure()).isEqualTo("%d bytes, and %d more".formatted(size, size));
     held.completeExceptionally(new NotLeaderException("enough"));
     first.join();
     assertThat(Failures.of(() -> one.node().recordSets().putRecordSets(large)))

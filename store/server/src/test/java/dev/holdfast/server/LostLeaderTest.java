@@ -129,7 +129,7 @@ class LostLeaderTest {
     assertThat(
             Failures.of(Failure.Unavailable.class, () -> follower.recordSets().putRecordSets(put))
                 .message())
-        .contains("n1 passed this call on to node n2, which does not lead");
+        .contains("n1 forwarded this call to node n2, which is not the leader");
   }
 
   @Test

@@ -77,7 +77,7 @@ class OutcomeTest {
         .singleElement()
         .satisfies(refusal -> {
           assertThat(refusal.getRule()).isEqualTo("not-frozen");
-          assertThat(refusal.getMessage()).contains("List the freezes");
+          assertThat(refusal.getMessage()).contains("lists the freezes");
         });
   }
 

@@ -58,7 +58,7 @@ class OverviewTest {
 
   @Test
   void deadAnswersComeFirstAndALongListIsCounted() {
-    assertThat(overview().getSummary()).isEqualTo("DNS is well. Nothing needs attention.");
+    assertThat(overview().getSummary()).isEqualTo("DNS is healthy. Nothing needs attention.");
     for (int i = 0; i < 12; i++) {
       FreezeServiceGrpc.newBlockingStub(one.node().channel())
           .freeze(

@@ -129,7 +129,7 @@ class RefusedWithoutEffectTest {
   void refusesAChunkForAMissingPlan() {
     Refused.of(one, () -> one.planner().stage(chunk(99, 0)))
         .by("plan-not-found")
-        .withMessage("no plan 99", "List the plans");
+        .withMessage("no plan 99", "'holdfast plan list' shows the plans");
   }
 
   private static StageRecordSetsRequest chunk(long generation, int index) {

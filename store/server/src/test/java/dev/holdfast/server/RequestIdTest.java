@@ -86,7 +86,7 @@ class RequestIdTest {
     List<Map<String, String>> found = lines.of("follow-1");
     assertThat(found).hasSize(2);
     assertThat(found.getFirst())
-        .containsEntry("message", "Passed on to the leader, " + leader.id())
+        .containsEntry("message", "Forwarded to the leader, " + leader.id())
         .containsEntry("caller", "tester")
         .containsEntry("method", "PutRecordSets");
     assertThat(found.getLast())

@@ -284,7 +284,7 @@ class SourcesTest {
         .singleElement()
         .extracting(DriftEntry::getDetail)
         .asString()
-        .startsWith("not wholly planned; source dns is at commit aaaaaaaa");
+        .startsWith("not fully planned; source dns is at commit aaaaaaaa");
   }
 
   @Test

@@ -203,7 +203,7 @@ class TlsTest {
   @Timeout(60)
   void aClientReportsAnUntrustedNodeCertificate() {
     assertThat(failureMessage(Credentials.of(OTHER_AUTHORITY.caller("planner"))))
-        .contains("not signed by an authority that this client trusts")
+        .contains("not signed by a CA that this client trusts")
         .doesNotContain("Channel Pipeline");
   }
 

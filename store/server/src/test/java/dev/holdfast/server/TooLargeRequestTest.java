@@ -77,7 +77,7 @@ class TooLargeRequestTest {
         HoldfastClient.connect(List.of("127.0.0.1:1"), ClientOptions.DEFAULT)) {
       assertThatExceptionOfType(OverLimitException.class)
           .isThrownBy(() -> client.recordSets().put(sized(octets)))
-          .withMessageMatching("request size: the limit is 1048576 octets, this is \\d{7} octets");
+          .withMessageMatching("request size: the limit is 1048576 bytes, this is \\d{7} bytes");
     }
   }
 
@@ -93,7 +93,7 @@ class TooLargeRequestTest {
 
   private static Failure refusal(MessageLite request) {
     return new Failure.OverLimit(
-        "request size", "1048576 octets", request.getSerializedSize() + " octets");
+        "request size", "1048576 bytes", request.getSerializedSize() + " bytes");
   }
 
   /// A request of a little more than `octets`.

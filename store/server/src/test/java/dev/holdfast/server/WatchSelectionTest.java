@@ -152,7 +152,7 @@ class WatchSelectionTest {
 
     Failure.Unavailable ended = Failures.of(Failure.Unavailable.class, watch::next);
     assertThat(ended.message())
-        .contains("heard from no leader for 12 s", "after revision " + revision);
+        .contains("had no contact with a leader for 12 s", "after revision " + revision);
     assertThat(local.next().getRevision()).isEqualTo(revision);
   }
 

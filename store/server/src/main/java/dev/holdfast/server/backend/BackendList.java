@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The backends of the whole store, of one zone or of one name, each with its verdict and its
+/// The backends of the whole store, of one zone or of one name, each with its health state and its
 /// pools.
 final class BackendList {
   private final State state;
@@ -45,7 +45,8 @@ final class BackendList {
     return verdicts.checksAfter(check).iterator();
   }
 
-  /// Finds the backend of each check. Definitions are read only where reports may omit a verdict.
+  /// Finds the backend of each check. Definitions are read only where reports may omit a health
+  /// state.
   Function<String, Optional<Backend.Builder>> ofStore(DefinedPools.Cache cache) {
     return check -> {
       boolean reportsSuffice =
@@ -62,7 +63,8 @@ final class BackendList {
     };
   }
 
-  /// Finds the backends with a verdict in one zone, without the pools and planners of other zones.
+  /// Finds the backends with a health state in one zone, without the pools and planners of other
+  /// zones.
   Function<String, Optional<Backend.Builder>> ofZone(DomainName apex) {
     Zone zone =
         state
@@ -78,8 +80,8 @@ final class BackendList {
         owner -> state.zones().enclosing(owner).filter(it -> it.name().equals(apex)).isPresent());
   }
 
-  /// Finds the backends with a verdict at `owner`, and at the names to which its aliases lead, as
-  /// far as `caller` may read those.
+  /// Finds the backends with a health state at `owner`, and at the names to which its aliases lead,
+  /// as far as `caller` may read those.
   Function<String, Optional<Backend.Builder>> ofName(DomainName owner, String caller) {
     Map<DomainName, Definition> reached = new HashMap<>();
     Deque<DomainName> left = new ArrayDeque<>(List.of(owner));

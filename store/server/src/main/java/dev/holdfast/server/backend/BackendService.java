@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Receives the planners' reports on the health of backends, and lists the verdicts.
+/// Receives the planners' reports on the health of backends, and lists the health states.
 public final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
 
   /// The methods that the leader carries out.

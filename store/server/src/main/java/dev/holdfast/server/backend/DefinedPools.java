@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The first pools that have each check, by the live definitions of some zones. Reports name only a
-/// few pools of a shared backend, and a verdict names none.
+/// few pools of a shared backend, and a health state names none.
 final class DefinedPools {
   private final Map<String, SortedSet<String>> byCheck = new HashMap<>();
 

@@ -107,7 +107,8 @@ public final class AccessInterceptor implements ServerInterceptor {
   private void requireKnown(Identity caller) {
     if (caller instanceof Identity.Anonymous && (isProtected || state.get().access().enabled())) {
       throw Authentication.unauthenticated(
-          "The caller is not identified: use a certificate of the cluster's authority, or a token");
+          "The client is not authenticated: use a client certificate from the"
+              + " cluster's CA, or a token");
     }
   }
 
@@ -213,8 +214,8 @@ public final class AccessInterceptor implements ServerInterceptor {
     }
 
     /// Whether this is a stream that keeps sending data of the store. A stream that only carries
-    /// other calls is not: each carried call has its own check, and the result of an admitted call
-    /// must still be sent.
+    /// other calls is not: each multiplexed call has its own check, and the result of an admitted
+    /// call must still be sent.
     private boolean isReadingStream() {
       return !getMethodDescriptor().getType().serverSendsOneMessage()
           && switch (need(method)) {

@@ -107,7 +107,7 @@ public final class Authentication {
         PeerNames.callerOf(certificate)
             .orElseThrow(() ->
                 unauthenticated(
-                    "The certificate of %s names no caller of cluster %s"
+                    "The certificate of %s names no principal of cluster %s"
                         .formatted(certificate.getSubjectX500Principal().getName(), cluster)));
     callers.add(printable(name), certificate, clock.timeOfDay());
     return new Identity.Named(

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 /// The deadline of the current call: its own, or the one it has in the stream that carries it.
 ///
-/// A carried call has no gRPC deadline, because gRPC would start a costly timer for each. Code that
-/// waits must therefore take its limit from this class.
+/// A multiplexed call has no gRPC deadline, because gRPC would start a costly timer for each. Code
+/// that waits must therefore take its limit from this class.
 public final class CallDeadline {
 
   private static final Context.Key<Deadline> MULTIPLEXED = Context.key("holdfast-deadline");

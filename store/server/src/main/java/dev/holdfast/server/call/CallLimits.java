@@ -227,7 +227,7 @@ public final class CallLimits implements ServerInterceptor {
           new SharedQuota("streams of reports open at this node", "", 0, 0),
           new SharedQuota(
               "reports under way at this node together",
-              " octets",
+              " bytes",
               REPORT_BYTES,
               half(REPORT_BYTES)));
     }
@@ -244,7 +244,7 @@ public final class CallLimits implements ServerInterceptor {
           new SharedQuota("streams of changes open at this node", "", streams, half(streams)),
           new SharedQuota(
               "requests for changes under way at this node together",
-              " octets",
+              " bytes",
               octets,
               atLeastARequest(half(octets))));
     }
@@ -256,7 +256,7 @@ public final class CallLimits implements ServerInterceptor {
               "streams of %s open at this node".formatted(things), "", streams, streams),
           new SharedQuota(
               "requests of %s under way at this node together".formatted(things),
-              " octets",
+              " bytes",
               octets,
               octets));
     }

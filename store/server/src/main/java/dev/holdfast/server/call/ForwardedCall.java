@@ -65,7 +65,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     begin();
     if (requestId.isEmpty()) {
       requestId = RequestIds.of(message);
-      log.debug("Passed on to the leader, {}", leaderId);
+      log.debug("Forwarded to the leader, {}", leaderId);
     }
     leader.sendMessage(message);
     if (leader.isReady()) {
@@ -89,7 +89,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
 
   @Override
   public synchronized void onCancel() {
-    end("the caller cancelled");
+    end("the client cancelled");
   }
 
   private void end(String why) {

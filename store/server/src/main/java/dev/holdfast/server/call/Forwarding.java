@@ -58,7 +58,7 @@ public final class Forwarding implements ServerInterceptor {
     String earlier = headers.get(CallMetadata.FORWARDED_BY);
     if (earlier != null) {
       throw unavailable(
-          "Node %s passed this call on to node %s, which does not lead; try again"
+          "Node %s forwarded this call to node %s, which is not the leader; try again"
               .formatted(earlier, node));
     }
     Optional<Channel> channel = peers.channelTo(leader, lanes.of(call.getMethodDescriptor()));
@@ -85,13 +85,13 @@ public final class Forwarding implements ServerInterceptor {
   /// The failure of a call that needs a leader while this node knows none.
   public static Failure noLeader(String node) {
     return new Failure.Unavailable(
-        "Node %s knows no leader now; try again".formatted(node), RETRY_AFTER);
+        "Node %s has no leader; try again".formatted(node), RETRY_AFTER);
   }
 
   /// The failure of a call that needs the leader, at a node that does not lead or no longer does.
   public static Failure notLeader(String node) {
     return new Failure.Unavailable(
-        "Node %s does not lead the cluster now; try again".formatted(node), RETRY_AFTER);
+        "Node %s is not the leader; try again".formatted(node), RETRY_AFTER);
   }
 
   private static RuntimeException unavailable(String message) {

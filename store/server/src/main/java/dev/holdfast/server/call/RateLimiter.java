@@ -61,7 +61,7 @@ public final class RateLimiter implements ServerInterceptor {
             .take(clock.getAsLong());
     if (wait.isPresent()) {
       throw new Failure.OverLimit(
-              "calls of %s at this node".formatted(name.isEmpty() ? "further callers" : name),
+              "calls of %s at this node".formatted(name.isEmpty() ? "further clients" : name),
               perSecond.get() + " a second",
               "one more",
               wait)

@@ -47,7 +47,7 @@ public final class ResponseStream<R> {
     }
   }
 
-  /// Sends `message` as soon as there is room for it.
+  /// Sends `message` as soon as flow control allows it.
   ///
   /// @return whether the receiver is still there
   public boolean send(R message) {

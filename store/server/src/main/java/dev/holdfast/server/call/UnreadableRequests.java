@@ -58,7 +58,7 @@ public final class UnreadableRequests {
       throw tooLarge;
     }
     if (message instanceof Unreadable) {
-      throw new Failure.InvalidInput("request", "is no message of " + method.getFullMethodName())
+      throw new Failure.InvalidInput("request", "is not a valid message of " + method.getFullMethodName())
           .toException();
     }
   }

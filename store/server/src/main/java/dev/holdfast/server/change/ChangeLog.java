@@ -1,5 +1,6 @@
 package dev.holdfast.server.change;
 
+import dev.holdfast.contract.Plural;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
@@ -50,7 +51,7 @@ final class ChangeLog {
             "{} was denied: {}{}",
             command(request),
             RefusalText.of(refusal),
-            leftOut == 0 ? "" : "; %d more were denied and not logged".formatted(leftOut));
+            leftOut == 0 ? "" : Plural.format("; %d more {was|were} denied and not logged", leftOut));
   }
 
   private static String command(Request request) {

@@ -171,7 +171,8 @@ public final class Changes {
     Instant firstSent = now.minus(triedFor).minus(CLOCKS_DIFFER);
     RequestTable requests = replica.applied().state().requests();
     if (!requests.remembersSince(firstSent, now) && requests.find(id).isEmpty()) {
-      throw Refusals.forgotten(id, Times.readable(triedFor) + " ago").toException();
+      Duration age = Duration.ofSeconds(triedFor.toSeconds());
+      throw Refusals.forgotten(id, Times.readable(age) + " ago").toException();
     }
   }
 
@@ -393,7 +394,7 @@ public final class Changes {
       case HeapShortageException lacking -> lacking(lacking.shortage());
       case RequestTooLargeException large ->
           new Failure.OverLimit(
-                  "request size", Limits.REQUEST_OCTETS + " octets", large.getMessage())
+                  "request size", Limits.REQUEST_OCTETS + " bytes", large.getMessage())
               .toException();
       default -> new IllegalStateException("the replica failed", cause);
     };
@@ -419,7 +420,7 @@ public final class Changes {
               .formatted(reason.length(), Limits.REASON_CHARACTERS));
     }
     if (reason.chars().anyMatch(Character::isISOControl)) {
-      throw field.invalid("holds a control character");
+      throw field.invalid("contains a control character");
     }
     return reason;
   }

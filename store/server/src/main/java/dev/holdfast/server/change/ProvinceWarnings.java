@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Warns about rules that can match no client, because this node's file of places has no provinces.
+/// Warns about rules that can match no client, because this node's GeoIP database has no provinces.
 final class ProvinceWarnings {
   private ProvinceWarnings() {}
 
@@ -25,7 +25,7 @@ final class ProvinceWarnings {
         .flatMap(variant -> variant.clients().places().stream())
         .filter(place -> !place.province().isEmpty())
         .map(place ->
-            "The rule for %s at %s matches no client, because the node's file of places has no provinces. Put a City database into dns.places."
+            "The rule for %s at %s matches no client, because the node's GeoIP database has no provinces. Put a City database into dns.places."
                 .formatted(place, one.owner().plain()));
   }
 }

@@ -112,8 +112,9 @@ final class Keys {
       optional(
           "tls.certificate",
           ValueTypes.PATH,
-          "The PEM file with this node's certificate and any intermediate certificates."
-              + " With it, every port except that of plain DNS uses [TLS](../tasks/tls.md).");
+          "The PEM file with this node's certificate and any intermediate"
+              + " certificates. With it, every port except that of plain DNS uses [TLS or"
+              + " mTLS](../tasks/security.md#mutual-tls-mtls).");
   static final Key<Path> TLS_KEY =
       optional(
           "tls.key",
@@ -219,7 +220,7 @@ final class Keys {
       optional(
           "dns.places",
           ValueTypes.PATH,
-          "A MaxMind DB file of countries or cities, for [answers by place](../tasks/variants.md#places). The node reads it again when it changes.");
+          "The GeoIP database: a MaxMind DB file of countries or cities, for [GeoDNS](../tasks/variants.md#the-geoip-database). The node reads it again when it changes.");
   static final Key<Integer> DNS_CONNECTIONS =
       key(
           "dns.connections",
@@ -247,8 +248,9 @@ final class Keys {
           "dns.rate_limit",
           ValueTypes.orNone("unlimited", ValueTypes.count(1, 1_000_000)),
           "unlimited",
-          "The [rate limit](dns.md#rate-limit) for UDP: how many similar DNS responses"
-              + " the node sends per second to one IPv4 /24 or IPv6 /56 network.");
+          "[Response rate limiting](dns.md#rate-limit) (RRL) for UDP: how many similar"
+              + " DNS responses the node sends per second to one IPv4 /24 or IPv6 /56"
+              + " network.");
   static final Key<Integer> DNS_RATE_LIMIT_SLIP =
       key(
           "dns.rate_limit_slip",
@@ -269,7 +271,7 @@ final class Keys {
       optional(
           "dns.private_zones",
           ValueTypes.list(ValueTypes.PRIVATE_ZONE),
-          "The [private zones](../tasks/private-zones.md), each with the networks of its clients. For all other clients, the zone does not exist. List the same zones on all nodes.");
+          "The [private zones](../tasks/private-zones.md), each with the networks of its clients (split-horizon DNS). For all other clients, the zone does not exist. List the same zones on all nodes.");
   static final Key<List<Network>> DNS_PROXIES =
       optional(
           "dns.proxies",
@@ -280,15 +282,16 @@ final class Keys {
       optional(
           "dns.transfer_to",
           ValueTypes.list(ValueTypes.forZone(ValueTypes.NETWORK)),
-          "The networks that may [transfer zones](../tasks/transfers.md) without a TSIG key. An"
-              + " entry applies to all zones, unless it starts with the name of one.");
+          "The networks that may [transfer zones](../tasks/transfers.md) by AXFR or"
+              + " IXFR without a TSIG key. An entry applies to all zones, unless it starts"
+              + " with the name of one.");
   static final Key<Boolean> DNS_LOCAL_UPDATES =
       key(
           "dns.local_updates",
           ValueTypes.FLAG,
           "false",
-          "Accepts [DNS updates](../tasks/updates.md) without a TSIG key from this machine, as"
-              + " long as access control is disabled.");
+          "Accepts [dynamic updates](../tasks/updates.md) (RFC 2136) without a TSIG"
+              + " key from this machine, as long as access control is disabled.");
 
   static final Key<List<ForZone<KeyedAddress>>> DNS_NOTIFY =
       optional(
@@ -316,9 +319,9 @@ final class Keys {
           "limits.calls",
           ValueTypes.count(1, 100_000),
           "1000",
-          "The maximum number of changes that the node handles at the same time. The same"
-              + " number of reads is allowed. Further calls fail with RESOURCE_EXHAUSTED. One"
-              + " caller may have at most half of the changes.");
+          "The maximum number of changes that the node handles at the same time. The"
+              + " same number of reads is allowed. Further calls fail with"
+              + " RESOURCE_EXHAUSTED. One client may have at most half of the changes.");
   static final Key<Integer> STREAMS =
       key(
           "limits.streams",
@@ -353,10 +356,10 @@ final class Keys {
           "limits.rate_per_caller",
           ValueTypes.orNone("unlimited", ValueTypes.count(1, 1_000_000)),
           "unlimited",
-          "The maximum number of calls per second that one caller may make at this node."
-              + " Further calls fail with RESOURCE_EXHAUSTED. Rollbacks, freezes, overrides,"
-              + " reports of backends and"
-              + " `Status` are not limited, so that they work during an incident.");
+          "The maximum number of calls per second that one client may make at this"
+              + " node. Further calls fail with RESOURCE_EXHAUSTED. Rollbacks, freezes,"
+              + " overrides, reports of backends and `Status` are not limited, so that they"
+              + " work during an incident.");
   static final Key<Integer> WATCH_REVISIONS =
       key(
           "limits.watch_revisions",
@@ -369,17 +372,17 @@ final class Keys {
           "limits.watch_entries",
           ValueTypes.count(1, 100_000_000),
           "100000",
-          "The maximum total number of endpoints and plans in the changes that the node"
-              + " keeps for watches. Each KiB of an endpoint counts as one more entry, and so do"
-              + " each 128 bytes of a failover's answer that names do not share. The"
-              + " latest change is always kept.");
+          "The maximum total number of DNS names and plans in the changes that the"
+              + " node keeps for watches. Each KiB of a name's records counts as one more"
+              + " entry, and so do each 128 bytes of a failover's answer that names do not"
+              + " share. The latest change is always kept.");
 
   static final Key<Optional<Duration>> BACKUP_MAX_AGE =
       key(
           "backup.max_age",
           ValueTypes.orNone("unlimited", ValueTypes.duration("1m", "366d")),
           "36h",
-          "The age of the last backup at which the node [warns](../tasks/expiry.md#backups)."
+          "The age of the last backup at which the node [warns](../tasks/backups.md#monitor-backups)."
               + " Give all nodes the same value.");
 
   static final Key<Duration> JOURNAL_MAX_AGE =
@@ -387,7 +390,7 @@ final class Keys {
           "journal.max_age",
           ValueTypes.duration("1h", "3660d"),
           "90d",
-          "How long the [journal](../tasks/journal.md) keeps its entries.");
+          "How long the [journal](../tasks/operating.md#journal-retention-and-export) keeps its entries.");
   static final Key<Optional<Long>> JOURNAL_MAX_SIZE =
       key(
           "journal.max_size",
@@ -400,7 +403,7 @@ final class Keys {
           "traffic.lists",
           ValueTypes.FLAG,
           "true",
-          "Counts the most frequent names, client networks and response codes for [`holdfast traffic`](../tasks/traffic.md).");
+          "Collects traffic statistics: the most frequent names, client networks and response codes for [`holdfast traffic`](../tasks/traffic.md).");
   static final Key<Path> DNSTAP_FILE =
       optional(
           "dnstap.file",
@@ -450,7 +453,7 @@ final class Keys {
           "tracing.one_in",
           ValueTypes.count(1, 1_000_000),
           "1",
-          "The node traces one in this many calls. If the caller has already decided"
+          "The node traces one in this many calls. If the client has already decided"
               + " whether to trace a call, that decision applies instead.");
 
   static final Key<LogConfig.Format> LOG_FORMAT =

@@ -65,12 +65,12 @@ public record NodeConfig(
   /// @param electionTimeoutMax how long at most
   /// @param snapshotChanges changes between snapshots; those after the last one are applied again
   ///   at a restart
-  /// @param logKept octets of the log that are kept although a snapshot holds them
-  /// @param logSegment octets of one file of the log
-  /// @param freeSpaceMin octets of disk space below which the node does not start
-  /// @param freeSpaceAlarm octets of disk space below which changes that add to the store are
+  /// @param logKept bytes of the log that are kept although a snapshot holds them
+  /// @param logSegment bytes of one file of the log
+  /// @param freeSpaceMin bytes of disk space below which the node does not start
+  /// @param freeSpaceAlarm bytes of disk space below which changes that add to the store are
   ///   refused
-  /// @param stateQuota octets that the store may hold
+  /// @param stateQuota bytes that the store may hold
   public record Replication(
       Duration electionTimeoutMin,
       Duration electionTimeoutMax,
@@ -116,7 +116,7 @@ public record NodeConfig(
 
   /// @param calls calls under way at a time
   /// @param streams streams open at a time, mostly watches
-  /// @param requestOctets octets that the requests under way may hold together
+  /// @param requestOctets bytes that the requests under way may hold together
   /// @param callsPerConnection calls and streams of one connection at a time
   /// @param watchRevisions changes kept for watches that resume
   /// @param watchEntries endpoints and plans these may touch together

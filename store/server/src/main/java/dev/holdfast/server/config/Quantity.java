@@ -32,7 +32,7 @@ final class Quantity {
     return Duration.of(Long.parseLong(form.group(1)), TIMES.get(form.group(2)));
   }
 
-  /// @throws IllegalArgumentException if `text` is no number of octets
+  /// @throws IllegalArgumentException if `text` is no number of bytes
   static long octets(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches() || !OCTETS.containsKey(form.group(2))) {

@@ -42,7 +42,7 @@ final class ApiJson {
     } catch (InvalidProtocolBufferException malformed) {
       throw new Failure.InvalidInput(
               "request",
-              "is no JSON of %s: %s"
+              "is not valid JSON for %s: %s"
                   .formatted(type.getDescriptorForType().getFullName(), malformed.getMessage()))
           .toException();
     }

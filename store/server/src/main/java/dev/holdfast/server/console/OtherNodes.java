@@ -41,7 +41,7 @@ final class OtherNodes {
         peers
             .channelTo(node, Lane.FAST)
             .orElseThrow(
-                () -> new Failure.InvalidInput("node", "is no other member").toException());
+                () -> new Failure.InvalidInput("node", "is not another member of the cluster").toException());
     Metadata headers = new Metadata();
     headers.put(CallMetadata.CALLER, caller.name());
     headers.put(CallMetadata.FORWARDED_BY, self);

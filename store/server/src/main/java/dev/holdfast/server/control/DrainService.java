@@ -51,7 +51,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Starts, ends, lists, watches and surveys drains.
+/// Starts, ends, lists, watches and scans drains.
 public final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
 
   /// The methods that the leader carries out.

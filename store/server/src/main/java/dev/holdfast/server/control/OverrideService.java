@@ -80,7 +80,7 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
           .filter(owner -> !coversFailClosedName(owner, state))
           .limit(MAX_WARNINGS)
           .map(
-              "No live name at or below %s in the same zone has the policy fail-closed, so the override has no effect there yet."
+              "No live name at or below %s in the same zone has the failure policy fail-closed, so the override has no effect there yet."
                   ::formatted)
           .toList();
     }
@@ -91,7 +91,7 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
                     && state.zones().at(owner).definition().failsClosed())
             .limit(1)
             .map(
-                "%s has the policy fail-closed, so no plan can use this override while the name has a healthy backend. For a lasting permission to fail closed, grant --rule fail-closed. To delete the name, grant never-empty without --for-enactors, and give its id to 'holdfast plan enact'."
+                "%s has the failure policy fail-closed, so no plan can use this override while the name has a healthy backend. For a lasting permission to fail closed, grant --rule fail-closed. To delete the name, grant never-empty without --for-enactors, and give its id to 'holdfast plan enact'."
                     ::formatted)
             .toList()
         : List.of();

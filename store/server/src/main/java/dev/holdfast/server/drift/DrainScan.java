@@ -3,6 +3,7 @@ package dev.holdfast.server.drift;
 import dev.holdfast.access.Scope;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.protocol.refresh.AnswerIndex;
@@ -51,7 +52,7 @@ public final class DrainScan {
     public static Place parse(String text) {
       int split = text.indexOf('\n');
       if (split < 0) {
-        throw new IllegalArgumentException("no place in a survey: " + text);
+        throw new IllegalArgumentException("not a position in a scan: " + text);
       }
       return new Place(
           DomainName.of(text.substring(0, split)),
@@ -76,7 +77,7 @@ public final class DrainScan {
   private long concerned;
   private int longestTtlSeconds;
 
-  /// @param drain the survey is a preview if `state` has no drain with this id
+  /// @param drain the scan is a preview if `state` has no drain with this id
   /// @param readable the scopes that the caller may read; other names are left out
   public DrainScan(
       WaitingNames waiting, State state, Instant now, Drain drain, List<Scope> readable) {
@@ -174,7 +175,7 @@ public final class DrainScan {
       // A client repeats a slow call, and its earlier attempts must not compete with the new one.
       if (deadline.filter(Deadline::isExpired).isPresent()) {
         throw new Failure.TooLate(
-                "The survey of %d names did not finish in time".formatted(all.size()))
+                Plural.format("The scan of %d {name|names} did not finish in time", all.size()))
             .toException();
       }
       // While one plan only waits for an enactor, the others count as waiting without a dry run.

@@ -4,7 +4,7 @@ import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import java.util.List;
 
-/// The addresses in some networks. A test allocates nothing, because a survey makes millions.
+/// The addresses in some networks. A test allocates nothing, because a scan makes millions.
 public record DrainedAddresses(List<Network> networks) {
 
   public boolean has(Rdata address) {

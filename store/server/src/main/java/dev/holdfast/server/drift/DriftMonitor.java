@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 
 /// Surveys the drift of the whole store for the status and the metrics, on a thread of its own.
 ///
-/// The first survey after a plan of hundreds of thousands of names was sealed can take seconds. A
+/// The first scan after a plan of hundreds of thousands of names was sealed can take seconds. A
 /// node whose status or metrics took that long would count as dead. So a reader waits only briefly
-/// for a new survey, and otherwise gets the result of the last one together with its age.
+/// for a new scan, and otherwise gets the result of the last one together with its age.
 public final class DriftMonitor implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(DriftMonitor.class);
@@ -34,8 +34,8 @@ public final class DriftMonitor implements AutoCloseable {
   public record Result(
       DriftSummary summary, Instant time, Instant waitingSince, Instant unfrozenWaitingSince) {}
 
-  /// @param result empty until the first survey has finished
-  /// @param lag zero if the survey began after the reader asked. Otherwise the time since it began,
+  /// @param result empty until the first scan has finished
+  /// @param lag zero if the scan began after the reader asked. Otherwise the time since it began,
   ///   or since the start of the node if there is no result
   public record Reading(Optional<Result> result, Duration lag) {}
 
@@ -45,11 +45,11 @@ public final class DriftMonitor implements AutoCloseable {
   private final ScheduledExecutorService thread;
   private volatile Finished last = new Finished(Optional.empty(), System.nanoTime());
 
-  /// The end of the survey that has been requested but has not begun. All readers that arrive
-  /// meanwhile share that survey, so requests cannot pile up.
+  /// The end of the scan that has been requested but has not begun. All readers that arrive
+  /// meanwhile share that scan, so requests cannot pile up.
   private Optional<CountDownLatch> queued = Optional.empty();
 
-  /// @param scans surveys the newest state
+  /// @param scans supplies a scan of the newest state
   public DriftMonitor(String node, Supplier<DriftScan> scans) {
     this.scans = scans;
     this.thread = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("drift at " + node));
@@ -81,11 +81,11 @@ public final class DriftMonitor implements AutoCloseable {
       waiting.follow(replica.applied().state(), replica.clock().now());
     } catch (RuntimeException failure) {
       LOG.error(
-          "The index of waiting names cannot follow the store; the node tries again", failure);
+          "The index of waiting names cannot be updated; the node tries again", failure);
     }
   }
 
-  /// Requests a survey, and waits for it for at most a second.
+  /// Requests a scan, and waits for it for at most a second.
   public Reading read() {
     long askedNanos = System.nanoTime();
     try {

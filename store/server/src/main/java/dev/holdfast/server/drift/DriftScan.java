@@ -58,8 +58,8 @@ import java.util.stream.Stream;
 
 /// The drift in one state, of the whole store or of one zone. For one thread.
 ///
-/// Most entries come from the index of [WaitingNames]. The survey adds those of whole zones,
-/// orphans and held answers.
+/// Most entries come from the index of [WaitingNames]. The scan adds those of whole zones, orphans
+/// and held answers.
 public final class DriftScan {
   /// A summary begins no further dry run after this many names, so that it stays cheap while a
   /// large plan is enacted.
@@ -256,7 +256,7 @@ public final class DriftScan {
     return ranges.within(zone.orElse(DomainName.ROOT));
   }
 
-  /// The entries of a group that belong to this survey, and lie in `scopes`.
+  /// The entries of a group that belong to this scan, and lie in `scopes`.
   private List<Entry> wanted(Group<?, Entry> group, List<Scope> scopes) {
     if (zone.isEmpty() || zone.equals(group.apex())) {
       return group.within(scopes, Entry::name);
@@ -439,7 +439,7 @@ public final class DriftScan {
     return ranges;
   }
 
-  /// The time of the survey, which is never before the store's.
+  /// The time of the scan, which is never before the store's.
   public Instant now() {
     return now;
   }
@@ -480,7 +480,7 @@ public final class DriftScan {
         .iterator();
   }
 
-  /// The entries about the survey's whole zone, and then the entry of `owner`.
+  /// The entries about the scan's whole zone, and then the entry of `owner`.
   public Iterator<Entry> entriesOf(DomainName owner, Optional<Key> after) {
     return Stream.concat(
             at(zone.orElseThrow()).filter(it -> it.key().isZone()),
@@ -574,7 +574,7 @@ public final class DriftScan {
             && broken.rule().equals(MaxEndpointsChanged.RULE)
             && !broken.name().equals(name.zone().orElseThrow().name());
     return isOfOtherZone
-        ? "the plan changes too many endpoints of another zone at once (%s)"
+        ? "the plan changes too many names of another zone at once (%s)"
             .formatted(refusal.rule())
         : RefusalText.withoutNextStep(refusal);
   }

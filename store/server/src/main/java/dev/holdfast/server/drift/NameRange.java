@@ -19,9 +19,9 @@ import java.util.function.Function;
 /// @param readPlans the generations of the plans whose names were read for this range, whether or
 ///   not they wait
 /// @param plans those that wait here, by generation
-/// @param ofStore the drift for a survey of the whole store. It also has what a planner wants
-///   outside its role, so that somebody notices
-/// @param ofZones the drift for the survey of one zone
+/// @param ofStore the drift for a scan of the whole store. It also has what a planner wants outside
+///   its role, so that somebody notices
+/// @param ofZones the drift for the scan of one zone
 /// @param differing the names that their newest plan would change, by its generation
 /// @param hasReports whether a planner reports a name here, even if that report does not count
 /// @param branches see [NameLinks#plannedBranches]

@@ -75,12 +75,12 @@ final class SourceDrift {
         head.checkout().isOrdered() || copy.version().checkout().isOrdered()
             ? "The planner has %s; source %s is at %s"
                 .formatted(copy.version().text(), stored.source(), head.text())
-            : "The planner's files differ from those that source %s got at %s, and neither have a commit or number"
+            : "The planner's files differ from those that source %s got at %s, and neither version has a commit or number"
                 .formatted(
                     stored.source(), stored.head().by().at().truncatedTo(ChronoUnit.SECONDS));
     return versions
         + (copy.standing() == VersionComparison.OUTVOTED
-            ? "; the planner is outvoted, so its files do not pass even if it is left alone"
+            ? "; the planner is outvoted, so its files are refused even if all other planners stop"
             : "");
   }
 

@@ -67,7 +67,7 @@ enum Note {
   POOL_STAYS(
       EffectKind.EFFECT_KIND_POOL_STAYS,
       Level.PLAIN,
-      "The pools or the ALIAS stay at %s, so failover goes on. To pin the addresses, put them with --static."),
+      "The pools or the ALIAS stay at %s, so failover continues. To pin the addresses, put them with --static."),
   FAILS_OVER_AGAIN(
       EffectKind.EFFECT_KIND_FAILS_OVER_AGAIN, Level.PLAIN, "Failover begins again at %s."),
   GAINS_WILDCARD(
@@ -105,7 +105,7 @@ enum Note {
   FROZEN_FOR_PLANS(
       EffectKind.EFFECT_KIND_FROZEN_FOR_PLANS,
       Level.PLAIN,
-      "A freeze keeps all plans from %s until 'holdfast unfreeze'. Failover and manual changes go on."),
+      "A freeze keeps all plans from %s until 'holdfast unfreeze'. Failover and manual changes continue."),
   UNFROZEN(EffectKind.EFFECT_KIND_UNFROZEN, Level.PLAIN, "The freeze of %s ends."),
   STILL_FROZEN(
       EffectKind.EFFECT_KIND_STILL_FROZEN,

@@ -29,7 +29,7 @@ public final class ExchangeService implements BindableService {
   private volatile boolean ending;
 
   /// @param services the services whose unary calls can be carried
-  /// @param interceptors applied to every carried call, from the outermost to the innermost
+  /// @param interceptors applied to every multiplexed call, from the outermost to the innermost
   /// @param threads runs the calls, which may block
   /// @param callsPerStream how many calls of one stream may be under way; further ones wait at the
   ///   client

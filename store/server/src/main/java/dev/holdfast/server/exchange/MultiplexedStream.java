@@ -120,7 +120,7 @@ final class MultiplexedStream extends ServerCall.Listener<ExchangeRequest> {
               .setStatus(
                   com.google.rpc.Status.newBuilder()
                       .setCode(Status.Code.UNIMPLEMENTED.value())
-                      .setMessage("This node carries no calls of " + call.getMethod()))
+                      .setMessage("This node cannot multiplex calls of " + call.getMethod()))
               .build());
     } else if (shared.ending().getAsBoolean()) {
       answer(

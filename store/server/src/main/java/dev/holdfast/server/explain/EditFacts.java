@@ -82,7 +82,7 @@ record EditFacts(State state, Route.Hop hop, FactCollector findings) {
     describe(
         edit.build(),
         change.isUndo(),
-        files.map(SourceFiles::text).orElse(edit.getReason()),
+        files.map(SourceFiles::text).orElse(Phrases.reason(edit.getReason())),
         hop,
         findings);
   }
@@ -108,7 +108,7 @@ record EditFacts(State state, Route.Hop hop, FactCollector findings) {
     String actor =
         edit.getPlan() > 0
             ? "Plan %d of %s".formatted(edit.getPlan(), edit.getCaller())
-            : "Caller " + edit.getCaller();
+            : "Principal " + edit.getCaller();
     String act = !hop.owner().wanted().has(hop.type()) ? "deleted" : isUndo ? "restored" : "wrote";
     findings.message().setLastEdit(edit);
     findings.fact(

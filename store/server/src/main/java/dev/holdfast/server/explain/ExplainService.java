@@ -75,7 +75,7 @@ public final class ExplainService extends ExplainServiceGrpc.ExplainServiceImplB
         && (header.getLeaderId().isEmpty()
             || request.getRead().getConsistency() != Consistency.CONSISTENCY_LOCAL)) {
       response.addWarnings(
-          "Node %s cannot reach a leader, so this is from its own copy, which may be out of date. Its answers follow no edit and no health check until it has a leader again."
+          "Node %s cannot reach a leader, so this is from its local replica, which may be out of date. Its answers follow no edit and no health check until it has a leader again."
               .formatted(header.getNodeId()));
       response.addNextSteps("'holdfast status' shows which nodes are missing.");
     }

@@ -75,11 +75,11 @@ record HealthFacts(State state, Query query, Route.Hop hop, FactCollector findin
       case FROZEN ->
           findings.trouble(
               Kind.FREEZE,
-              "Health checks or drains ask for another answer at this name, and a freeze holds it back");
+              "Health checks or drains call for another answer at this name, but a freeze blocks it");
       case GUARD ->
           findings.trouble(
               Kind.GUARD,
-              "Health checks or drains ask for another answer at this name, and the guard %s holds it back"
+              "Health checks or drains call for another answer at this name, but the guard %s blocks it"
                   .formatted(condition.guard()));
       case REFRESH_DUE ->
           findings.fact(Kind.WAITS, "The answer is about to follow the health checks and drains");
@@ -150,7 +150,7 @@ record HealthFacts(State state, Query query, Route.Hop hop, FactCollector findin
   }
 
   private Optional<String> problem(Fact fact, Optional<Verdict> failure) {
-    String old = fact.isOld() ? " The verdict is old, because no planner reports the check." : "";
+    String old = fact.isOld() ? " This health state is stale, because no planner reports the check." : "";
     return switch (fact.health()) {
       case NO_CHECK -> Optional.empty();
       case UNCHECKED -> Optional.of("unchecked: no planner has reported a result");
@@ -178,11 +178,11 @@ record HealthFacts(State state, Query query, Route.Hop hop, FactCollector findin
         .ifPresent(it ->
             findings.trouble(
                 Kind.CHECK,
-                "The planners' lookup of %s fails since %s: %s"
+                "The planners' lookup of %s has failed since %s: %s"
                     .formatted(alias.target(), Phrases.time(it.since()), it.problem())));
   }
 
-  /// A check whose schedule was edited keeps the verdict of its earlier schedule at first.
+  /// A check whose schedule was edited keeps the health state of its earlier schedule at first.
   private Optional<Verdict> verdict(HealthCheck check) {
     BackendVerdicts verdicts = new BackendVerdicts(state, state.clock());
     return Stream.concat(Stream.of(check.key()), state.verdicts().siblings(check.key()).stream())

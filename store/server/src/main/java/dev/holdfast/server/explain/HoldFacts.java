@@ -100,7 +100,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
             .toList();
     findings.add(
         Kind.WAITS,
-        "Plan %d waits since %s to give %s %s"
+        "Plan %d has been waiting since %s to give %s %s"
             .formatted(
                 plan.generation(),
                 Phrases.time(plan.sealed().at()),
@@ -110,7 +110,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
     refusals.forEach(it -> addRefusal(name, plan, it));
     if (refusals.isEmpty()) {
       findings.next(
-          "If plan %d goes on waiting, check that an enactor runs, and read its log"
+          "If plan %d keeps waiting, check that an enactor runs, and read its log"
               .formatted(plan.generation()));
     }
   }
@@ -118,7 +118,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
   private void addRefusal(NameState name, Plan.Sealed plan, Refusal refusal) {
     if (refusal instanceof Refusal.Frozen) {
       findings.next(
-          "Plan %d goes on when 'holdfast unfreeze' has ended the freeze"
+          "Plan %d continues when 'holdfast unfreeze' has ended the freeze"
               .formatted(plan.generation()));
       return;
     }
@@ -171,7 +171,7 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
       }
       findings.trouble(
           Kind.BY_HAND,
-          "%s was changed by hand; its plan file wants %s"
+          "%s was changed manually; its plan file has %s"
               .formatted(name.owner(), Phrases.wanted(hop.type(), edit.wanted())));
       findings.next(
           Phrases.advice(DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND), name));

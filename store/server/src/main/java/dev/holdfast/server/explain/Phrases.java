@@ -39,7 +39,7 @@ final class Phrases {
     return list(values.stream().map(it -> Excerpt.of(RdataText.print(type, it))).toList());
   }
 
-  /// What is wanted for one type, such as `A 192.0.2.1 (TTL 60)`.
+  /// The desired state of one type, such as `A 192.0.2.1 (TTL 60)`.
   static String wanted(RecordType type, Wanted wanted) {
     String name = TypeText.print(type);
     return wanted
@@ -84,7 +84,12 @@ final class Phrases {
         .formatted(
             change.author(),
             time(change.at()),
-            change.reason().isEmpty() ? "" : ": " + change.reason());
+            change.reason().isEmpty() ? "" : ": " + reason(change.reason()));
+  }
+
+  /// A stored reason for display. That of a restore has the time of its backup with nanoseconds.
+  static String reason(String stored) {
+    return stored.replaceAll("(T\\d\\d:\\d\\d:\\d\\d)\\.\\d+Z", "$1Z");
   }
 
   /// Puts a name and its zone into advice that is written for lists of many names.

@@ -49,7 +49,7 @@ public record Query(
     return type;
   }
 
-  /// The number of the variant of `set` that the client gets; 0 is the catch-all.
+  /// The number of the variant of `set` that the client gets; 0 is the default rule.
   int variantOf(RecordSet set) {
     return client
         .filter(_ -> set.hasVariants())

@@ -90,7 +90,7 @@ record RecordFacts(Query query, Route.Hop hop, FactCollector findings) {
 
   private String rule(RecordSet set) {
     if (query.client().isEmpty()) {
-      return "The catch-all answers, because no client is given. Other rules are for "
+      return "The default rule answers, because no client is given. Other rules are for "
           + Phrases.list(set.conditions().stream().map(it -> Excerpt.of(it.toString())).toList());
     }
     Network client = query.client().get();
@@ -101,14 +101,14 @@ record RecordFacts(Query query, Route.Hop hop, FactCollector findings) {
       return "Rule %d answers, because %s is in %s"
           .formatted(choice.variant(), client, selector.matched(choice, client, places));
     }
-    String catchAll = "The catch-all answers, because no other rule matches " + client;
+    String catchAll = "The default rule answers, because no other rule matches " + client;
     if (set.conditions().stream().allMatch(it -> it.places().isEmpty())) {
       return catchAll;
     }
     String place = places.describe(ClientSubnet.of(client));
     return places.builtAt().isEmpty()
-        ? catchAll + ". The node has no table of places (dns.places), so only subnets can match"
-        : catchAll + ". Its place is " + (place.isEmpty() ? "unknown" : place);
+        ? catchAll + ". The node has no GeoIP database (dns.places), so only subnets can match"
+        : catchAll + ". Its location is " + (place.isEmpty() ? "unknown" : place);
   }
 
   private void addWeights(RecordSet set) {

@@ -51,13 +51,13 @@ final class RequestBody {
       return;
     }
     if (octets.size() + more > LIMIT) {
-      drop(new Failure.OverLimit("request", LIMIT + " octets", "more"));
+      drop(new Failure.OverLimit("request", LIMIT + " bytes", "more"));
     } else if (quota.take(more)) {
       octets.writeBytes(ByteBufUtil.getBytes(part));
     } else {
       drop(
           new Failure.OverLimit(
-              "requests over HTTP", quota.limit + " octets", "more", Optional.of(RETRY_AFTER)));
+              "requests over HTTP", quota.limit + " bytes", "more", Optional.of(RETRY_AFTER)));
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.Iterator;
 
 /// One stream of the audit log, at its receiver's speed.
 ///
-/// It keeps only its position and reads entries out of the state when the receiver has room, so a
+/// It keeps only its position and reads entries out of the state when the receiver is ready, so a
 /// slow receiver costs the node one message. The stream fails when the next entry is no longer
 /// kept.
 final class AuditStream {

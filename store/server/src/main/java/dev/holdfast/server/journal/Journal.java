@@ -288,7 +288,7 @@ public final class Journal implements AutoCloseable {
     bytes = open.totalBytes();
     if (!hasSpace) {
       fail(
-          "the journal has given up its files, because the store needs the free disk space; free some space in "
+          "the journal has deleted its files, because the store needs the free disk space; free some space in "
               + options.directory().getParent(),
           Optional.empty());
       return;

@@ -97,7 +97,7 @@ public final class OldDrainCauses {
   }
 
   /// A change of the files may wait for good, and the planner then drains the name by another plan.
-  /// Only a name that was changed by hand may need a plan that is no failover.
+  /// Only a name that was changed manually may need a plan that is no failover.
   private boolean mayDrain(Plan.Sealed plan, DomainName listedAs, NameState name) {
     PlanOrigin origin = plan.origin();
     if (!(origin.source() == PlanOrigin.Source.HEALTH

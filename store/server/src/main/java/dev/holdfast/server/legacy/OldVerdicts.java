@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Verdicts that are computed from the present reports, for formats that store none and for
+/// Health states that are computed from the present reports, for formats that store none and for
 /// planners that select answers themselves.
 public final class OldVerdicts {
 

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
-/// Counts backends and their verdicts, as of the time of the scrape. A scrape looks only at the
-/// backends whose reports or votes have changed since the last one.
+/// Counts backends and their health states, as of the time of the scrape. A scrape looks only at
+/// the backends whose reports or votes have changed since the last one.
 public final class BackendMeter {
 
   private final Replica replica;
@@ -51,7 +51,7 @@ public final class BackendMeter {
         registry);
     meter.gauge(
         "holdfast.backends.down",
-        "Backends that count as down by their verdict, even if no planner checks them any more",
+        "Backends whose health state is down, even if no planner checks them any more",
         meter.down::size,
         registry);
     meter.gauge(
@@ -62,13 +62,14 @@ public final class BackendMeter {
         registry);
     meter.gauge(
         "holdfast.backends.old",
-        "Backends that keep their last verdict, because no planner with a vote reports on them",
+        "Backends that keep their last health state, because no planner with a vote"
+            + " reports on them",
         meter.old::size,
         registry);
     MultiGauge lost =
         MultiGauge.builder("holdfast.planner.votes.lost")
             .description(
-                "1 if the planner has lost its votes on backends by its silence, until it returns, is replaced or is forgotten. Otherwise 0")
+                "1 if the planner has lost its votes on backends because it stopped reporting, until it returns, is replaced or is forgotten. Otherwise 0")
             .register(registry);
     metrics.beforeScrape(() -> lost.register(meter.plannerRows()));
   }

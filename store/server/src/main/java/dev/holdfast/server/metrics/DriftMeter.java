@@ -59,13 +59,13 @@ public final class DriftMeter {
     Tags tags = Tags.of("cause", word.toLowerCase(Locale.ROOT).replace('_', '-'));
     gauge(
         "holdfast.drift.names",
-        "Names whose live records differ from what their planner wants. Each problem with the plan files of a whole zone counts as one name",
+        "Names whose live records differ from the desired state. Each problem with the plan files of a whole zone counts as one name",
         tags,
         result -> count(cause, result).map(DriftCount::getCount).orElse(0L));
     gauge(
         "holdfast.drift.age.seconds",
-        "Longest time for which a name has differed from what its planner wants for"
-            + " this cause, or 0 if no name does",
+        "Longest time for which a name has differed from the desired state for this"
+            + " cause, or 0 if no name does",
         tags,
         result ->
             count(cause, result)
@@ -85,7 +85,7 @@ public final class DriftMeter {
     return Duration.between(since, result.time()).toNanos() / 1e9;
   }
 
-  /// The gauge is NaN until the first survey has finished. A 0 would end the alerts that take the
+  /// The gauge is NaN until the first scan has finished. A 0 would end the alerts that take the
   /// minimum over all nodes.
   private void gauge(String name, String description, Tags tags, ToDoubleFunction<Result> value) {
     Gauge.builder(name, () -> reading.result().map(value::applyAsDouble).orElse(Double.NaN))

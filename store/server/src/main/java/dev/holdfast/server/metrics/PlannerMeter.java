@@ -47,11 +47,11 @@ public final class PlannerMeter {
         (status, _, _) -> status.zones().size());
     meter.gauge(
         "holdfast.planner.unlisted.names",
-        "Names that differ from what the planner wants, but did not fit into its report",
+        "Names that differ from the planner's desired state, but did not fit into its report",
         (status, _, _) -> status.summary().unlisted());
     meter.gauge(
         "holdfast.planner.missed.changes",
-        "Differences that the planner noticed only in its slow comparison of all"
+        "Differences that the planner noticed only in its full reconciliation of all"
             + " names, counted from its start",
         (status, _, _) -> status.summary().missed());
     meter.gauge(

@@ -82,8 +82,7 @@ public final class ReplicaMeter {
         registry);
     gauge(
         "holdfast.log.sync.seconds",
-        "Time that the disk takes to sync the log, as the 99th percentile of the last"
-            + " few minutes",
+        "p99 latency of syncing the log to disk, over the last few minutes",
         replica,
         r -> seconds(r.logSync()),
         registry);
@@ -156,8 +155,8 @@ public final class ReplicaMeter {
     for (Alarm.Kind kind : Alarm.Kind.values()) {
       Gauge.builder("holdfast.alarm", replica, r -> raised(r, kind))
           .description(
-              "Members that have raised this alarm. The alarm of a voter refuses changes"
-                  + " that add data, but failover goes on")
+              "Members that have raised this alarm. The alarm of a voter refuses"
+                  + " changes that add data, but failover continues")
           .tag("rule", kind.rule())
           .register(registry);
     }
@@ -176,14 +175,14 @@ public final class ReplicaMeter {
         registry);
     gauge(
         "holdfast.compared.index",
-        "Index of the last log entry at which the node's copy of the store equalled"
+        "Index of the last log entry at which the node's replica of the store equalled"
             + " that of a majority. It follows `holdfast_applied_index` within a few seconds",
         replica,
         r -> r.checkup().comparedIndex(),
         registry);
     gauge(
         "holdfast.differing.members",
-        "Members whose copy of the store differed in the last comparison",
+        "Members whose replica had diverged in the last consistency check",
         replica,
         r -> r.checkup().differing().size(),
         registry);
@@ -203,7 +202,7 @@ public final class ReplicaMeter {
   private static void bindBounds(Replica replica, MeterRegistry registry) {
     gauge(
         "holdfast.open.plans",
-        "Plans that are still being written, of all callers",
+        "Plans that are still being written, by all clients",
         replica,
         r -> r.applied().state().plans().open().size(),
         registry);
@@ -215,7 +214,7 @@ public final class ReplicaMeter {
         registry);
     gauge(
         "holdfast.targets",
-        "External providers, which are other DNS servers to which enactors write",
+        "External providers, which are external DNS servers to which enactors write",
         replica,
         r -> r.applied().state().targets().all().size(),
         registry);

@@ -38,7 +38,7 @@ public final class RollOutMeter {
         (it, _) -> it.isRunning() ? it.stage().index() + 1 : 0);
     meter.gauge(
         "holdfast.rollout.live.endpoints",
-        "Endpoints that the running rollout has changed, or that its abort could not restore",
+        "Names that the running rollout has changed, or that its abort could not restore",
         (it, _) -> it.copies().size());
     meter.gauge(
         "holdfast.rollout.aborted",
@@ -50,7 +50,7 @@ public final class RollOutMeter {
         (it, _) -> it.isRunning() && isPassing(it) ? 1 : 0);
     meter.gauge(
         "holdfast.rollout.gate.overdue.seconds",
-        "Time for which a stage has been due without a verdict of its URL or query, or 0",
+        "Time for which a stage has been due without a result from its URL or query, or 0",
         (it, policy) -> policy.gate().kind() == Gate.Kind.APPROVAL ? 0 : meter.overdue(it, policy));
     meter.gauge(
         "holdfast.rollout.approval.overdue.seconds",

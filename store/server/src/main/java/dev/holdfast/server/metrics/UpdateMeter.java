@@ -30,11 +30,11 @@ public final class UpdateMeter {
         .register(metrics.registry());
     FunctionCounter.builder("holdfast.dns.updates.overflows", queue, UpdateQueue::overflows)
         .description(
-            "DNS updates that got SERVFAIL because their caller's share of the queue was full")
+            "DNS updates that got SERVFAIL because their principal's share of the queue was full")
         .register(metrics.registry());
     MultiGauge refused =
         MultiGauge.builder("holdfast.dns.updates.refused")
-            .description("DNS updates of the caller that this node has refused in the last hour")
+            .description("DNS updates of the principal that this node has refused in the last hour")
             .register(metrics.registry());
     metrics.beforeScrape(new UpdateMeter(refusals, refused)::read);
   }

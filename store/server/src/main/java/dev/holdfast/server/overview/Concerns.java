@@ -86,7 +86,7 @@ final class Concerns {
     if (highestSeverity() == SEVERITY_CRITICAL) {
       return "DNS is in trouble. " + needs;
     }
-    return urgent == 0 ? "DNS is well. Nothing needs attention." : "DNS works, but " + needs;
+    return urgent == 0 ? "DNS is healthy. Nothing needs attention." : "DNS works, but " + needs;
   }
 
   static String counted(long count, String one, String many) {

@@ -233,7 +233,7 @@ record ControlConcerns(Viewer viewer, NameRanges index, Concerns concerns) {
                 .setTitle(title + " against plans")
                 .setNextStep(
                     Advice.of(
-                            "Failover goes on, and operators can change these names. Even a corrected plan waits for 'holdfast unfreeze NAME'.")
+                            "Failover continues, and operators can change these names. Even a corrected plan waits for 'holdfast unfreeze NAME'.")
                         .with("NAME", names.first())
                         .text());
           }

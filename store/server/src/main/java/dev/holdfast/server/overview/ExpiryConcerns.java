@@ -42,7 +42,7 @@ final class ExpiryConcerns {
       case EXPIRY_KIND_NODE ->
           new Words(
               "The certificate of node " + ends,
-              "From %s on, other nodes and callers refuse this node.".formatted(end),
+              "From %s on, other nodes and clients refuse this node.".formatted(end),
               Advice.of(
                       "Renew it with 'holdfast certs node ID --renew', and copy it to the node. No restart is needed.")
                   .with("ID", expiry.getName())
@@ -51,13 +51,13 @@ final class ExpiryConcerns {
           new Words(
               "The certificate of the CA " + ends,
               "From %s on, clients may refuse all certificates that it has signed.".formatted(end),
-              "See 'Replace the CA' in docs/tasks/tls.md.");
+              "See 'Replace the CA' in docs/tasks/security.md.");
       case EXPIRY_KIND_CALLER ->
           new Words(
-              "The certificate of caller " + ends,
+              "The certificate of client " + ends,
               "From %s on, the nodes refuse its calls.".formatted(end),
               Advice.of(
-                      "Renew it with 'holdfast certs client NAME --renew'. If the caller is gone for good, revoke its roles.")
+                      "Renew it with 'holdfast certs client NAME --renew'. If the client is gone for good, revoke its roles.")
                   .with("NAME", expiry.getName())
                   .text());
       case EXPIRY_KIND_TOKEN, EXPIRY_KIND_KEY ->
@@ -73,7 +73,7 @@ final class ExpiryConcerns {
                       .formatted(span(Instant.ofEpochSecond(expiry.getBeganAt().getSeconds()), now))
                   : "No backup of this cluster is recorded",
               "A backup was due by %s (backup.max_age).".formatted(end),
-              "Run 'holdfast backup save', and check its schedule: see 'Backups' in docs/tasks/expiry.md.");
+              "Run 'holdfast backup save', and check its schedule: see 'Save a backup every day' in docs/tasks/backups.md.");
       case EXPIRY_KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("an entry has no kind: " + expiry.getName());
     };

@@ -187,7 +187,7 @@ final class NameGroup {
       case REFRESH_DUE -> "Answers are about to change.";
       case FROZEN -> "A freeze keeps answers as they are.";
       case GUARD -> "A guard limits the removals (%s).".formatted(String.join(", ", guards));
-      case POLICY -> "Too few backends are healthy, so the record's policy decides.";
+      case POLICY -> "Too few backends are healthy, so the failure policy decides.";
       case NO_DEFINITION -> "The store does not know the checks of pools from release 0.2.0.";
       case LAST_VALUE -> "There is no healthy replacement.";
     };

@@ -7,6 +7,7 @@ import static dev.holdfast.v1.Severity.SEVERITY_CRITICAL;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.format.Feature;
@@ -70,16 +71,17 @@ record Participants(Viewer viewer, Concerns concerns) {
                 SEVERITY_WARNING,
                 "Changes that add data are refused",
                 alarm.getMessage(),
-                "Make room. Deletions, rollbacks and DNS keep working."));
+                "Free disk space or memory, or delete data. Deletions, rollbacks and"
+                    + " DNS keep working."));
     answers.stream()
         .flatMap(status -> status.getDifferingNodeIdsList().stream())
         .distinct()
         .forEach(id ->
             addNode(
                 SEVERITY_CRITICAL,
-                "The copy of the store at %s differs".formatted(id),
-                "Its checksum is not that of the others.",
-                "See 'A copy that differs' in docs/tasks/operating.md."));
+                "The replica at %s has diverged".formatted(id),
+                "Its checksum differs from that of the other nodes.",
+                "See 'A diverged replica' in docs/tasks/operating.md."));
     long committed = answers.stream().mapToLong(StatusResponse::getCommitIndex).max().orElse(0);
     List<Participant> nodes = new ArrayList<>();
     members
@@ -148,7 +150,7 @@ record Participants(Viewer viewer, Concerns concerns) {
       addNode(
           SEVERITY_WARNING,
           "Node %s is behind".formatted(id),
-          "It has yet to apply %d log entries, so its DNS answers are outdated.".formatted(behind),
+          Plural.format("It has yet to apply %d log {entry|entries}, so its DNS answers are outdated.", behind),
           "If it does not catch up, check its disk and its log.");
       return of(id, "behind", false);
     }

@@ -3,6 +3,7 @@ package dev.holdfast.server.overview;
 import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_UPDATES;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
+import dev.holdfast.contract.Plural;
 import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.update.UpdateReports;
 import dev.holdfast.v1.LostAddress;
@@ -67,7 +68,7 @@ record UpdateConcerns(Viewer viewer, Concerns concerns) {
         .add(
             CONCERN_KIND_UPDATES,
             SEVERITY_WARNING,
-            "%d DNS updates of %s were refused in the last hour".formatted(count, caller))
+            Plural.format("%d DNS {update|updates} of %s {was|were} refused in the last hour", count, caller))
         .setCause(
             "The last one got %s at %s%s"
                 .formatted(last.getRcode(), time(last), reason.isEmpty() ? "." : ": " + reason))

@@ -160,7 +160,7 @@ final class PlanReads {
     Set<PlanState> states = Set.copyOf(request.getStatesList());
     if (states.contains(PlanState.UNRECOGNIZED)
         || states.contains(PlanState.PLAN_STATE_UNSPECIFIED)) {
-      throw Field.of("states").invalid("holds a state this node does not know");
+      throw Field.of("states").invalid("has a state that this node does not know");
     }
     Pagination page = Pagination.of(request);
     Optional<Long> after = page.afterAs(Long::valueOf);

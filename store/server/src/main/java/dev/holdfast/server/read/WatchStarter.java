@@ -79,7 +79,7 @@ public final class WatchStarter {
             .invalid("cannot be set together with after_revision; set one of them");
       }
       if (hasRevision && revision < 0) {
-        throw Field.of("after_revision").invalid("is above any revision there can be");
+        throw Field.of("after_revision").invalid("is above the highest possible revision");
       }
       if (hasRevision) {
         return new After(revision);
@@ -206,7 +206,7 @@ public final class WatchStarter {
           .filter(longest -> now.sinceLeader().compareTo(longest) > 0)
           .isPresent()) {
         throw new Failure.Unavailable(
-                "Node %s has heard from no leader for %d s; resume after revision %d at another node, or locally"
+                "Node %s has had no contact with a leader for %d s; resume after revision %d at another node, or locally"
                     .formatted(now.node(), now.sinceLeader().toSeconds(), revision),
                 RETRY_AFTER)
             .toException();

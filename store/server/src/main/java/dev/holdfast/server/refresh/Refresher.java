@@ -134,11 +134,11 @@ public final class Refresher implements AutoCloseable {
       }
       throw new IllegalStateException("a refresh was refused: " + outcome.refusals());
     } catch (TimeoutException late) {
-      throw new IllegalStateException("a refresh has had no outcome for " + OUTCOME_TIMEOUT, late);
+      throw new IllegalStateException("a refresh has had no outcome for " + OUTCOME_TIMEOUT.toSeconds() + " s", late);
     } catch (ExecutionException failed) {
       Throwable cause = failed.getCause();
       if (isTransient(cause)) {
-        LOG.debug("A refresh is left to the next turn or the next leader: {}", cause.getMessage());
+        LOG.debug("A refresh is postponed to the next attempt or the next leader: {}", cause.getMessage());
         return false;
       }
       throw new IllegalStateException("a refresh was not accepted", failed);

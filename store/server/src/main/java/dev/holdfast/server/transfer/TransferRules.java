@@ -4,6 +4,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.contract.HostAndPort;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.dns.transfer.TransferAccess;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -64,7 +65,7 @@ public final class TransferRules implements TransferAccess {
                 zone,
                 HostAndPort.text(client),
                 reason,
-                leftOut == 0 ? "" : "; %d more lines were left out".formatted(leftOut)));
+                leftOut == 0 ? "" : Plural.format("; %d more {line was|lines were} left out", leftOut)));
   }
 
   private boolean mayRead(String caller, DomainName zone) {

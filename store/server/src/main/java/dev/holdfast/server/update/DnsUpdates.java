@@ -3,6 +3,7 @@ package dev.holdfast.server.update;
 import dev.holdfast.access.KeyLimit;
 import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.HostAndPort;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.dns.lookup.ExtendedError;
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.message.DnsjavaRecords;
@@ -219,7 +220,7 @@ public final class DnsUpdates implements UpdateHandler {
                   HostAndPort.text(client.address()),
                   outcome.rcode(),
                   outcome.reason(),
-                  leftOut == 0 ? "" : "; %d more lines were left out".formatted(leftOut)));
+                  leftOut == 0 ? "" : Plural.format("; %d more {line was|lines were} left out", leftOut)));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.server.update;
 
+import dev.holdfast.contract.Plural;
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.review.ShadowedName;
 import dev.holdfast.protocol.state.State;
@@ -77,7 +78,7 @@ public final class LostAddresses {
                 "After a DNS UPDATE by {}, {}{}",
                 loss.caller(),
                 loss.shadowed().text(_ -> true),
-                leftOut == 0 ? "" : "; %d more lines were left out".formatted(leftOut)));
+                leftOut == 0 ? "" : Plural.format("; %d more {line was|lines were} left out", leftOut)));
   }
 
   private synchronized void remember(List<Loss> losses, State state) {

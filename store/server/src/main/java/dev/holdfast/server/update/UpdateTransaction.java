@@ -204,7 +204,7 @@ public final class UpdateTransaction {
     try {
       state = upToDate.get().get(OUTAGE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS).state();
     } catch (ExecutionException | TimeoutException unconfirmed) {
-      return new Attempt.Failed("this node has no contact to a majority of the nodes");
+      return new Attempt.Failed("this node has no contact with a majority of the nodes");
     }
     Optional<Refusal> forbidden = forbidden(state, order);
     if (forbidden.isPresent()) {

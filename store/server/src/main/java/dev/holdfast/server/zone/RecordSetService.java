@@ -151,8 +151,8 @@ public final class RecordSetService extends RecordSetServiceGrpc.RecordSetServic
     if (response.getSerializedSize() > Limits.INBOUND_OCTETS) {
       throw new Failure.OverLimit(
               "response size",
-              Limits.INBOUND_OCTETS + " octets",
-              response.getSerializedSize() + " octets; ask for fewer names or types")
+              Limits.INBOUND_OCTETS + " bytes",
+              response.getSerializedSize() + " bytes; ask for fewer names or types")
           .toException();
     }
     return response;

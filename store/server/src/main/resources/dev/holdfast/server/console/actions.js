@@ -1,4 +1,4 @@
-// The acts of an operator. Each one sends exactly the request that the node has previewed.
+// The actions of an operator. Each one sends exactly the request that the node has previewed.
 import { call, change } from './api.js';
 import { offer } from './dialog.js';
 import { changesNothing, effect } from './effect.js';
@@ -17,7 +17,7 @@ async function coming({ rollout: { pendingPlans: [newest] = [] } = {} }) {
   return [
     p({}, `Plan ${newest.generation} waits at ${counted(newest.endpointCount, 'name')}, unless a newer plan replaces it:`),
     version(newest.files) && p({ class: 'quiet' }, version(newest.files)),
-    // The plan may also have names that the caller may not read.
+    // The plan may also have names that the user may not read.
     await call('PlanService/DiffPlan', request).then(({ endpoints = [], nextPageToken }) => [
       grid('Waiting changes', ['name', 'change'], endpoints.map(({ name, live, planned }) => [name, difference(live, planned)])),
       cut(nextPageToken, `The first ${endpoints.length} are shown.`),
@@ -27,7 +27,7 @@ async function coming({ rollout: { pendingPlans: [newest] = [] } = {} }) {
 
 const nextStage = ({ zone, policy, rollout }) => (rollout.phase === 'ROLL_OUT_PHASE_DONE'
   ? `The rollout in ${zone} ends, and can no longer be aborted.`
-  : `The rollout in ${zone} goes on in stage ${rollout.stage}, for up to ${policy.stagePercents[rollout.stage - 1]} % of the names.`);
+  : `The rollout in ${zone} continues in stage ${rollout.stage}, for up to ${policy.stagePercents[rollout.stage - 1]} % of the names.`);
 
 const approved = async preview => [p({}, nextStage(preview.rollout)), await coming(preview)];
 
@@ -37,14 +37,14 @@ async function obstacles(_, { networks, force }) {
   const kept = names.filter(({ cause }) => cause && cause !== 'DRAIN_CAUSE_WAITING_FOR_REFRESH');
   return kept.length > 0 && [
     grid('Obstacles', ['name', 'keeps', 'obstacle'], kept.map(({ name, addresses = [], cause, detail }) =>
-      [name, addresses.join(' '), [cause.split('_').slice(2).join(' ').toLowerCase(), detail && `: ${detail}`]])),
+      [name, addresses.join(' '), [cause.split('_').slice(2).join(' ').toLowerCase().replace('by hand', 'manually'), detail && `: ${detail}`]])),
     cut(nextPageToken, `These are the obstacles at the first ${names.length} names.`),
   ];
 }
 
 const rollBackFields = ({ leaveUnfrozen, overrideIds = [] }, { refusals }, types = []) => [
   types.length > 1 && label({}, 'Record sets ', select({ name: 'type' }, option({ value: '' }, 'all'), types.map(type => option({}, type)))),
-  (refusals || overrideIds.length > 0) && label({}, 'Numbers of overrides ', input({ name: 'overrides', inputmode: 'numeric', autocomplete: 'off' })),
+  (refusals || overrideIds.length > 0) && label({}, 'Override ids ', input({ name: 'overrides', inputmode: 'numeric', autocomplete: 'off' })),
   label({}, input({ name: 'freeze', type: 'checkbox', defaultChecked: !leaveUnfrozen }), ' Also freeze the restored names against all plans'),
 ];
 

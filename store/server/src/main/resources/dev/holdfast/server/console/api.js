@@ -68,7 +68,7 @@ export async function change(method, request, reason) {
 
 // crypto.randomUUID is missing on pages without TLS.
 function id() {
-  return Array.from(crypto.getRandomValues(new Uint8Array(16)), octet => octet.toString(16).padStart(2, '0')).join('');
+  return Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
 // Reads the pages of a list until it has at least `most` entries of `field`. `more` is true if the list has further ones.

@@ -1,7 +1,7 @@
 // The audit log, from the journal: search by words, name and time, and follow new entries. The address holds the search.
 import { absolute, chosenSpan, field, filterForm, filters, setFilters, spanFields } from './filters.js';
 import { author, changedNames, changedRecords, failOverCause, followJournal, journalTable, otherChanges, reasonOf, selection } from './journal.js';
-import { badge, subjects, tags, when } from './parts.js';
+import { badge, inWholeSeconds, subjects, tags, when } from './parts.js';
 const { div, form, h1, input, label } = tags;
 
 const CHANGES_SHOWN = 3;
@@ -37,7 +37,7 @@ function result(entry) {
   const shown = (entry.changes || []).slice(0, CHANGES_SHOWN);
   return [
     entry.accepted && entry.result,
-    (entry.refusals || !entry.accepted) && div({}, badge('bad', entry.accepted ? 'refused in part' : 'refused'), ' ', (entry.refusals || []).join('; ')),
+    (entry.refusals || !entry.accepted) && div({}, badge('bad', entry.accepted ? 'refused in part' : 'refused'), ' ', inWholeSeconds((entry.refusals || []).join('; '))),
     shown.map(change => div({}, changedNames(change), changedRecords(change), selection(change) && failOverCause(change))),
     otherChanges(entry, shown),
   ];
@@ -50,4 +50,4 @@ export const view = ({ text = '', search, typed, journal, error }) => div({},
   form({ role: 'search', onSubmit: event => event.preventDefault() },
     label({}, 'Search ', input({ type: 'search', value: text, onInput: event => typed(event.target.value) }))),
   filterForm('Filter', search, field('Name', 'name'), spanFields()),
-  journalTable(journal, error, 'Audit', ['when', 'caller', 'command', 'subject', 'reason', 'result'], entry => [row(entry)], 'No entry'));
+  journalTable(journal, error, 'Audit', ['when', 'principal', 'command', 'subject', 'reason', 'result'], entry => [row(entry)], 'No entry'));

@@ -33,8 +33,8 @@ const HEALTH = {
 
 export const readConditions = () => all('ConditionService/ListConditions', { read: LOCAL }, 'names', SHOWN);
 
-// An old verdict gets no colour, because nobody knows whether it still holds.
-export const healthBadge = (health, old) => HEALTH[health] && (old ? badge('', `${HEALTH[health][1]}, old verdict`) : badge(...HEALTH[health]));
+// A stale health state gets no colour, because nobody knows whether it still holds.
+export const healthBadge = (health, old) => HEALTH[health] && (old ? badge('', `${HEALTH[health][1]}, stale`) : badge(...HEALTH[health]));
 
 export const conditionBadge = kind => KINDS[kind] && badge(kind === 'CONDITION_KIND_NORMAL' ? 'good' : 'bad', KINDS[kind]);
 

@@ -1,4 +1,4 @@
-// The names that are not as their planners want, and the planners. `#/drift/eu.example.` shows one zone.
+// The names that differ from the desired state, and the planners. `#/drift/eu.example.` shows one zone.
 import { LOCAL, call } from './api.js';
 import { poll } from './polling.js';
 import { conditionCounts } from './conditions.js';
@@ -9,7 +9,7 @@ const SHOWN = 100;
 const ZONES_SHOWN = 20;
 
 const CAUSES = {
-  DRIFT_CAUSE_CHANGED_BY_HAND: 'changed by hand',
+  DRIFT_CAUSE_CHANGED_BY_HAND: 'changed manually',
   DRIFT_CAUSE_NEWER_FILES: 'another planner has newer files',
   DRIFT_CAUSE_HEALTH_UNKNOWN: 'backends not checked yet',
   DRIFT_CAUSE_DEAD_ANSWER: 'new backends are down',
@@ -51,7 +51,7 @@ function warnings({ plannerCount, silentPlannerCount, troubledPlannerCount, unli
 
 const nothing = ({ plannerCount, silentPlannerCount, troubledPlannerCount, unlistedCount }) =>
   !plannerCount ? 'No planner reports'
-    : silentPlannerCount || troubledPlannerCount || unlistedCount ? 'No drift is known' : 'All names are as their planners want';
+    : silentPlannerCount || troubledPlannerCount || unlistedCount ? 'No drift is known' : 'All names match the desired state';
 
 const zoneLink = zone => a({ href: '#/drift/' + encodeURIComponent(zone) }, zone);
 
@@ -79,7 +79,7 @@ const planner = report => [
     report.silent && div({}, "Restart it. If it has stopped for good, remove it with 'holdfast drift --forget PLANNER'."),
     report.earlierRelease && div({}, 'It is of an earlier release, so its zones are not protected against outdated plan files. Upgrade it.'),
     report.trouble && div({}, report.trouble),
-    report.missedCount && div({}, `Differences that only its full comparison found: ${report.missedCount}.`)),
+    report.missedCount && div({}, `Differences that only its full reconciliation found: ${report.missedCount}.`)),
 ];
 
 const source = ({ files, zoneCount, liveZoneCount = 0 }) =>

@@ -1,4 +1,4 @@
-// Prints the effect of an act. The node computes it, in the same way for the preview and for the result.
+// Prints the effect of an action. The node computes it, in the same way for the preview and for the result.
 import { counted, cut, endpointLink, grid, tags } from './parts.js';
 const { div, p } = tags;
 

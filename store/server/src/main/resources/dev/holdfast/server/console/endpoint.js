@@ -100,24 +100,24 @@ async function answer(name, client, node, own) {
 export const view = (data, user) => (data.name ? viewOne(data, user) : viewSearch(data));
 
 const viewSearch = ({ searchSoon, found, error }) => div({},
-  h1({}, 'Endpoints'),
+  h1({}, 'Names'),
   form({ role: 'search', onSubmit: event => event.preventDefault() },
     label({}, 'Part of the name ', input({ type: 'search', onInput: event => searchSoon(event.target.value) }))),
   loaded(found, error, ({ entries, more, text, at }) => [
     p({ class: 'quiet' }, 'This list is from ', when(at), ', and changes only when you search again.'),
     entries.length === 0 && text.includes('.') && p({}, 'A wildcard may answer for this name. See why DNS answers as it does for ', endpointLink(absolute(text))),
-    grid('Endpoints', ['name', 'records', 'generation', 'live since'], entries.map(endpoint => [
+    grid('Names', ['name', 'records', 'generation', 'live since'], entries.map(endpoint => [
       endpointLink(endpoint.name), records(endpoint.recordSets), generationLink(endpoint.generation), when(endpoint.enactedAt),
-    ]), 'No endpoint'),
+    ]), 'No name'),
     cut(more, `The first ${SHOWN} are shown. Type more of the name to see others, or list all with 'holdfast records list'.`),
   ]));
 
 // What one client gets from a node, and by which rule.
 const forClient = (client, { place, hasPlaces, answers = [] }) => div({},
-  div({ class: 'quiet' }, `${client}: ${place || (hasPlaces ? 'unknown place' : 'the node has no table of places')}`),
+  div({ class: 'quiet' }, `${client}: ${place || (hasPlaces ? 'unknown location' : 'the node has no GeoIP database')}`),
   answers.map(({ recordSet, variant, matched, scopeBits }) => div({},
     records([recordSet]),
-    scopeBits && div({ class: 'quiet' }, `${variant ? `rule ${variant} (${matched})` : 'catch-all'}, scope /${scopeBits}`))));
+    scopeBits && div({ class: 'quiet' }, `${variant ? `rule ${variant} (${matched})` : 'default rule'}, scope /${scopeBits}`))));
 
 const answered = ({ node, endpoint, header, error, client, clientView }) => [
   node,

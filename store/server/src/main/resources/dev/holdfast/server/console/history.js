@@ -3,12 +3,12 @@ import { actionButton } from './actions.js';
 import { LOCAL, all, findPlan, unlessMissing } from './api.js';
 import { chosenSpan, filterForm, spanFields } from './filters.js';
 import { author, changedRecords, failOverCause, followJournal, journalTable, otherChanges, reasonOf, selection } from './journal.js';
-import { badge, grid, lines, loaded, part, planLink, planReason, policyLines, tags, when } from './parts.js';
+import { badge, grid, inWholeSeconds, lines, loaded, part, planLink, planReason, policyLines, tags, when } from './parts.js';
 const { a, div, p } = tags;
 
 const UNDOS = { RollBack: 'rollback', AbortRollOut: 'abort' };
 
-// A failover is no edit: it leaves what is wanted as it is, so there is nothing to restore.
+// A failover is no edit: it leaves the desired state as it is, so there is nothing to restore.
 export async function readEdits(name) {
   const { entries = [] } = await unlessMissing(all('RecordSetService/GetHistory', { name, read: LOCAL }, 'contents')) || {};
   return Promise.all(entries.filter(one => !selection(one)).map(async edit => ({ ...edit, plan: await findPlan(edit.editGeneration || edit.generation) })));
@@ -17,7 +17,7 @@ export async function readEdits(name) {
 export const followHistory = (name, done) => followJournal({ names: [name], changesOnly: true, ...chosenSpan() }, done);
 
 // The answer of a pool or an ALIAS is left out, because the store selects it anew after a rollback.
-function wanted({ recordSets = [], definition = {} }) {
+function desiredState({ recordSets = [], definition = {} }) {
   const selected = [...definition.pooled || [], ...definition.aliases || []].map(({ type }) => type);
   const texts = [...lines(recordSets.filter(({ type }) => !selected.includes(type))), ...policyLines(definition)];
   return texts.length > 0 ? div({ class: 'records' }, texts.map(text => div({}, text))) : 'no records';
@@ -25,9 +25,9 @@ function wanted({ recordSets = [], definition = {} }) {
 
 export const editList = ({ name, edits, editsError, set }, user) => part('Edits', loaded(edits, editsError, () => {
   const types = [...new Set(edits.flatMap(({ recordSets = [] }) => recordSets.map(({ type }) => type)))];
-  return grid('Edits', ['edit', 'when', 'by', 'reason', 'wanted', 'restore'], edits.map(({ plan, ...edit }, i) => [
+  return grid('Edits', ['edit', 'when', 'by', 'reason', 'desired state', 'restore'], edits.map(({ plan, ...edit }, i) => [
     plan ? planLink(plan.generation) : `generation ${edit.editGeneration || edit.generation}`,
-    when(edit.enactedAt), (plan || edit).author, plan && planReason(plan) || edit.reason, wanted(edit),
+    when(edit.enactedAt), (plan || edit).author, plan && planReason(plan) || inWholeSeconds(edit.reason), desiredState(edit),
     i === 0 ? badge('good', 'in force')
       : user.mayChange && actionButton({ rollBack: { endpoints: [name], toGeneration: edit.generation } }, set, { text: 'Roll back to this', types }),
   ]), 'The store has no edit of this name.');

@@ -1,6 +1,6 @@
 // Reads the journal, the newest entry first, and shows its entries and its gaps.
 import { LOCAL, call } from './api.js';
-import { clock, difference, endpointLink, grid, loaded, planReason, tags } from './parts.js';
+import { clock, difference, endpointLink, grid, inWholeSeconds, loaded, planReason, tags } from './parts.js';
 import { poll } from './polling.js';
 const { button, details, div, p, summary } = tags;
 
@@ -11,7 +11,7 @@ const NAMES_SHOWN = 3;
 const PAGES_OF_SEARCH = 20;
 
 const GAP_CAUSES = {
-  CAUSE_SNAPSHOT: 'the node went on from a snapshot',
+  CAUSE_SNAPSHOT: 'the node caught up from a snapshot',
   CAUSE_OVERLOAD: 'changes came faster than the node could write them',
   CAUSE_NOT_WRITTEN: 'the node has not written them, for example on a full disk',
   CAUSE_DAMAGED: 'a file of the journal is damaged or was deleted',
@@ -100,7 +100,7 @@ export const author = ({ caller, planAuthor }) => (planAuthor && planAuthor !== 
 
 export function reasonOf({ reason, commit, planReason: given }) {
   const ofPlan = planReason({ files: { checkout: { commit } }, reason: given });
-  return ofPlan ? [ofPlan, reason && reason !== given && div({ class: 'quiet' }, `enacted with the reason: ${reason}`)] : reason;
+  return ofPlan ? [ofPlan, reason && reason !== given && div({ class: 'quiet' }, `enacted with the reason: ${reason}`)] : inWholeSeconds(reason);
 }
 
 // Why an answer has followed its backends, with the problem of each failed check.

@@ -15,7 +15,7 @@ const { a, button, div, form, h1, header, img, input, label, main, nav, p, pre, 
 
 // By the first part of the address after `#/`.
 const VIEWS = { '': overview, endpoint, plan, pools, audit, drift, zones, traffic };
-const LINKS = [['', 'Overview'], ['endpoint', 'Endpoints'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit'], ['drift', 'Drift'], ['zones', 'Zones'], ['traffic', 'Traffic']];
+const LINKS = [['', 'Overview'], ['endpoint', 'Names'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit'], ['drift', 'Drift'], ['zones', 'Zones'], ['traffic', 'Traffic']];
 
 const STATUS_EVERY = 3000;
 const SECOND = 1000;
@@ -70,7 +70,7 @@ const SignIn = () => form({
 h1({}, 'Sign in'),
 p({}, 'Sign in with a token, or open this page with a client certificate. An administrator of the cluster creates a token with this command:'),
 pre({}, 'holdfast access token create web --for NAME --expires-in 1d'),
-p({ class: 'quiet' }, "NAME is the caller whose roles you get, and 'web' is a name for the token that no other token has. ",
+p({ class: 'quiet' }, "NAME is the principal whose roles you get, and 'web' is a name for the token that no other token has. ",
   "For a cluster on your own machine, 'holdfast up' prints the whole command."),
 label({}, 'Token ', input({ name: 'token', type: 'password', autocomplete: 'off', required: true })),
 button({}, 'Sign in'),
@@ -88,7 +88,7 @@ const Top = () => header({},
   span({ class: 'user' }, user.caller ? `${user.caller} at ${user.node}, read at ${clock(readAt())}` : '',
     user.token && button({ class: 'plain', onClick: signOut }, 'Sign out')));
 
-// Why the page may not show the present state of the cluster. A node that answers can still have an old copy of the store.
+// Why the page may not show the present state of the cluster. A node that answers can still have a stale replica.
 function ageWarning() {
   if (isOld()) {
     const others = (status?.members || []).filter(member => member.nodeId !== user.node && member.httpAddress);

@@ -1,4 +1,4 @@
-// The dialog that grants an override for one endpoint.
+// The dialog that grants an override for one name.
 import { change } from './api.js';
 import { tags } from './parts.js';
 const { div, input, label, li, option, p, select, ul } = tags;
@@ -19,6 +19,6 @@ export const override = (name, guards) => {
       label({}, 'Changes ', input({ name: 'uses', type: 'number', min: 1, max: 1000000, defaultValue: 1, required: true }))),
     run: (reason, { rule, hours, uses }) => change('OverrideService/GrantOverride',
       { rules: [rule.value], endpoints: [name], expiresIn: `${hours.value * HOUR}s`, uses: Number(uses.value) }, reason),
-    result: response => `Override ${response.override.id} is granted. Give its number with the change: here in a rollback, or holdfast plan enact GEN ${name} --override ${response.override.id}`,
+    result: response => `Override ${response.override.id} is granted. Give its id with the change: here in a rollback, or with holdfast plan enact GEN ${name} --override ${response.override.id}`,
   };
 };

@@ -1,9 +1,9 @@
-// The first screen: whether DNS is well, what needs attention, who is at work, and what has changed. The node decides all of it.
+// The first screen: whether DNS is healthy, what needs attention, who is at work, and what has changed. The node decides all of it.
 import { call } from './api.js';
 import { isOld, poll } from './polling.js';
 import { actionButtons, drainButton } from './actions.js';
 import { confirmation, outcome } from './dialog.js';
-import { counted, cut, endpointLink, grid, loaded, part, planLink, planReason, plot, subjects, tags, when } from './parts.js';
+import { counted, cut, endpointLink, grid, inWholeSeconds, loaded, part, planLink, planReason, plot, subjects, tags, when } from './parts.js';
 import { followRates, rateText } from './rates.js';
 const { a, details, div, h1, h2, h3, li, ol, p, span, strong, summary, ul } = tags;
 
@@ -42,7 +42,7 @@ const concern = ({ kind, severity, title, cause, nextStep, since, names = [], ge
       div({ class: 'quiet' }, nextStep)),
     div({ class: 'actions' }, downAddresses && user.mayChange && drainButton(downAddresses, set), actionButtons(actions, set)));
 
-// Those that are not well come first, so that a long list does not hide them.
+// Unhealthy ones come first, so that a long list does not hide them.
 const column = (title, participants = [], more = () => {}) => div({ role: 'region', 'aria-label': title },
   h3({}, title),
   participants.length === 0 && p({ class: 'quiet' }, 'None'),
@@ -65,23 +65,23 @@ const changed = ({ entry, entryCount, plan, actions }, set) => [
     : entry.result + (entryCount > 1 ? ` (the last of ${entryCount} steps)` : ''),
   subjects(plan ? [] : entry.subjects, 2),
   plan ? plan.author : entry.caller,
-  plan ? planReason(plan) : entry.reason,
+  plan ? planReason(plan) : inWholeSeconds(entry.reason),
   actionButtons(actions, set),
 ];
 
-const refusal = entry => [when(entry.at), entry.command, subjects(entry.subjects, 2), entry.caller, entry.refusals[0]];
+const refusal = entry => [when(entry.at), entry.command, subjects(entry.subjects, 2), entry.caller, inWholeSeconds(entry.refusals[0])];
 
 const recent = ({ changes = [], refused = [] }, set) => part('Recent changes',
   grid('Changes', ['when', 'change', 'subject', 'by', 'reason', 'action'], changes.map(one => changed(one, set)), 'None'),
   refused.length > 0 && details({},
     summary({}, 'Refused in the last hour'),
-    grid('Refused', ['when', 'command', 'subject', 'caller', 'first cause'], refused.map(refusal))),
+    grid('Refused', ['when', 'command', 'subject', 'principal', 'first cause'], refused.map(refusal))),
   p({}, a({ href: '#/audit' }, 'The audit log has the rest.')));
 
 const EXPIRY_KINDS = {
   EXPIRY_KIND_NODE: 'certificate of node',
   EXPIRY_KIND_CA: 'certificate of CA',
-  EXPIRY_KIND_CALLER: 'certificate of caller',
+  EXPIRY_KIND_CALLER: 'certificate of client',
   EXPIRY_KIND_TOKEN: 'token',
   EXPIRY_KIND_KEY: 'TSIG key',
   EXPIRY_KIND_BACKUP: 'last backup',

@@ -21,6 +21,9 @@ export function clock(moment) {
   return `${new Date().toISOString().startsWith(day) ? '' : day + ' '}${rest.slice(0, 8)} UTC`;
 }
 
+// A stored text for display. The reason of a restore, and refusals of earlier releases, have times with nanoseconds.
+export const inWholeSeconds = text => text?.replace(/(T\d\d:\d\d:\d\d)\.\d+Z/g, '$1Z');
+
 // The time of the clock, and how far it is from now.
 export function when(timestamp) {
   if (!timestamp) {
@@ -54,10 +57,10 @@ export const badge = (kind, text) => span({ class: 'badge ' + kind }, text);
 
 export const endpointLink = name => a({ href: '#/endpoint/' + encodeURIComponent(name), class: 'name' }, name);
 
-// What a command of the audit log was about, with links to endpoints and plans.
+// What a command of the audit log was about, with links to names and plans.
 export const subjects = (names = [], most = Infinity) => [names.slice(0, most).map(name => div({}, subject(name))), names.length > most && '…'];
 
-// An endpoint can have a type behind it: `api.eu.example. A`.
+// A name can have a type behind it: `api.eu.example. A`.
 function subject(text) {
   const [, endpoint, type = ''] = text.match(/^(\S+\.)( [A-Z0-9]+)?$/) || [];
   return endpoint ? [endpointLink(endpoint), type] : /^plan \d+$/.test(text) ? generationLink(text.slice(5), text) : text;
@@ -127,7 +130,7 @@ export function plot(name, values) {
 // The values of a record set, each with its weight if it has one.
 const values = set => (set.values || []).map((value, i) => value + (set.weights ? ` (weight ${set.weights[i]})` : ''));
 
-// The values of the variants, each with its rule, and then those of the catch-all.
+// The values of the variants, each with its rule, and then those of the default rule.
 const allValues = set => [
   ...(set.variants || []).flatMap((variant, i) =>
     values(variant).map(value => `${value} (rule ${i + 1}: ${[...variant.subnets || [], ...variant.places || []].join(' ')})`)),
@@ -143,7 +146,7 @@ export const records = recordSets => div({ class: 'records' }, lines(recordSets)
 // A routing policy with the keys of a plan file. The node writes these lines with the same code as the commands.
 export const policyLines = ({ planFileLines = [] } = {}) => planFileLines;
 
-// What is removed and added between two versions of an endpoint.
+// What is removed and added between two versions of a name.
 export function difference(before, after) {
   const [old, fresh] = [before, after].map(endpoint => [...lines(endpoint?.recordSets), ...policyLines(endpoint?.definition)]);
   const changed = [
@@ -167,7 +170,7 @@ const ROUTINE = { 'staged-rollout': 'waits for the rollout', 'stale-generation':
 // The record sets that a plan leaves as they are.
 export const rejection = ({ rejected }) => rejected && div({ class: 'quiet' }, `rejected by a rollback: ${rejected}`);
 
-// What a change would do at an endpoint, with each rule that refuses it.
-export const verdict = ({ outcome, refusals = [] }) => (refusals.length === 1 && ROUTINE[refusals[0].rule])
+// What a change would do at a name, with each rule that refuses it.
+export const diffResult = ({ outcome, refusals = [] }) => (refusals.length === 1 && ROUTINE[refusals[0].rule])
   || div({}, refusals[0]?.rule === 'dead-answer' ? badge('bad', 'waits for a working backend') : OUTCOMES[outcome],
     refusals.map(refusal => div({}, refusal.message)));

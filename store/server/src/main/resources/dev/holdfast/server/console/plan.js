@@ -3,7 +3,7 @@ import { LOCAL, all, call, change, stream, unlessMissing } from './api.js';
 import { actionButtons } from './actions.js';
 import { confirmation, outcome } from './dialog.js';
 import { changedNames, changedRecords, followJournal, journalTable, otherChanges } from './journal.js';
-import { badge, counted, cut, difference, endpointLink, grid, loaded, part, planLink, planReason, problem, rejection, tags, verdict, when } from './parts.js';
+import { badge, counted, cut, difference, diffResult, endpointLink, grid, loaded, part, planLink, planReason, problem, rejection, tags, when } from './parts.js';
 import { poll } from './polling.js';
 import { followMadeLive, timeline } from './timeline.js';
 const { button, div, h1, li, p, strong, ul } = tags;
@@ -59,7 +59,7 @@ function startAll(set) {
   };
 }
 
-// Judges the plan as it would be enacted: all endpoints together, or each one on its own if some are refused.
+// Judges the plan as it would be enacted: all names together, or each one on its own if some are refused.
 async function review(generation) {
   const diff = async mode => ({
     mode, ...await call('PlanService/DiffPlan', { generation, changesOnly: true, mode, page: { pageSize: SHOWN }, read: LOCAL }),
@@ -107,7 +107,7 @@ function stateOf({ generation, state, live }, waitingPlans = []) {
 // How far each target is: an enactor that is at work has claimed the plan.
 const enactors = (generation, targets) => targets.flatMap(({ name, claims = [], heldGenerations = [] }) => [
   ...claims.filter(claim => claim.generation === generation && !claim.expired).map(() => `${name}: at work`),
-  ...heldGenerations.filter(held => held.generation === generation).map(held => `${name}: ${held.endpointCount} endpoints`),
+  ...heldGenerations.filter(held => held.generation === generation).map(held => `${name}: ${counted(held.endpointCount, 'name')}`),
 ]).join(', ');
 
 // What caused a plan: a planner's files, its health checks, or a person or another program.
@@ -120,7 +120,7 @@ const viewAll = ({ plans, more, targets, waitingPlans, enacted = {}, error, audi
       problem(auditError && { message: `The audit log cannot be read, so the times at which plans went live are missing: ${auditError.message}` }),
       timeline(plans.slice(0, DRAWN), enacted),
       cut(plans.length > DRAWN, `The newest ${DRAWN} plans are drawn. The table below has more.`)),
-    grid('Plans', ['plan', 'state', 'live at', 'other targets', 'source', 'author', 'reason', 'opened'], plans.map(plan => [
+    grid('Plans', ['plan', 'state', 'live at', 'external providers', 'source', 'author', 'reason', 'opened'], plans.map(plan => [
       planLink(plan.generation), stateOf(plan, waitingPlans), share(plan.live, plan.endpointCount), enactors(plan.generation, targets),
       source(plan), plan.author, planReason(plan), when(plan.openedAt),
     ]), 'No plan'),
@@ -131,8 +131,8 @@ const share = (live, count = 0) => badge('', `${live} of ${counted(count, 'name'
 
 const enact = (generation, diff) => ({
   title: 'Enact',
-  preview: p({}, `${diff.wouldEnactCount} endpoints change to plan ${generation}`,
-    diff.wouldRefuseCount ? `, and ${diff.wouldRefuseCount} that are refused stay as they are` : '',
+  preview: p({}, `Plan ${generation} goes live at ${counted(diff.wouldEnactCount, 'name')}`,
+    diff.wouldRefuseCount ? `, and is refused at ${diff.wouldRefuseCount}` : '',
     '. If one of them changes first, nothing is enacted.'),
   run: reason => change('PlanService/EnactPlan', { generation, allEndpoints: true, mode: diff.mode, reviewedDigest: diff.reviewDigest }, reason),
 });
@@ -158,15 +158,15 @@ function viewOne(data, user) {
       journalTable(journal, journalError, 'Changes of the plan', ['when', 'names', 'change'], changeRows, 'This plan has changed no name.')),
     problem(diffError),
     diff && part('Difference to what is live',
-      p({}, `${diff.wouldEnactCount || 0} endpoints would change, ${diff.alreadyLiveCount || 0} are live already, ${diff.wouldRefuseCount || 0} would stay as they are.`),
+      p({}, `${counted(diff.wouldEnactCount || 0, 'name')} would change. The plan is already live at ${diff.alreadyLiveCount || 0}, and would be refused at ${diff.wouldRefuseCount || 0}.`),
       against.length > 0 && div({ class: 'problem' }, ul({}, against.map(refusal => li({}, refusal.message)))),
       user.mayChange && against.length === 0 && Number(diff.wouldEnactCount) > 0
         && button({ class: 'go', onClick: () => set({ action: enact(generation, diff) }) }, 'Enact …'),
-      grid('Difference', ['endpoint', 'change', 'verdict'], (diff.endpoints || []).map(endpoint => [
+      grid('Difference', ['name', 'change', 'result'], (diff.endpoints || []).map(endpoint => [
         endpointLink(endpoint.name),
         difference(endpoint.live, endpoint.planned),
-        [verdict(endpoint), rejection(endpoint)],
+        [diffResult(endpoint), rejection(endpoint)],
       ]), 'None'),
-      cut(diff.nextPageToken, `Only the first endpoints are shown. 'holdfast plan diff ${generation}' lists all.`)),
+      cut(diff.nextPageToken, `Only the first names are shown. 'holdfast plan diff ${generation}' lists all.`)),
     confirmation(data, set, load));
 }

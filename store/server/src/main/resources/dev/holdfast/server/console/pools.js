@@ -44,13 +44,13 @@ function state({ down, old, unchecked }) {
   if (unchecked) {
     return badge('', 'unchecked');
   }
-  const verdict = down ? 'down' : 'up';
-  return old ? badge('', `${verdict}, old verdict`) : badge(down ? 'bad' : 'good', verdict);
+  const text = down ? 'down' : 'up';
+  return old ? badge('', `${text}, stale`) : badge(down ? 'bad' : 'good', text);
 }
 
 function next({ down, old, unchecked, reportsToChange = 0 }) {
   if (old || unchecked) {
-    return 'stays so until a planner with the role checks it';
+    return 'unchanged until a planner with the required role checks it';
   }
   const planners = reportsToChange === 1 ? '1 more planner reports' : `${reportsToChange} more planners report`;
   return `counts as ${down ? 'down' : 'up'} until ${planners} it ${down ? 'up' : 'down'}`;

@@ -21,7 +21,7 @@ export function start(_, set) {
 const figures = ({ queries = 0, perSecond = 0 }) => [String(queries), perSecond.toFixed(1)];
 
 const list = (title, column, counts = [], show = key => key) => part(title,
-  grid(title, [column, 'queries', 'per second'], counts.map(count => [show(count.key), ...figures(count)]), 'No queries'));
+  grid(title, [column, 'queries', 'QPS'], counts.map(count => [show(count.key), ...figures(count)]), 'No queries'));
 
 const zoneLink = zone => (zone ? a({ href: '#/traffic?' + new URLSearchParams({ ...filters(), zone }) }, zone) : '(no zone)');
 
@@ -31,10 +31,10 @@ const nodeRow = node => (node.problem
 
 const lists = ({ nodes, responseCodes, zones, names, clientNetworks, estimated, partial }) => [
   nodes.map(node => node.problem && problem({ message: node.problem })),
-  cut(partial, 'The lists cover only the zones and names that you may read.'),
+  cut(partial, 'The statistics cover only the zones and names that you may read.'),
   cut(estimated, 'The counts are estimates, and rare entries may be missing.'),
   div({ class: 'traffic' },
-    part('Nodes', grid('Nodes', ['node', 'covers', 'queries', 'per second'], nodes.map(nodeRow))),
+    part('Nodes', grid('Nodes', ['node', 'covers', 'queries', 'QPS'], nodes.map(nodeRow))),
     list('Responses', 'response', responseCodes),
     list('Zones', 'zone', zones, zoneLink),
     list('Client networks', 'network', clientNetworks),

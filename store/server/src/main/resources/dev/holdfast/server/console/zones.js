@@ -1,13 +1,13 @@
 // The zones with their protections and their load. The address holds the search text.
 import { LOCAL, all } from './api.js';
 import { poll } from './polling.js';
-import { badge, cut, duration, grid, loaded, planLink, tags, version, when } from './parts.js';
+import { badge, counted, cut, duration, grid, loaded, planLink, tags, version, when } from './parts.js';
 import { followRates, rateText, zoneRates } from './rates.js';
 const { a, details, div, form, h1, input, label, span, summary } = tags;
 
 const SHOWN = 200;
 
-const VERDICTS = { GATE_VERDICT_PASSED: 'passed', GATE_VERDICT_FAILED: 'failed' };
+const GATE_RESULTS = { GATE_VERDICT_PASSED: 'passed', GATE_VERDICT_FAILED: 'failed' };
 
 const SIGNING = {
   SIGNING_STAGE_STARTING: 'starting',
@@ -45,11 +45,11 @@ function phase({ policy, rollout = {}, readAt }) {
 }
 
 const gate = ({ policy, trial, rollout: { answer = trial } = {} }) => (policy.gate === 'GATE_KIND_APPROVAL' ? 'by approval'
-  : answer ? [`gate ${VERDICTS[answer.verdict] || 'unclear'}: ${answer.text || ''} `, when(answer.askedAt)] : 'gate not asked yet');
+  : answer ? [`gate ${GATE_RESULTS[answer.verdict] || 'unclear'}: ${answer.text || ''} `, when(answer.askedAt)] : 'gate not asked yet');
 
 const stages = zone => div({},
   phase(zone),
-  (zone.pendingPlans || []).slice(0, 1).map(plan => div({}, planLink(plan.generation), ` at ${plan.endpointCount} names`, div({ class: 'quiet' }, version(plan.files)))),
+  (zone.pendingPlans || []).slice(0, 1).map(plan => div({}, planLink(plan.generation), ` at ${counted(plan.endpointCount, 'name')}`, div({ class: 'quiet' }, version(plan.files)))),
   div({ class: 'quiet' }, zone.policy.stagePercents.join(' %, ') + ' %; ', gate(zone)));
 
 const row = ({ zone, guards, budget, rollout, signing, signingProblem }, codes) => [

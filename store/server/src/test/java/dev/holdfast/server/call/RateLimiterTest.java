@@ -73,7 +73,7 @@ class RateLimiterTest {
     assertThat(call("one")).isEmpty();
     assertThat(call("two")).isEmpty();
     assertThat(call("three")).isEmpty();
-    assertThat(call("four").orElseThrow().subject()).contains("further callers");
+    assertThat(call("four").orElseThrow().subject()).contains("further clients");
     assertThat(rates.remembered()).isLessThanOrEqualTo(RateLimiter.MAX_CALLERS + 1);
 
     now.addAndGet(Duration.ofSeconds(1).toNanos());

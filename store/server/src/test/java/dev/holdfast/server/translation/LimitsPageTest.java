@@ -49,10 +49,10 @@ class LimitsPageTest {
             "approximate size of a response message, or of one page of a list"),
         row(Limits.NAMES_PER_CALL, "names, keys, record sets or preconditions in a request"),
         row(Limits.CARRIED_CALLS, "calls in one message of an `Exchange` stream"),
-        row(Limits.RECORD_SETS_PER_ENDPOINT, "record sets of an endpoint"),
+        row(Limits.RECORD_SETS_PER_ENDPOINT, "record sets of a name"),
         row(Limits.VALUES_PER_RECORD_SET, "values of a record set"),
         row(RecordSet.MAX_VARIANTS, "variants of a record set"),
-        row(RecordSet.MAX_CONDITIONS, "subnets and places in all variants of a record set"),
+        row(RecordSet.MAX_CONDITIONS, "subnets and locations in all variants of a record set"),
         row(
             Limits.PAGE_SIZE_MAX,
             "entries in one page of a list (%d by default)".formatted(Limits.PAGE_SIZE_DEFAULT)),
@@ -62,7 +62,7 @@ class LimitsPageTest {
         row(Limits.OVERRIDE_LIFE_MAX.toDays(), "days that an override lasts (at least 1 s)"),
         row(Limits.CLAIM_LIFE_MAX.toDays(), "days that a claim lasts (at least 1 s)"),
         row(Limits.REQUEST_ID_CHARACTERS, "characters of a request id"),
-        row(Limits.CALLER_CHARACTERS, "characters of a caller's name"),
+        row(Limits.CALLER_CHARACTERS, "characters of a principal's name"),
         row(Limits.REASON_CHARACTERS, "characters of a reason"));
   }
 

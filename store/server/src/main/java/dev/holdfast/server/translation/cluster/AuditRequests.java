@@ -8,6 +8,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.ReadJournalRequest;
 import dev.holdfast.v1.StreamAuditRequest;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /// Reads the requests for the audit log and the journal.
 public final class AuditRequests {
@@ -28,7 +29,8 @@ public final class AuditRequests {
     Instant until = Times.instant(Field.of("until"), request.getUntil());
     if (request.hasSince() && request.hasUntil() && until.isBefore(since)) {
       throw Field.of("until")
-          .invalid("%s is before since, %s; swap the two".formatted(until, since));
+          .invalid("%s is before since, %s; swap the two".formatted(
+                      until.truncatedTo(ChronoUnit.MILLIS), since.truncatedTo(ChronoUnit.MILLIS)));
     }
     return request.toBuilder()
         .setUnder(

@@ -24,7 +24,7 @@ public final class MembershipRequests {
   public static String id(String id) {
     if (!id.matches(ID)) {
       throw Field.of("node_id")
-          .invalid("'%s' is no name of 1 to 63 letters, digits, - and _".formatted(id));
+          .invalid("'%s' is not a name of 1 to 63 letters, digits, - and _".formatted(id));
     }
     return id;
   }

@@ -9,6 +9,7 @@ import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
 import dev.holdfast.access.TsigSecret;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
 import dev.holdfast.mapping.RecordSetMessages;
@@ -72,7 +73,7 @@ public final class AccessRequests {
       case ACCESS_ROLE_BACKUP -> Role.BACKUP;
       case ACCESS_ROLE_ADMIN -> Role.ADMIN;
       case ACCESS_ROLE_UNSPECIFIED, UNRECOGNIZED ->
-          throw Field.of("role").invalid("is missing, or none of those known here");
+          throw Field.of("role").invalid("is missing, or is not a value that this node knows");
     };
   }
 
@@ -96,8 +97,7 @@ public final class AccessRequests {
     if (secret.isEmpty() && request.getSecretSha256().size() != Digest.OCTETS) {
       throw Field.of("secret_sha256")
           .invalid(
-              "has %d octets; a SHA-256 has %d"
-                  .formatted(request.getSecretSha256().size(), Digest.OCTETS));
+              Plural.format("has %d {byte|bytes}; a SHA-256 has %d", request.getSecretSha256().size(), Digest.OCTETS));
     }
     return new Command.AddToken(
         tsig.isPresent() ? keyId(request.getTokenId()) : tokenId(request.getTokenId(), false),
@@ -125,7 +125,7 @@ public final class AccessRequests {
     }
     Field field = Field.of("tsig_secret");
     if (!isKey || !request.getSecretSha256().isEmpty()) {
-      throw field.invalid("needs tsig_algorithm, and cannot stand beside secret_sha256");
+      throw field.invalid("needs tsig_algorithm, and cannot be combined with secret_sha256");
     }
     field.count(request.getTsigSecret().size(), 1, TsigSecret.MAX_BYTES, "bytes");
     return Optional.of(TsigSecret.of(request.getTsigSecret().toByteArray()));
@@ -165,7 +165,7 @@ public final class AccessRequests {
       case TSIG_ALGORITHM_HMAC_SHA224 -> Optional.of(TsigAlgorithm.HMAC_SHA224);
       case TSIG_ALGORITHM_HMAC_SHA1 -> Optional.of(TsigAlgorithm.HMAC_SHA1);
       case TSIG_ALGORITHM_HMAC_MD5 -> Optional.of(TsigAlgorithm.HMAC_MD5);
-      case UNRECOGNIZED -> throw Field.of("tsig_algorithm").invalid("is none of those known here");
+      case UNRECOGNIZED -> throw Field.of("tsig_algorithm").invalid("is not a value that this node knows");
     };
   }
 

@@ -39,7 +39,7 @@ public final class GuardMessages {
         guard(
             Guards.CNAME_ALONE,
             GuardInForce.Source.SOURCE_ALWAYS,
-            "nothing beside a CNAME, and none at a zone's top"),
+            "no other data beside a CNAME, and no CNAME at the apex"),
         guard(
             NeverEmpty.RULE,
             GuardInForce.Source.SOURCE_ALWAYS,
@@ -98,7 +98,7 @@ public final class GuardMessages {
   private static Optional<String> maxEndpointsChanged(GuardSettings settings) {
     return text(
         settings.maxEndpointsChangedPercent(),
-        "at most %d %% of the zone's endpoints changed "
+        "at most %d %% of the zone's names changed "
             + settings
                 .changeWindow()
                 .map(window -> "within " + DurationText.text(window))

@@ -21,7 +21,7 @@ public final class GuardRequests {
             ? Optional.empty()
             : Optional.of(Names.endpoint(Field.of("endpoint"), request.getEndpoint()));
     if (!request.hasSettings()) {
-      throw field.invalid("is missing; give what is to be set, or {} to take all away");
+      throw field.invalid("is missing; give the settings, or {} to remove all");
     }
     if (endpoint.isPresent() && request.getSettings().hasMaxEndpointsChangedPercent()) {
       throw field

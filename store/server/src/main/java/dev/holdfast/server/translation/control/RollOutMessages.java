@@ -56,7 +56,7 @@ public final class RollOutMessages {
           case GATE_KIND_HTTP -> Gate.Kind.HTTP;
           case GATE_KIND_PROMETHEUS -> Gate.Kind.PROMETHEUS;
           case GATE_KIND_UNSPECIFIED, UNRECOGNIZED ->
-              throw field.child("gate").invalid("is no kind of gate");
+              throw field.child("gate").invalid("is not a kind of gate");
         };
     try {
       return new RollOutPolicy(
@@ -108,7 +108,7 @@ public final class RollOutMessages {
           case GATE_VERDICT_FAILED -> GateAnswer.Verdict.FAILED;
           case GATE_VERDICT_UNCLEAR -> GateAnswer.Verdict.UNCLEAR;
           case GATE_VERDICT_UNSPECIFIED, UNRECOGNIZED ->
-              throw field.child("verdict").invalid("is no verdict");
+              throw field.child("verdict").invalid("is not a result of a gate");
         };
     return new GateAnswer(
         verdict, message.getText(), Times.instant(field.child("asked_at"), message.getAskedAt()));

@@ -61,7 +61,7 @@ public final class BackendMessages {
     if (report.getCheckedAfter() < 0) {
       throw Field.of("backends.checked_after")
           .invalid(
-              "%s is no revision; use one from a response of the store"
+              "%s is not a revision; use one from a response of the store"
                   .formatted(Long.toUnsignedString(report.getCheckedAfter())));
     }
     return report.getCheckedAfter();

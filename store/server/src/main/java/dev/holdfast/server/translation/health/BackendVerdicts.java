@@ -30,11 +30,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The verdicts of one state as operators see them: one for each backend.
+/// The health states of one state as operators see them: one for each backend.
 ///
 /// The store has several ballots on a backend if its planners have roles for different names. Only
 /// those at the names of its pools are considered, and one that is down is preferred. In a format
-/// without stored verdicts, the reports that have not expired stand in for them.
+/// without stored health states, the reports that have not expired stand in for them.
 public final class BackendVerdicts {
   private final State state;
   private final Instant now;
@@ -47,7 +47,7 @@ public final class BackendVerdicts {
     this.reported = new OldVerdicts(state, now);
   }
 
-  /// The checks with a verdict or a report that follow `check`, in their order.
+  /// The checks with a health state or a report that follow `check`, in their order.
   public Stream<String> checksAfter(String check) {
     return Stream.iterate(next(check), Optional::isPresent, last -> next(last.orElseThrow()))
         .map(Optional::orElseThrow);
@@ -61,8 +61,8 @@ public final class BackendVerdicts {
         .min(Comparator.naturalOrder());
   }
 
-  /// Whether any verdict, vote or report has the backend down. This is false for most backends, and
-  /// needs no roles.
+  /// Whether any health state, vote or report has the backend down. This is false for most
+  /// backends, and needs no roles.
   public boolean isDownAnywhere(String check) {
     return state.has(Feature.VERDICTS)
         ? state.verdicts().ballots(check).stream()

@@ -56,20 +56,21 @@ public final class ConditionMessages {
   private static String explanation(SelectionStep step) {
     return switch (step) {
       case ALIAS -> "The name takes the addresses of its target.";
-      case NO_VERDICT -> "No backend has a verdict, so the answer stays.";
+      case NO_VERDICT -> "No backend has a health state, so the answer stays.";
       case FIRST_POOL -> "The healthy backends of the first pool answer.";
       case FALLBACK_POOL -> "The healthy backends of a fallback pool answer.";
       case LAST_WORKING_ANSWER ->
           "Too few backends are healthy, and the last answer stays because it still works.";
       case FEW_HEALTHY -> "The few healthy backends of a pool answer.";
       case POOLS_OUT_OF_USE ->
-          "All backends are drained or switched off, so the record's own values answer.";
+          "All backends are drained or switched off, so the default answer is served.";
       case OTHER_POOL -> "The healthy backends of another rule's pool answer.";
       case AWAITING_CHECKS -> "An unchecked backend may be healthy, so the last answer stays.";
       case KEEP_LAST -> "No pool is healthy enough, so the last answer stays.";
       case FAIL_CLOSED ->
-          "No pool is healthy enough, and the policy allows no dead backend in the answer.";
-      case OWN_VALUES -> "No pool is healthy enough, so the record's own values answer.";
+          "No pool is healthy enough, and the failure policy allows no dead backend in"
+              + " the answer.";
+      case OWN_VALUES -> "No pool is healthy enough, so the default answer is served.";
       case FAIL_OPEN ->
           "No pool is healthy enough, so a whole pool answers, dead backends included.";
     };
@@ -83,7 +84,7 @@ public final class ConditionMessages {
       case NO_DEFINITION ->
           "Run an upgraded planner with the name's plan file. If one runs, 'holdfast drift' shows why its plan is not live. Until then, the store cannot let the name fail over.";
       case FROZEN ->
-          "Failover goes on when the freeze ends. 'holdfast freezes NAME' shows the freeze.";
+          "Failover continues when the freeze ends. 'holdfast freezes NAME' shows the freeze.";
       case GUARD ->
           lacksPermissionToFailClosed(condition)
               ? "To let the name fail closed, run 'holdfast override grant --rule fail-closed --at NAME --reason TEXT'."

@@ -1,4 +1,5 @@
-/// Translates the reports on backends, and describes verdicts, pools and the conditions of names.
+/// Translates the reports on backends, and describes health states, pools and the conditions of
+/// names.
 ///
 /// The services use this package, and it uses none of them. The invariant of
 /// [dev.holdfast.server.translation] applies.

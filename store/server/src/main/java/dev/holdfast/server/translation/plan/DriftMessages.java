@@ -33,7 +33,7 @@ public final class DriftMessages {
   /// The cause in a few words.
   public static String why(DriftCause cause) {
     return switch (cause) {
-      case DRIFT_CAUSE_CHANGED_BY_HAND -> "changed by hand";
+      case DRIFT_CAUSE_CHANGED_BY_HAND -> "changed manually";
       case DRIFT_CAUSE_NEWER_FILES -> "another planner has newer files";
       case DRIFT_CAUSE_HEALTH_UNKNOWN -> "backends not checked yet";
       case DRIFT_CAUSE_DEAD_ANSWER -> "new backends are down";
@@ -96,19 +96,19 @@ public final class DriftMessages {
       case DRIFT_CAUSE_LOOKUP_FAILED ->
           "'holdfast health NAME' shows why the lookup fails. Repair the planner's resolver, or correct the target of the ALIAS.";
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR ->
-          "If this lasts, check that an enactor runs, and read its log. An enactor with --atomic"
-              + " waits until all names of the plan are allowed. 'holdfast plan enact PLAN' enacts"
-              + " the plan by hand.";
+          "If this lasts, check that an enactor runs, and read its log. An enactor"
+              + " with --atomic waits until all names of the plan are allowed. 'holdfast"
+              + " plan enact PLAN' enacts the plan manually.";
       case DRIFT_CAUSE_ROLLED_BACK ->
           "Correct the plan or its file, and end the rollback's freeze if 'holdfast freezes' lists one. If the plan was right, run 'holdfast records give-back --plan PLAN'.";
       case DRIFT_CAUSE_FROZEN ->
-          "The change goes on when the freeze ends. 'holdfast freezes NAME' shows the freeze, and"
-              + " 'holdfast unfreeze' ends it.";
+          "The change continues when the freeze ends. 'holdfast freezes NAME' shows"
+              + " the freeze, and 'holdfast unfreeze' ends it.";
       case DRIFT_CAUSE_REFUSED_BY_GUARD ->
           "If the change is a mistake, correct the plan file. If it is intended, 'holdfast plan"
               + " diff PLAN' shows how to allow it.";
       case DRIFT_CAUSE_WAITING_FOR_STAGE ->
-          "Enactors go on when the gate has passed. 'holdfast rollout show ZONE' shows the stage and the gate.";
+          "Enactors continue when the gate has passed. 'holdfast rollout show ZONE' shows the stage and the gate.";
       case DRIFT_CAUSE_ROLLOUT_ABORTED ->
           "'holdfast rollout show ZONE' shows why. Correct the plan file, and then run 'holdfast rollout resume ZONE'.";
       case DRIFT_CAUSE_NOT_IN_FILES ->
@@ -142,7 +142,7 @@ public final class DriftMessages {
     return switch (state) {
       case HEAD_STATE_LIVE -> "fully applied";
       case HEAD_STATE_NO_FILES -> "no files";
-      case HEAD_STATE_NOT_PLANNED -> "not wholly planned";
+      case HEAD_STATE_NOT_PLANNED -> "not fully planned";
       case HEAD_STATE_ROLLED_BACK -> "names rolled back";
       case HEAD_STATE_PLAN_WAITS -> "a plan waits";
       case HEAD_STATE_NOT_OFFERED -> "files new or broken";

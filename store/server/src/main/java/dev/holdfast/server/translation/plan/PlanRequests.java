@@ -83,7 +83,7 @@ public final class PlanRequests {
       throw field.invalid(
           request.getAllEndpoints()
               ? "is given beside all_endpoints; give one of them"
-              : "is empty; name the endpoints, or set all_endpoints");
+              : "is empty; list the DNS names, or set all_endpoints");
     }
     if (request.getWantedOnly() && !request.getAllEndpoints()) {
       throw Field.of("wanted_only").invalid("is set without all_endpoints; set both");
@@ -97,7 +97,7 @@ public final class PlanRequests {
     return switch (mode) {
       case ENACT_MODE_UNSPECIFIED, ENACT_MODE_ATOMIC -> Command.Mode.ATOMIC;
       case ENACT_MODE_INDEPENDENT -> Command.Mode.INDEPENDENT;
-      case UNRECOGNIZED -> throw Field.of("mode").invalid("is no mode this node knows");
+      case UNRECOGNIZED -> throw Field.of("mode").invalid("is not a mode that this node knows");
     };
   }
 
@@ -123,7 +123,7 @@ public final class PlanRequests {
       throw field.invalid(
           named
               ? "is given beside all_of_plan; give one of them"
-              : "is empty; name the endpoints, or the plan in all_of_plan");
+              : "is empty; list the DNS names, or the plan in all_of_plan");
     }
     if (ofPlan) {
       return new Command.Selection.LiveFrom(

@@ -116,7 +116,7 @@ public final class RetirementMessages {
     return switch (reason) {
       case NO_PERMISSION -> "because no permission to retire names covers it";
       case TOO_MANY -> "because the files lack too many names and may be truncated";
-      case CHANGED_BY_HAND -> "because it was changed by hand";
+      case CHANGED_BY_HAND -> "because it was changed manually";
       case DISPUTED ->
           "because a planner of an earlier release still had it when it stopped reporting on the zone";
       case OTHER_SOURCE -> "because other plan files have it";

@@ -53,8 +53,8 @@ public final class Redaction {
   }
 
   /// The records that a plan would give `name`. An ALIAS that leads through a name that the caller
-  /// may not read shows only the addresses of the catch-all, without variants and weights, unless
-  /// they are live at `name` already.
+  /// may not read shows only the addresses of the default rule, without variants and weights,
+  /// unless they are live at `name` already.
   public static RecordSets previewed(
       Wanted planned, NameState name, Zones zones, Predicate<DomainName> isReadable) {
     RecordSets shown = planned.contents();

@@ -1,6 +1,7 @@
 package dev.holdfast.server.translation.refusal;
 
 import dev.holdfast.access.Area;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
@@ -28,11 +29,11 @@ public final class RefusalText {
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'");
 
   // The next steps that several causes share.
-  private static final String LIST_PLANS = "List the plans to see which exist";
+  private static final String LIST_PLANS = "'holdfast plan list' shows the plans";
   private static final String RELEASE_PLAN =
       "Wait until the claim expires, or forget the target with 'holdfast target forget TARGET'";
   private static final String NOTHING_TO_ROLL_BACK = "There is nothing to roll back";
-  private static final String READ_AGAIN = "Read the endpoint again and decide again";
+  private static final String READ_AGAIN = "Read the name again, and retry if the change still applies";
   private static final String NEVER_FITS = "A change of this size can never fit. ";
   private static final String SEPARATE_CNAME = "Leave the CNAME or the other record sets out";
   private static final String CREATE_ZONE = "Create or import the zone first";
@@ -40,7 +41,7 @@ public final class RefusalText {
       "Sign the zone again and import it, or grant an override that names the zone";
   private static final String ASK_AUTHOR = "Ask the author of the freeze, then unfreeze it";
   private static final String LEAVE_OUT = "Leave the name out, or import it into its own zone";
-  private static final String LIST_ROLES = "List the roles to see who has which";
+  private static final String LIST_ROLES = "'holdfast access list' shows who has which role";
   private static final String UNSIGN = "Unsign it first, with 'holdfast zone unsign'";
 
   /// @param showsRule whether the name of the rule follows `problem`
@@ -124,7 +125,7 @@ public final class RefusalText {
           text("plan %d is still open", it.plan()).then("Seal it first");
       case Refusal.PlanCleaned it ->
           text("the record sets of plan %d were deleted at %s", it.plan(), time(it.at()))
-              .then("Open a new plan, or roll back to what history holds");
+              .then("Open a new plan, or roll back to a version in the history");
       case Refusal.PlanHeld it ->
           text("an external provider holds plan %d", it.plan()).then(RELEASE_PLAN);
       case Refusal.PlanClaimed it ->
@@ -136,9 +137,9 @@ public final class RefusalText {
               .then("Stage the chunks before it first");
       case Refusal.EndpointTwice it ->
           text("chunk %d of plan %d names %s a second time", it.chunk(), it.plan(), it.name())
-              .then("Open a new plan that names each endpoint once");
+              .then("Open a new plan that has each name only once");
       case Refusal.PlanEmpty it ->
-          text("plan %d has no endpoints", it.plan())
+          text("plan %d has no names", it.plan())
               .then("Stage its record sets, or leave it to cleanup");
       case Refusal.DigestMismatch it ->
           text("plan %d has digest %s, not %s", it.plan(), it.staged(), it.given())
@@ -147,7 +148,7 @@ public final class RefusalText {
                       + " returned");
       case Refusal.CountMismatch it ->
           text(
-                  "plan %d has %d endpoints and %d record sets, not %d and %d",
+                  "plan %d has %d {name|names} and %d record {set|sets}, not %d and %d",
                   it.plan(),
                   it.endpoints(),
                   it.recordSets(),
@@ -158,8 +159,8 @@ public final class RefusalText {
           text("plan %d or the live record sets have changed since the review", it.plan())
               .then("Review it again, and enact it with the new digest");
       case Refusal.NotInPlan it ->
-          text("plan %d does not name %s", it.plan(), it.name())
-              .then("Name only endpoints that the plan names");
+          text("plan %d does not contain %s", it.plan(), it.name())
+              .then("Give only names that are in the plan");
 
       case Refusal.NotNewer it ->
           text(
@@ -178,13 +179,13 @@ public final class RefusalText {
                   it.source(), it.zone().map(zone -> " in zone " + zone).orElse(""))
               .then("'holdfast source list' shows the sources");
       case Refusal.SourceOfOthers it ->
-          text("source %s has names at which the caller lacks the role planner", it.source())
+          text("source %s has names at which the client lacks the role planner", it.source())
               .then("Choose another name with --source, or ask for the role");
       case Refusal.NameOfOtherSource it ->
           text("%s belongs to source %s", it.name(), it.source())
               .then("Remove the name from the files of one of the two sources");
       case Refusal.TooManySources it ->
-          text("the caller has begun %d sources, which is the limit", it.most())
+          text("the client has created %d sources, which is the limit", it.most())
               .then("Remove unused ones with 'holdfast source forget'");
       case Refusal.StillAHost it ->
           text("%s is the target of a live MX, SRV, NS, HTTPS or SVCB record", it.name())
@@ -205,7 +206,7 @@ public final class RefusalText {
                   "Delete fewer names in one change, or raise the budget with 'holdfast retire allow'");
       case Refusal.OverRetirementBudget it ->
           text(
-                  "%s is beyond the budget for deletions: %d of %d within %s are left, and the change needs %d",
+                  "%s is beyond the budget for deletions: %d of %d within %s remain, and the change needs %d",
                   it.name(), it.left(), it.budget(), DurationText.text(it.window()), it.names())
               .then("Wait, or raise the budget with 'holdfast retire allow'");
       case Refusal.TooManyRetirements it ->
@@ -215,7 +216,7 @@ public final class RefusalText {
               .then("Replace some of them by one for a shorter suffix");
       case Refusal.Unchecked it ->
           text(
-                  "%s waits for the first results of its new health checks; %d are missing",
+                  "%s waits for the first results of its new health checks; %d {is|are} missing",
                   it.name(), it.checks())
               .then("A planner of the zone makes these checks, and enactors then try again");
       case Refusal.DeadAnswer it ->
@@ -242,11 +243,11 @@ public final class RefusalText {
           text(
                   "generation %d is not in the history of %s, which has generations %s",
                   it.generation(), it.name(), list(it.kept()))
-              .then("Choose a generation that the endpoint's history holds");
+              .then("Choose one of these generations");
       case Refusal.PlanNotLive _ ->
-          text("the plan is live at no endpoint").then(NOTHING_TO_ROLL_BACK);
+          text("the plan is not live at any name").then(NOTHING_TO_ROLL_BACK);
       case Refusal.PlanChangedNothing _ ->
-          text("no endpoint has records that this plan changed")
+          text("no name has records that this plan changed")
               .then("'holdfast records history NAME' shows what changed a name");
 
       // Record sets and guards.
@@ -264,7 +265,7 @@ public final class RefusalText {
               .then(READ_AGAIN);
       case Refusal.BadRecordSet it ->
           text("%s cannot have these record sets: %s", it.name(), it.problem())
-              .then("Change the endpoint's record sets");
+              .then("Change the name's record sets");
       case Refusal.CnameNotAlone it ->
           text("%s cannot have these record sets: %s", it.name(), it.problem())
               .then(SEPARATE_CNAME);
@@ -274,11 +275,11 @@ public final class RefusalText {
       case Refusal.GuardBroken it -> guard(it);
       case Refusal.UnknownGuard it ->
           text(
-                  "%s is no guard that an override can lift; those are %s",
+                  "%s is not a guard that an override can lift; those are %s",
                   it.guard(), list(it.liftable()))
               .then("Name only those");
       case Refusal.NoSuchDrain it ->
-          text("drain %d is not in force", it.drain()).then("List the drains to see which are");
+          text("drain %d is not in force", it.drain()).then("'holdfast drains' lists the drains in force");
       case Refusal.TooManyDrainsOfCaller it ->
           text("%d of your drains would be in force", it.found())
               .over(Limit.DRAINS_OF_CALLER, it.most());
@@ -286,7 +287,7 @@ public final class RefusalText {
           text("%d drains would be in force", it.found()).over(Limit.DRAINS, it.most());
       case Refusal.OverrideUnknown it ->
           text("there is no override %d", it.override())
-              .then("List the overrides to see which exist");
+              .then("'holdfast override list' shows the overrides");
       case Refusal.OverrideUsedUp it ->
           text("override %d has no uses left", it.override()).then("Grant a new one");
       case Refusal.OverrideExpired it ->
@@ -300,7 +301,7 @@ public final class RefusalText {
           text("no such aborted rollout holds zone %s", it.zone()).then(showRollOut(it.zone()));
       case Refusal.StaleVerdict it ->
           text(
-                  "the verdict is about step %d, and the rollout of zone %s is at step %d",
+                  "the gate's result is for step %d, and the rollout of zone %s is at step %d",
                   it.step(), it.zone(), it.presentStep())
               .then(showRollOut(it.zone()));
       case Refusal.NeedsApproval it ->
@@ -319,25 +320,25 @@ public final class RefusalText {
 
       // Freezes.
       case Refusal.Frozen it when it.freeze().isOfRollBack() ->
-          text("%s is %s", it.freeze().area(), frozenBy(it.freeze()))
+          text("%s was %s", it.freeze().area(), frozenBy(it.freeze()))
               .withoutRule()
               .then(
-                  "Failover and manual changes go on. When the plan is corrected, end the freeze with 'holdfast unfreeze'");
+                  "Failover and manual changes continue. When the plan is corrected, end the freeze with 'holdfast unfreeze'");
       case Refusal.Frozen it when isOfExactly(it.freeze(), it.name()) ->
-          text("%s is %s", it.name(), frozenBy(it.freeze())).withoutRule().then(ASK_AUTHOR);
+          text("%s was %s", it.name(), frozenBy(it.freeze())).withoutRule().then(ASK_AUTHOR);
       case Refusal.Frozen it ->
           text(
-                  "%s cannot change, because %s is %s",
+                  "%s cannot change, because %s was %s",
                   it.name(), it.freeze().area(), frozenBy(it.freeze()))
               .withoutRule()
               .then(ASK_AUTHOR);
       case Refusal.AlreadyFrozen it ->
-          text("%s is already %s", it.freeze().area(), frozenBy(it.freeze()))
+          text("%s was already %s", it.freeze().area(), frozenBy(it.freeze()))
               .withoutRule()
               .then("Unfreeze it first to freeze it again");
       case Refusal.NotFrozen it ->
           text("there is no freeze of %s", it.area())
-              .then("List the freezes to see what is frozen");
+              .then("'holdfast freezes' lists the freezes");
 
       // Zones.
       case Refusal.NoSuchZone it -> text("there is no zone %s", it.zone()).then(CREATE_ZONE);
@@ -352,13 +353,8 @@ public final class RefusalText {
       case Refusal.NoNameServer it ->
           text("zone %s would have no name server", it.zone()).then("Add its NS records");
       case Refusal.ZoneNotEmpty it ->
-          text(
-                  it.answering() == 1
-                      ? "zone %s has %d endpoint that answers"
-                      : "zone %s has %d endpoints that answer",
-                  it.zone(),
-                  it.answering())
-              .then("Retire its endpoints first, or grant %s an override".formatted(it.zone()));
+          text("zone %s has %d {name|names} with live records", it.zone(), it.answering())
+              .then("Retire its names first, or grant %s an override".formatted(it.zone()));
       case Refusal.OutsideZone it when it.foundIn().isEmpty() ->
           text("%s is not in zone %s", it.name(), it.zone()).then(LEAVE_OUT);
       case Refusal.OutsideZone it ->
@@ -368,13 +364,13 @@ public final class RefusalText {
       // Zones that are signed elsewhere.
       case Refusal.VoidsSignatures it ->
           text(
-                  "a change of %s would void the signatures of zone %s, and resolvers"
-                      + " would reject all of it",
+                  "a change of %s would invalidate the signatures of zone %s, and"
+                      + " resolvers would reject all of it",
                   it.name(), it.zone())
               .then(SIGN_AGAIN);
       case Refusal.DropsVariants it ->
           text(
-                  "%s %s has variants for some subnets or places, and the change would replace it with records that have none",
+                  "%s %s has variants for some subnets or locations, and the change would replace it with records that have none",
                   it.name(), it.type())
               .then(
                   "Change it with a plan file that has its rules, or grant an override to drop the variants");
@@ -473,7 +469,7 @@ public final class RefusalText {
                   it.reported(), it.name(), it.offered())
               .then("Drop the report");
       case Refusal.NoSuchTarget it ->
-          text("there is no target %s", it.target()).then("List the targets to see which exist");
+          text("there is no target %s", it.target()).then("'holdfast target list' shows the targets");
       case Refusal.NoBackendReport it ->
           text("the last report of planner %s has expired", it.planner())
               .then("Send the report in full");
@@ -493,7 +489,8 @@ public final class RefusalText {
                       + " its outcome is forgotten",
                   it.requestId(), it.keptMinutes(), it.keptRequests())
               .then(
-                  "Look at what is live before you make the change again, under a new request id");
+                  "Check the live records before you make the change again, under a"
+                      + " new request id");
       case Refusal.FormatNotYet it ->
           text(
                   "%s needs format version %d, and the cluster uses version %d: %s",
@@ -537,40 +534,40 @@ public final class RefusalText {
 
       // Limits.
       case Refusal.TooManyOpenPlansOfCaller it ->
-          text("%s has %d open plans", caller(it.caller()), it.found())
+          text("%s has %d open {plan|plans}", caller(it.caller()), it.found())
               .over(Limit.OPEN_PLANS_OF_CALLER, it.most());
       case Refusal.TooManyOpenPlans it ->
           text("%d plans are open", it.found()).over(Limit.OPEN_PLANS, it.most());
       case Refusal.TooManySealedPlans it ->
           text("the store keeps %d sealed plans", it.found()).over(Limit.SEALED_PLANS, it.most());
       case Refusal.TooManyOctetsOfCaller it ->
-          text("the open plans of %s would have %d octets", caller(it.caller()), it.found())
+          text("the open plans of %s would have %d bytes", caller(it.caller()), it.found())
               .over(Limit.STAGED_OCTETS_OF_CALLER, it.most());
       case Refusal.TooManyOctets it ->
-          text("all plans together would have %d octets", it.found())
+          text("all plans together would have %d bytes", it.found())
               .over(Limit.STAGED_OCTETS, it.most());
       case Refusal.PlanTooLarge it ->
-          text("plan %d would have %d endpoints", it.plan(), it.found())
+          text("plan %d would have %d names", it.plan(), it.found())
               .over(Limit.PLAN_ENDPOINTS, it.most());
       case Refusal.TooManyRecordSets it ->
           text("%s would have %d record sets", it.name(), it.found())
               .over(Limit.RECORD_SETS, it.most());
       case Refusal.EndpointTooLarge it ->
-          text("the record sets of %s would have %d octets", it.name(), it.found())
+          text("the record sets of %s would have %d bytes", it.name(), it.found())
               .over(Limit.ENDPOINT_OCTETS, it.most());
       case Refusal.TooManyFrozenEndpoints it ->
-          text("%d endpoints would be frozen", it.found()).over(Limit.FROZEN_ENDPOINTS, it.most());
+          text("%d names would be frozen", it.found()).over(Limit.FROZEN_ENDPOINTS, it.most());
       case Refusal.TooManyFrozenZones it ->
           text("%d zones would be frozen", it.found()).over(Limit.FROZEN_ZONES, it.most());
       case Refusal.TooManyGuardSettings it ->
-          text("%d endpoints of zone %s would have guards of their own", it.found(), it.zone())
+          text("%d names of zone %s would have guards of their own", it.found(), it.zone())
               .over(Limit.GUARDED_ENDPOINTS, it.most());
       case Refusal.TooManyTargets it ->
           text("there would be %d targets", it.found()).over(Limit.TARGETS, it.most());
       case Refusal.TooManyClaims it ->
           text("there would be %d claims on plans", it.found()).over(Limit.CLAIMS, it.most());
       case Refusal.TooManyReports it ->
-          text("targets would report %d endpoints", it.found()).over(Limit.REPORTS, it.most());
+          text("targets would report %d names", it.found()).over(Limit.REPORTS, it.most());
       case Refusal.TooManyPlanners it ->
           text("%d planners would report backends", it.found()).over(Limit.PLANNERS, it.most());
       case Refusal.TooManyChecks it ->
@@ -597,7 +594,7 @@ public final class RefusalText {
   private Sentence guard(Refusal.GuardBroken broken) {
     DomainName name = broken.name();
     String setting = broken.setBy() == Refusal.SetBy.ENDPOINT ? "its own setting" : "the zone";
-    String changeIt = "Change the endpoint's record sets, or grant %s an override".formatted(name);
+    String changeIt = "Change the name's record sets, or grant %s an override".formatted(name);
     Sentence sentence =
         switch (broken.violation()) {
           case Violation.RunsOut it ->
@@ -608,20 +605,20 @@ public final class RefusalText {
                   .then("Move %s away first, or grant it an override".formatted(name));
           case Violation.TooFewAddresses it ->
               text(
-                      "%s would have %s; %s requires %d",
+                      "%s would have %d {address|addresses}; %s requires %d",
                       name,
-                      it.left() == 1 ? "1 address" : it.left() + " addresses",
+                      it.left(),
                       setting,
                       it.least())
                   .then(changeIt);
           case Violation.TooManyRemoved it ->
               text(
-                      "%s would lose %d of %d addresses at once; %s allows %d %%",
+                      "%s would lose %d of %d {address|addresses} at once; %s allows %d %%",
                       name, it.removed(), it.live(), setting, it.percent())
                   .then(changeIt);
           case Violation.RemovedTooFast it ->
               text(
-                      "%s would lose %d of %d addresses within %s, %d of them before this change; %s allows %d %%",
+                      "%s would lose %d of %d {address|addresses} within %s, %d of them before this change; %s allows %d %%",
                       name,
                       it.removed(),
                       it.total(),
@@ -637,7 +634,8 @@ public final class RefusalText {
                               + "Remove fewer addresses, or grant %s an override".formatted(name));
           case Violation.TooManyChanged it ->
               text(
-                      "%d of %d endpoints of zone %s would change together; the zone allows %d %%",
+                      "%d of %d {name|names} of zone %s would change together; the"
+                          + " zone allows %d %%",
                       it.endpoints(), it.answering(), name, it.percent())
                   .then(
                       NEVER_FITS
@@ -645,7 +643,7 @@ public final class RefusalText {
                               .formatted(name));
           case Violation.OverBudget it when it.endpoints() == 0 ->
               text(
-                      "zone %s has had %d changes within %s, which is over its budget of %d %% of %d endpoints, so no name may be deleted",
+                      "zone %s has had %d {change|changes} within %s, which is over its budget of %d %% of %d {name|names}, so no name may be deleted",
                       name,
                       it.spent(),
                       DurationText.text(it.window()),
@@ -655,7 +653,7 @@ public final class RefusalText {
                   .then("Wait until then, or grant %s an override".formatted(name));
           case Violation.OverBudget it ->
               text(
-                      "zone %s has had %d changes within %s, and %d more would exceed its budget of %d %% of %d endpoints",
+                      "zone %s has had %d {change|changes} within %s, and %d more would exceed its budget of %d %% of %d {name|names}",
                       name,
                       it.spent(),
                       DurationText.text(it.window()),
@@ -666,17 +664,17 @@ public final class RefusalText {
                   .then("Wait until then, or grant %s an override".formatted(name));
           case Violation.StageFull it ->
               text(
-                      "zone %s is in stage %d of %d of a rollout, which allows %d changes and has had %d",
+                      "zone %s is in stage %d of %d of a rollout, which allows %d {change|changes} and has had %d",
                       name, it.stage(), it.stages(), it.room(), it.changed())
                   .then(
-                      "Enactors go on when the gate has passed; 'holdfast rollout show %s' shows it"
+                      "Enactors continue when the gate has passed; 'holdfast rollout show %s' shows it"
                           .formatted(name));
           case Violation.LargerThanStage it ->
               text(
-                      "%d endpoints of zone %s would change in one step; stage %d of its rollouts allows %d",
+                      "%d {name|names} of zone %s would change in one step; stage %d of its rollouts allows %d",
                       it.endpoints(), name, it.stage(), it.room())
                   .then(
-                      "Enact the plan endpoint by endpoint, or grant %s an override"
+                      "Enact the plan name by name, or grant %s an override"
                           .formatted(name));
           case Violation.RollOutAborted it ->
               text("zone %s holds its plans, because rollout %d was aborted", name, it.rollout())
@@ -685,7 +683,8 @@ public final class RefusalText {
                           .formatted(name));
           case Violation.TtlOutOfRange it ->
               text(
-                      "the TTL of %s at %s would be %d seconds; %s allows %d to %d seconds",
+                      "the TTL of %s at %s would be %d {second|seconds}; %s allows %d"
+                          + " to %d seconds",
                       TypeText.print(it.type()),
                       name,
                       it.ttlSeconds(),
@@ -719,7 +718,7 @@ public final class RefusalText {
 
   private static Sentence neverExisted(DomainName name) {
     return text("%s never had record sets", name)
-        .then("List the record sets to see which endpoints exist");
+        .then("List the record sets to see which names exist");
   }
 
   private static boolean isOfExactly(Freeze freeze, DomainName name) {
@@ -730,7 +729,7 @@ public final class RefusalText {
   /// would look like a part of the author's reason.
   private String frozenBy(Freeze freeze) {
     Change by = freeze.by();
-    return "frozen by %s since %s%s"
+    return "frozen by %s at %s%s"
         .formatted(
             caller(by.author()), time(by.at()), by.reason().isEmpty() ? "" : ": " + by.reason());
   }
@@ -741,7 +740,7 @@ public final class RefusalText {
   }
 
   private static String caller(String name) {
-    return name.isEmpty() ? "a caller without a name" : name;
+    return name.isEmpty() ? "an anonymous client" : name;
   }
 
   /// The area of a missing role, as the words that follow the role.
@@ -749,7 +748,7 @@ public final class RefusalText {
     return missing
         .area()
         .map(area -> area instanceof Area.Nowhere ? "" : " over " + area)
-        .orElse(" over everything that this is about");
+        .orElse(" over all names in the request");
   }
 
   private static String list(List<?> values) {
@@ -757,6 +756,6 @@ public final class RefusalText {
   }
 
   private static Sentence text(String format, Object... values) {
-    return new Sentence(format.formatted(values), true, "");
+    return new Sentence(Plural.format(format, values), true, "");
   }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.server.translation.refusal;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.controls.Permissions;
@@ -57,9 +58,9 @@ public final class Refusals {
   public static Failure.OutcomeForgotten forgotten(String id, String sent) {
     return new Failure.OutcomeForgotten(
         id,
-        ("Request %s was first sent %s, and the store no longer knows whether it was carried out"
-                + " then; this time it was not. Look at what is live before you make the change again,"
-                + " under a new request id")
+        ("Request %s was first sent %s, and the store no longer knows whether it was"
+            + " carried out then; this time it was not. Check the live records before you"
+            + " make the change again, under a new request id")
             .formatted(id, sent));
   }
 
@@ -108,7 +109,7 @@ public final class Refusals {
   private static String left(Command command, State after) {
     return command instanceof Command.StageRecordSets stage
             && after.plans().find(stage.generation()).orElse(null) instanceof Plan.Open open
-        ? ". Plan %d holds %d chunks".formatted(open.generation(), open.chunks())
+        ? Plural.format(". Plan %d holds %d {chunk|chunks}", open.generation(), open.chunks())
         : "";
   }
 
@@ -118,7 +119,7 @@ public final class Refusals {
     if (command instanceof Command.EnactPlan enact && refusal instanceof GuardBroken broken) {
       if (broken.rule().equals(NeverEmpty.RULE)
           && after.zones().at(broken.name()).definition().failsClosed()) {
-        return ". The name has the policy fail-closed, so enact the plan yourself: run 'holdfast override grant --rule never-empty --at %s --for 1h --reason TEXT', and then 'holdfast plan enact %d --override ID'"
+        return ". The name has the failure policy fail-closed, so enact the plan yourself: run 'holdfast override grant --rule never-empty --at %s --for 1h --reason TEXT', and then 'holdfast plan enact %d --override ID'"
             .formatted(broken.name(), enact.generation());
       }
       return (". Enactors use an override from 'holdfast override grant --rule %s --at %s --for 1h"
@@ -129,7 +130,7 @@ public final class Refusals {
     if (refusal instanceof NoEarlierContents
         && command instanceof Command.RollBack back
         && back.selection() instanceof Command.Selection.LiveFrom) {
-      return " there, so the plan cannot be rolled back as a whole; name its other endpoints instead";
+      return " there, so the plan cannot be rolled back as a whole; roll back its other names instead";
     }
     return "";
   }

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Gives the time after which a request that was refused for lack of room may be sent again.
+/// Gives the time after which a request that was refused by a quota may be sent again.
 final class Throttling {
 
-  /// The usual time until room is made for each rule: planners seal, enactors clean up, claims
-  /// expire. A rule whose room only a person can make has none.
+  /// The usual time until the quota of each rule has headroom again: planners seal, enactors clean
+  /// up, claims expire. A rule whose quota only a person can free has none.
   private static final Map<String, Duration> BY_RULE =
       Map.of(
           Rule.TOO_MANY_OPEN_PLANS, Duration.ofSeconds(2),

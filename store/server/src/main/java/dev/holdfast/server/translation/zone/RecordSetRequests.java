@@ -88,7 +88,7 @@ public final class RecordSetRequests {
     Integer earlier = seen.putIfAbsent(slot, index);
     if (earlier != null) {
       throw list.at(index)
-          .invalid("the same name and type stand in %s already".formatted(list.at(earlier).path()));
+          .invalid("the same name and type are already in %s".formatted(list.at(earlier).path()));
     }
   }
 

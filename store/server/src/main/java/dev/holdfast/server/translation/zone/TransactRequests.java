@@ -1,6 +1,7 @@
 package dev.holdfast.server.translation.zone;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.Names;
 import dev.holdfast.mapping.RecordSetMessages;
@@ -74,7 +75,7 @@ public final class TransactRequests {
       return Optional.empty();
     }
     if (message.hasRevision() || message.hasGeneration()) {
-      throw field.invalid("does not go with this condition, which is about the whole endpoint");
+      throw field.invalid("does not go with this condition, which is about the whole name");
     }
     return Optional.of(RecordSetMessages.type(field, message.getType()));
   }
@@ -82,7 +83,7 @@ public final class TransactRequests {
   private static Digest digest(Field field, Comparison message) {
     if (message.getDigest().size() != Digest.OCTETS) {
       throw field.invalid(
-          "has %d octets; a SHA-256 has %d".formatted(message.getDigest().size(), Digest.OCTETS));
+          Plural.format("has %d {byte|bytes}; a SHA-256 has %d", message.getDigest().size(), Digest.OCTETS));
     }
     return Digest.of(message.getDigest().toByteArray());
   }
