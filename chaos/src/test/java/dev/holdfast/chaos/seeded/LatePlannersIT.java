@@ -33,8 +33,8 @@ class LatePlannersIT {
   private static final Edit WITHOUT_ORDER =
       SeededBug.edit(
           "protocol/src/main/java/dev/holdfast/protocol/sources/VersionOrder.java",
-          "return Standing.AT_HEAD;",
-          "return Standing.AT_HEAD; } else if (ofHead.isOrdered()) { return Standing.NEWER;");
+          "return VersionComparison.AT_HEAD;",
+          "return VersionComparison.AT_HEAD; } else if (ofHead.isOrdered()) { return VersionComparison.NEWER;");
 
   private static final ClusterOptions ONE_NODE = ClusterOptions.small("late").withNodes("a");
 

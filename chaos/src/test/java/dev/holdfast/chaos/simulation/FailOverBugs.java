@@ -98,14 +98,14 @@ final class FailOverBugs {
         Mutation.of(
                 "a restarted planner loses the votes that its first report lacks",
                 VERDICTS,
-                edit(VOTING, ".equals(Optional.of(Voter.PATIENCE))", ".isPresent()"))
+                edit(VOTING, ".equals(Optional.of(ReporterSession.PATIENCE))", ".isPresent()"))
             .from(2),
         Mutation.of(
                 "a planner keeps the votes that it never confirms",
                 VERDICTS,
                 edit(
                     VOTING,
-                    ".equals(Optional.of(Voter.PATIENCE))",
+                    ".equals(Optional.of(ReporterSession.PATIENCE))",
                     ".equals(Optional.of(Duration.ofDays(1)))"))
             .from(68),
         Mutation.of(

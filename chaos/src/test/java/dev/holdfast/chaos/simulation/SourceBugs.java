@@ -49,7 +49,7 @@ final class SourceBugs {
         ScriptedBugs.of(
             "outvotedFilesDoNotPassWhenTheOtherPlannerFallsSilent",
             "AssertionFailedError",
-            edit(ORDER, "it.standing() == Standing.OUTVOTED", "false")),
+            edit(ORDER, "it.standing() == VersionComparison.OUTVOTED", "false")),
         ScriptedBugs.of(
             "aForcedPushPassesOnceAllPlannersHaveIt",
             "AssertionFailedError",
@@ -118,12 +118,12 @@ final class SourceBugs {
             BACK,
             edit(
                 ORDER,
-                "if (byItself == Standing.NEWER) {",
-                "if (!offered.hadHead() && reported.isEmpty()) { return Standing.NEWER; } if (byItself == Standing.NEWER) {")),
+                "if (byItself == VersionComparison.NEWER) {",
+                "if (!offered.hadHead() && reported.isEmpty()) { return VersionComparison.NEWER; } if (byItself == VersionComparison.NEWER) {")),
         Mutation.of(
                 "a commit that lacks the head is newer",
                 BACK,
-                edit(ORDER, "case APART -> Standing.DIVERGED", "case APART -> Standing.NEWER"))
+                edit(ORDER, "case APART -> VersionComparison.DIVERGED", "case APART -> VersionComparison.NEWER"))
             .from(11),
         Mutation.of(
                 "times decide although the clone has the history",
@@ -206,8 +206,8 @@ final class SourceBugs {
                 STUCK,
                 edit(
                     ZONE,
-                    "standing != Standing.AT_HEAD",
-                    "standing != Standing.AT_HEAD && !saysWhatHeadSays()"))
+                    "standing != VersionComparison.AT_HEAD",
+                    "standing != VersionComparison.AT_HEAD && !saysWhatHeadSays()"))
             .from(2));
   }
 
@@ -217,7 +217,7 @@ final class SourceBugs {
             "what a planner has proposed counts as live",
             NOT_LIVE,
             edit(
-                PLANNER + "Findings.java",
+                PLANNER + "DriftingNames.java",
                 "if (!verdict.isSettled()) {",
                 "if (verdict.drift().isPresent()) {"),
             edit(ZONE, "head.orElseThrow().doubtedAt() <= agreed.get().at", "true")),

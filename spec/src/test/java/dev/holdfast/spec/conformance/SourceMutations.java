@@ -28,12 +28,12 @@ final class SourceMutations {
             "Head",
             "a commit that lacks the head taken for newer",
             "PlanAtOnce",
-            edit(ORDER, "case APART -> Standing.DIVERGED;", "case APART -> Standing.NEWER;")),
+            edit(ORDER, "case APART -> VersionComparison.DIVERGED;", "case APART -> VersionComparison.NEWER;")),
         Mutation.in(
             "Head",
             "a plan of old files sealed",
             "PlanAtOnce",
-            edit(MOVES, "if (!standing.mayPlan()) {", "if (standing == Standing.HEAD_MOVED) {")),
+            edit(MOVES, "if (!standing.mayPlan()) {", "if (standing == VersionComparison.HEAD_MOVED) {")),
         Mutation.in(
             "Head",
             "no compare-and-set",

@@ -54,8 +54,8 @@ final class TargetMutations {
             "ClaimEnactment",
             edit(
                 "outside/ExternalProvider.java",
-                "return new OutsideTarget(name, claims.plus(generation, claim), holds, heldAt);",
-                "return new OutsideTarget(name, claims, holds, heldAt);")),
+                "return new ExternalProvider(name, claims.plus(generation, claim), holds, heldAt);",
+                "return new ExternalProvider(name, claims, holds, heldAt);")),
         Mutation.in(
             Mutation.CLAIMS,
             "a target that is not forgotten",
