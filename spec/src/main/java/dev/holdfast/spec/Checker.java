@@ -99,10 +99,10 @@ public final class Checker {
     return check.expected() instanceof Expectation.Holds ? workers : 1;
   }
 
-  private void notify(Runnable news) {
+  private void notify(Runnable notification) {
     listening.lock();
     try {
-      news.run();
+      notification.run();
     } finally {
       listening.unlock();
     }

@@ -71,7 +71,7 @@ class ConsensusBugsIT {
           List.of(
               edit(
                   REPLICA + "ratis/ConnectionRenewal.java",
-                  "Thread.sleep(LOOK_EVERY);",
+                  "Thread.sleep(POLL_INTERVAL);",
                   """
                   Thread.sleep(10);
                   var members = division.getRaftConf();

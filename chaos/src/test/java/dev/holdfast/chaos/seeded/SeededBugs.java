@@ -21,13 +21,13 @@ final class SeededBugs {
       List.of(
           edit(
               REPLICA + "storage/SmallFile.java",
-              "FileSync.replace(path, out -> out.write(octets));",
+              "FileSync.replace(path, out -> out.write(bytes));",
               """
               if (exists()) {
-                Path part = Files.write(path.resolveSibling("bug.part"), octets);
+                Path part = Files.write(path.resolveSibling("bug.part"), bytes);
                 Files.move(part, path, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
               } else {
-                FileSync.replace(path, out -> out.write(octets));
+                FileSync.replace(path, out -> out.write(bytes));
               }
               """),
           edit(REPLICA + "ratis/LogDirectorySync.java", "FileSync.directory(directory);", ""));

@@ -73,7 +73,7 @@ final class FailOverBugs {
         Mutation.of(
                 "a silent planner keeps its votes",
                 FAIL_OVER,
-                edit(VOTER, "it.length().equals(PATIENCE)", "it.length().isNegative()"))
+                edit(VOTER, "it.length().equals(SESSION_TIMEOUT)", "it.length().isNegative()"))
             .from(2),
         Mutation.of(
                 "time in which nobody reports costs votes",
@@ -88,7 +88,7 @@ final class FailOverBugs {
         Mutation.of(
                 "a planner of another zone costs a silent one its votes",
                 VERDICTS,
-                edit(VOTING, " && ballot.voteOf(witness).isPresent()", ""))
+                edit(VOTING, " && ballot.voteOf(observer).isPresent()", ""))
             .from(68),
         Mutation.of(
                 "a planner keeps its vote on a check that it has removed",
@@ -98,14 +98,14 @@ final class FailOverBugs {
         Mutation.of(
                 "a restarted planner loses the votes that its first report lacks",
                 VERDICTS,
-                edit(VOTING, ".equals(Optional.of(ReporterSession.PATIENCE))", ".isPresent()"))
+                edit(VOTING, ".equals(Optional.of(ReporterSession.SESSION_TIMEOUT))", ".isPresent()"))
             .from(2),
         Mutation.of(
                 "a planner keeps the votes that it never confirms",
                 VERDICTS,
                 edit(
                     VOTING,
-                    ".equals(Optional.of(ReporterSession.PATIENCE))",
+                    ".equals(Optional.of(ReporterSession.SESSION_TIMEOUT))",
                     ".equals(Optional.of(Duration.ofDays(1)))"))
             .from(68),
         Mutation.of(
@@ -120,7 +120,7 @@ final class FailOverBugs {
         Mutation.of(
                 "a verdict ends with its last vote",
                 VERDICTS,
-                edit(BALLOT, "standing.isEmpty() ? verdict : ", ""))
+                edit(BALLOT, "remaining.isEmpty() ? verdict : ", ""))
             .from(11),
         Mutation.of(
                 "a restore forgets the verdicts",
@@ -270,7 +270,7 @@ final class FailOverBugs {
         ScriptedBugs.of(
             "aForcedDrainBringsNoDeadBackendBackWhileVerdictsAreOld",
             "failover",
-            edit(SELECTION + "Selection.java", "has(cautious, doubting::works)", "true")),
+            edit(SELECTION + "Selection.java", "has(conservative, withoutStale::works)", "true")),
         ScriptedBugs.of(
             "noSpareStaysOnceAllBackendsAreHealthy",
             "failover",

@@ -31,7 +31,7 @@ final class FoundFaults {
                 edit(
                     REPLICA + "heap/HeapBudget.java",
                     "if (other + taken > most) {",
-                    "if (octets > most) {"))
+                    "if (bytes > most) {"))
             .from(54),
         Mutation.of(
                 "a full disk empties the file with the vote",

@@ -72,7 +72,7 @@ final class SourceBugs {
         ScriptedBugs.of(
             "aPlanOfTheEarlierReleaseEndsTheLivenessOfTheHead",
             "no way back",
-            edit(LIVENESS, "doubts.doubtWhereItWaits(plan, true)", "{}")),
+            edit(LIVENESS, "liveness.markDirtyWherePending(plan, true)", "{}")),
         ScriptedBugs.of(
             "anEarlierPlannerYieldsToThePlanThatReplacesItsOwn",
             "AssertionFailedError",
@@ -92,7 +92,7 @@ final class SourceBugs {
         ScriptedBugs.of(
             "nothingIsRetiredAfterAPutHasOvertakenAnOpenPlan",
             "keeps answering",
-            edit(MOVES, "return next.doubted(change);", "return next;")),
+            edit(MOVES, "return next.markedDirty(change);", "return next;")),
         ScriptedBugs.of(
             "nothingIsRetiredAfterAPutHasOvertakenASealedPlan",
             "keeps answering",
@@ -199,7 +199,7 @@ final class SourceBugs {
         Mutation.of(
                 "a plan is sealed without a check of its version",
                 RACE,
-                edit(MOVES, "if (!standing.mayPlan()) {", "if (plan == null) {"))
+                edit(MOVES, "if (!comparison.mayPlan()) {", "if (plan == null) {"))
             .from(13),
         Mutation.of(
                 "a version without edits leaves the head",
@@ -228,7 +228,7 @@ final class SourceBugs {
         Mutation.of(
                 "an abandoned plan leaves no doubt",
                 NOT_LIVE,
-                edit(LIVENESS, "doubts.doubtWhereItWaits(plan, false)", "{}"))
+                edit(LIVENESS, "liveness.markDirtyWherePending(plan, false)", "{}"))
             .from(4),
         Mutation.of(
                 "an aborted rollout leaves no doubt",
@@ -243,7 +243,7 @@ final class SourceBugs {
         Mutation.of(
             "a restored head counts as live",
             NOT_LIVE,
-            edit(PROTOCOL + "protocol/Restoration.java", ".doubted(by)", "")));
+            edit(PROTOCOL + "protocol/Restoration.java", ".markedDirty(by)", "")));
   }
 
   private static List<Mutation> ofRetirement() {

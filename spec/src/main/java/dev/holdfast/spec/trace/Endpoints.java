@@ -21,7 +21,7 @@ final class Endpoints {
   static final String NOWHERE = "";
 
   /// The name of contents that were never proposed.
-  private static final long UNHEARD_OF = -1;
+  private static final long UNKNOWN_GENERATION = -1;
 
   private record Content(int endpoint, long name) {}
 
@@ -108,7 +108,7 @@ final class Endpoints {
   long derived(int endpoint, long generation, Fields content) {
     String planned = digests.get(new Content(endpoint, generation));
     boolean differs = planned != null && !planned.equals(content.text("digest"));
-    return putForward(endpoint, differs ? UNHEARD_OF - generation : generation, content);
+    return putForward(endpoint, differs ? UNKNOWN_GENERATION - generation : generation, content);
   }
 
   /// The names of the contents of `endpoint` that are equal to this one.
@@ -118,7 +118,7 @@ final class Endpoints {
     }
     return Optional.ofNullable(byDigest.get(endpoint))
         .map(known -> known.get(content.text("digest")))
-        .orElse(Set.of(UNHEARD_OF));
+        .orElse(Set.of(UNKNOWN_GENERATION));
   }
 
   /// The names of equal contents of `endpoint`, one set for each.

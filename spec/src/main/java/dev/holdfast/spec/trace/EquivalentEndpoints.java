@@ -12,14 +12,14 @@ final class EquivalentEndpoints {
 
   /// Distinguishes endpoints by their records: the class of all records before, and the next
   /// record.
-  private record Saying(int before, int row, String field, String value) {}
+  private record Mention(int before, int row, String field, String value) {}
 
-  private final Map<Saying, Integer> sayings = new HashMap<>();
-  private final int[] said;
+  private final Map<Mention, Integer> mentions = new HashMap<>();
+  private final int[] classOf;
   private int last;
 
   private EquivalentEndpoints(int endpoints) {
-    this.said = new int[endpoints];
+    this.classOf = new int[endpoints];
   }
 
   /// For each endpoint its name in the data for TLC, which equivalent endpoints share.
@@ -35,12 +35,12 @@ final class EquivalentEndpoints {
         .forEach((kind, of) ->
             of.forEach((endpoint, names) -> alike.say(endpoint, -1, kind.tla(), names.toString())));
     for (int i = 0; i < rows.size(); i++) {
-      alike.hear(rows.get(i), i);
+      alike.refine(rows.get(i), i);
     }
     return alike.names();
   }
 
-  private void hear(Row row, int number) {
+  private void refine(Row row, int number) {
     row.endpoints()
         .forEach((field, about) ->
             about.values().forEach((endpoint, value) -> say(endpoint, number, field, value)));
@@ -51,15 +51,15 @@ final class EquivalentEndpoints {
   }
 
   private void say(int endpoint, int row, String field, String value) {
-    Saying saying = new Saying(said[endpoint], row, field, value);
-    said[endpoint] = sayings.computeIfAbsent(saying, _ -> ++last);
+    Mention mention = new Mention(classOf[endpoint], row, field, value);
+    classOf[endpoint] = mentions.computeIfAbsent(mention, _ -> ++last);
   }
 
   private List<String> names() {
     Map<Integer, String> first = new TreeMap<>();
-    String[] names = new String[said.length];
-    for (int endpoint = 0; endpoint < said.length; endpoint++) {
-      names[endpoint] = first.computeIfAbsent(said[endpoint], _ -> "e" + (first.size() + 1));
+    String[] names = new String[classOf.length];
+    for (int endpoint = 0; endpoint < classOf.length; endpoint++) {
+      names[endpoint] = first.computeIfAbsent(classOf[endpoint], _ -> "e" + (first.size() + 1));
     }
     return List.of(names);
   }

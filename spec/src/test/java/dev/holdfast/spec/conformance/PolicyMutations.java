@@ -30,7 +30,7 @@ final class PolicyMutations {
             "SetDrain",
             edit(
                 "protocol/selection/Selection.java",
-                "has(cautious, doubting::works)",
+                "has(conservative, withoutStale::works)",
                 "variant >= 0")),
         Mutation.in(
             "Policies_old",

@@ -33,7 +33,7 @@ final class SourceMutations {
             "Head",
             "a plan of old files sealed",
             "PlanAtOnce",
-            edit(MOVES, "if (!standing.mayPlan()) {", "if (standing == VersionComparison.HEAD_MOVED) {")),
+            edit(MOVES, "if (!comparison.mayPlan()) {", "if (comparison == VersionComparison.HEAD_MOVED) {")),
         Mutation.in(
             "Head",
             "no compare-and-set",
@@ -49,7 +49,7 @@ final class SourceMutations {
             "a version without edits only noted",
             "PlanAtOnce",
             edit(
-                MOVES, "moves.move(zone, standing, 0, List.of());", "moves.note(zone, standing);")),
+                MOVES, "moves.move(zone, comparison, 0, List.of());", "moves.note(zone, comparison);")),
         Mutation.in(
             "Head",
             "no name marked",
@@ -88,7 +88,7 @@ final class SourceMutations {
             "Head",
             "an abandoned plan unnoticed",
             "AbandonPlan",
-            edit(LIVENESS, "doubts.doubtWhereItWaits(plan, false)", "{}")),
+            edit(LIVENESS, "liveness.markDirtyWherePending(plan, false)", "{}")),
         Mutation.in(
             "Head",
             "an overtaken plan unnoticed",
@@ -103,7 +103,7 @@ final class SourceMutations {
             "Head_doubts",
             "an overtaken open plan unnoticed",
             "SealPlan",
-            edit(MOVES, "return next.doubted(change);", "return next;")),
+            edit(MOVES, "return next.markedDirty(change);", "return next;")),
         Mutation.in(
             "Head_doubts",
             "a doubt ended by an earlier comparison",
@@ -121,7 +121,7 @@ final class SourceMutations {
             "Head_mail",
             "a give-back unnoticed",
             "GiveBack",
-            edit(LIVENESS, "released.doubted(change)", "released")));
+            edit(LIVENESS, "released.markedDirty(change)", "released")));
   }
 
   private static List<Mutation> ofDeletions() {

@@ -22,7 +22,7 @@ final class VerdictMutations {
             "Verdicts_exclusion",
             "a ballot without votes counted",
             "Report",
-            edit("backend/Ballot.java", "standing.isEmpty() ? verdict : ", "")),
+            edit("backend/Ballot.java", "remaining.isEmpty() ? verdict : ", "")),
         Mutation.in(
             "Verdicts_late",
             "the weight of a dead backend forgotten",
@@ -57,7 +57,7 @@ final class VerdictMutations {
             "Verdicts_blind",
             "a silent planner that keeps its vote",
             "Report",
-            edit("protocol/verdicts/Voting.java", "removeSilentVotes(planner, outlasted);", "")),
+            edit("protocol/verdicts/Voting.java", "removeSilentVotes(planner, expiredPeers);", "")),
         Mutation.in(
             "Verdicts_blind",
             "a whole gap counted as silence",
@@ -87,7 +87,7 @@ final class VerdictMutations {
             "RevokeRole",
             edit(
                 "protocol/verdicts/BallotBox.java",
-                "!electorate.contains(vote.caller())",
+                "!group.contains(vote.caller())",
                 "false")),
         Mutation.in(
             "Verdicts_roles",

@@ -43,7 +43,7 @@ class SampleTest {
   void theSampleEqualsARecordedTrace() throws Exception {
     Path trace = directory.resolve("trace");
     try (Recorder recorder =
-        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS))) {
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_BYTES))) {
       recorder.begin(0, state);
       record(recorder);
     }

@@ -35,7 +35,7 @@ class TraceIT {
     Path file = directory.resolve(name);
     for (int some : commands) {
       try (Recorder recorder =
-          TraceRecorder.open("node-1", new TraceOptions(file, TraceOptions.MIN_OCTETS << 7))) {
+          TraceRecorder.open("node-1", new TraceOptions(file, TraceOptions.MIN_BYTES << 7))) {
         run.record(recorder, some);
       }
     }
@@ -114,7 +114,7 @@ class TraceIT {
   void explainsForgettingOnlyIfNoPlanCanReviveTheName() throws Exception {
     Path trace = directory.resolve("forgetting");
     try (Recorder recorder =
-        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_BYTES << 7))) {
       new RandomRun(SEED).recordDrainAndForgetting(recorder);
     }
     TraceReport report = check(trace);
@@ -130,7 +130,7 @@ class TraceIT {
   void explainsDefinitionsButNoRefreshThatMovesTheFence() throws Exception {
     Path trace = directory.resolve("definitions");
     try (Recorder recorder =
-        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_BYTES << 7))) {
       RandomRun run = new RandomRun(SEED);
       run.recordWithDefinitions(recorder, 60);
       run.recordWithDefinitions(recorder, 40);
@@ -152,7 +152,7 @@ class TraceIT {
   void explainsFailingClosedAndStillChecksPlansBesideThePermission() throws Exception {
     Path trace = directory.resolve("closed");
     try (Recorder recorder =
-        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_BYTES << 7))) {
       new RandomRun(SEED).recordFailingClosed(recorder);
     }
     TraceReport report = check(trace);
@@ -166,7 +166,7 @@ class TraceIT {
   void explainsAPutOnlyUnderTheFreezeOfARollBack() throws Exception {
     Path trace = directory.resolve("rollback");
     try (Recorder recorder =
-        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_BYTES << 7))) {
       new RandomRun(SEED).recordRollBack(recorder);
     }
 
@@ -186,7 +186,7 @@ class TraceIT {
   void explainsARetirement() throws Exception {
     Path trace = directory.resolve("retirement");
     try (Recorder recorder =
-        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS))) {
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_BYTES))) {
       new RandomRun(SEED).recordRetirement(recorder);
     }
 
@@ -200,7 +200,7 @@ class TraceIT {
   void explainsTheCommandsOfSourcesButNoRetirementUnderAnOldGeneration() throws Exception {
     Path trace = directory.resolve("sources");
     try (Recorder recorder =
-        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 7))) {
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_BYTES << 7))) {
       new RandomRun(SEED).recordSources(recorder);
     }
     TraceReport report = check(trace);
@@ -220,7 +220,7 @@ class TraceIT {
   void groupsTheEndpointsOfALargePlanByTheirSlices() throws Exception {
     Path trace = directory.resolve("large");
     try (Recorder recorder =
-        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_OCTETS << 10))) {
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.MIN_BYTES << 10))) {
       LargeRun.record(recorder, 10_000, 10);
     }
     TraceReport report = check(trace);

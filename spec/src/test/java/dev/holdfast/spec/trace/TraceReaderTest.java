@@ -21,7 +21,7 @@ class TraceReaderTest {
   private List<String> lines() throws Exception {
     Path file = directory.resolve("trace");
     try (Recorder recorder =
-        TraceRecorder.open("node-1", new TraceOptions(file, TraceOptions.MIN_OCTETS << 4))) {
+        TraceRecorder.open("node-1", new TraceOptions(file, TraceOptions.MIN_BYTES << 4))) {
       new RandomRun(1).record(recorder, 10);
     }
     return new ArrayList<>(Files.readAllLines(file));

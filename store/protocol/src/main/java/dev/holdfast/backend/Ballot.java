@@ -56,11 +56,11 @@ public record Ballot(List<String> callers, List<Vote> votes, Verdict verdict, lo
     if (!losesVote && cast.map(votes::contains).orElse(true)) {
       return this;
     }
-    SortedMap<String, Vote> standing = new TreeMap<>();
-    votes.stream().filter(isLost.negate()).forEach(it -> standing.put(it.planner(), it));
-    cast.ifPresent(it -> standing.put(it.planner(), it));
-    Ballot uncounted = new Ballot(callers, List.copyOf(standing.values()), verdict, revision);
-    Verdict next = standing.isEmpty() ? verdict : uncounted.majority(now);
+    SortedMap<String, Vote> remaining = new TreeMap<>();
+    votes.stream().filter(isLost.negate()).forEach(it -> remaining.put(it.planner(), it));
+    cast.ifPresent(it -> remaining.put(it.planner(), it));
+    Ballot uncounted = new Ballot(callers, List.copyOf(remaining.values()), verdict, revision);
+    Verdict next = remaining.isEmpty() ? verdict : uncounted.majority(now);
     return new Ballot(
         callers,
         uncounted.votes,

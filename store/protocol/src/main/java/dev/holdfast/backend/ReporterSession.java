@@ -14,29 +14,29 @@ import java.util.Optional;
 /// @param silences how long it had then been reporting without each of the other planners
 /// @param unconfirmedFor how long it has been reporting with votes for which its report may have no
 ///   result; absent if it has no such votes
-/// @param attendance whether operators should miss it; no verdict depends on this
+/// @param liveness whether operators should miss it; no verdict depends on this
 public record ReporterSession(
     Instant heardAt,
     List<Silence> silences,
     Optional<Duration> unconfirmedFor,
-    Attendance attendance) {
+    Liveness liveness) {
 
   /// How long a planner keeps a vote that it does not renew.
-  public static final Duration PATIENCE = PlannerReport.VALID_FOR;
+  public static final Duration SESSION_TIMEOUT = PlannerReport.VALID_FOR;
 
   /// Planners report every 15 seconds. In the rest of a longer gap, the store may have had no
   /// leader.
   private static final Duration MAX_GAP = Duration.ofSeconds(20);
 
-  /// @param length at most [#PATIENCE]
+  /// @param length at most [#SESSION_TIMEOUT]
   public record Silence(String planner, Duration length) {}
 
-  /// @param firstHeardAt when the store received its first report
+  /// @param firstReportAt when the store received its first report
   /// @param lostCheck one of the checks on which it has lost its vote after its last report
   /// @param isDismissed whether it was replaced or forgotten after its last report
-  public record Attendance(Instant firstHeardAt, Optional<String> lostCheck, boolean isDismissed) {
-    static Attendance since(Instant firstHeardAt) {
-      return new Attendance(firstHeardAt, Optional.empty(), false);
+  public record Liveness(Instant firstReportAt, Optional<String> lostCheck, boolean isDismissed) {
+    static Liveness since(Instant firstReportAt) {
+      return new Liveness(firstReportAt, Optional.empty(), false);
     }
   }
 
@@ -45,25 +45,25 @@ public record ReporterSession(
   }
 
   public static ReporterSession first(Instant now) {
-    return new ReporterSession(now, List.of(), Optional.empty(), Attendance.since(now));
+    return new ReporterSession(now, List.of(), Optional.empty(), Liveness.since(now));
   }
 
   /// This voter after one more report.
-  public ReporterSession heard(Instant now, SortedTable<String, ReporterSession> others) {
+  public ReporterSession renewed(Instant now, SortedTable<String, ReporterSession> others) {
     Duration gap = Duration.between(heardAt, now);
     Duration counted = isSilent(now) ? Duration.ZERO : atMost(MAX_GAP, gap);
     List<Silence> next = new ArrayList<>();
     others.forEach((planner, other) -> {
       if (!other.heardAt.isAfter(heardAt)) {
         Duration before = other.heardAt.equals(heardAt) ? Duration.ZERO : silenceOf(planner);
-        next.add(new Silence(planner, atMost(PATIENCE, before.plus(counted))));
+        next.add(new Silence(planner, atMost(SESSION_TIMEOUT, before.plus(counted))));
       }
     });
     return new ReporterSession(
         now,
         next,
-        unconfirmedFor.map(it -> atMost(PATIENCE, it.plus(counted))),
-        Attendance.since(attendance.firstHeardAt));
+        unconfirmedFor.map(it -> atMost(SESSION_TIMEOUT, it.plus(counted))),
+        Liveness.since(liveness.firstReportAt));
   }
 
   private static Duration atMost(Duration most, Duration time) {
@@ -79,37 +79,37 @@ public record ReporterSession(
   }
 
   /// The planners that lose their votes wherever this one votes.
-  public List<String> outlasted() {
+  public List<String> expiredPeers() {
     return silences.stream()
-        .filter(it -> it.length().equals(PATIENCE))
+        .filter(it -> it.length().equals(SESSION_TIMEOUT))
         .map(Silence::planner)
         .toList();
   }
 
   public boolean isSilent(Instant now) {
-    return !now.isBefore(heardAt.plus(PATIENCE));
+    return !now.isBefore(heardAt.plus(SESSION_TIMEOUT));
   }
 
   public ReporterSession withUnconfirmedFor(Optional<Duration> time) {
-    return new ReporterSession(heardAt, silences, time, attendance);
+    return new ReporterSession(heardAt, silences, time, liveness);
   }
 
   /// Whether it has lost votes by its silence, and has not returned, been replaced or been
   /// forgotten.
   public boolean isLost() {
-    return attendance.lostCheck.isPresent() && !attendance.isDismissed;
+    return liveness.lostCheck.isPresent() && !liveness.isDismissed;
   }
 
   public ReporterSession lost(String check) {
     return with(
-        new Attendance(attendance.firstHeardAt, Optional.of(check), attendance.isDismissed));
+        new Liveness(liveness.firstReportAt, Optional.of(check), liveness.isDismissed));
   }
 
   public ReporterSession dismissed() {
-    return with(new Attendance(attendance.firstHeardAt, Optional.empty(), true));
+    return with(new Liveness(liveness.firstReportAt, Optional.empty(), true));
   }
 
-  private ReporterSession with(Attendance next) {
+  private ReporterSession with(Liveness next) {
     return new ReporterSession(heardAt, silences, unconfirmedFor, next);
   }
 }

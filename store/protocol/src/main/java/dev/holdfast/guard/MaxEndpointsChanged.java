@@ -32,18 +32,18 @@ public final class MaxEndpointsChanged {
   ///
   /// @param endpoints how many endpoints are still to be changed
   public static Optional<Guard.Violation> judgeBudget(
-      GuardSettings zone, BudgetUsage spending, int endpoints, int answering, Instant now) {
+      GuardSettings zone, BudgetUsage usage, int endpoints, int answering, Instant now) {
     if (zone.changeWindow().isEmpty()) {
       return Optional.empty();
     }
     Duration window = zone.changeWindow().get();
     int percent = zone.maxEndpointsChangedPercent().orElseThrow();
     int allowed = budget(percent, answering);
-    int spent = spending.within(window, now);
+    int spent = usage.within(window, now);
     if (spent + endpoints <= allowed) {
       return Optional.empty();
     }
-    Instant fitsAt = spending.whenDownTo(allowed - endpoints, window, now);
+    Instant fitsAt = usage.whenDownTo(allowed - endpoints, window, now);
     return Optional.of(
         new Guard.Violation.OverBudget(percent, window, endpoints, spent, answering, fitsAt));
   }

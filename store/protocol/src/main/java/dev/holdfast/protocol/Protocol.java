@@ -91,7 +91,7 @@ public final class Protocol {
   private static Transition carryOut(State state, Command command, Change change) {
     Transition done = Refreshes.withAliases(state, CommandTable.carryOut(state, command, change));
     State counted =
-        HeadLiveness.withDoubts(
+        HeadLiveness.withDirtyHeads(
             state,
             PlanEffects.updated(state, Voting.withRoles(state, done.state()), command),
             command,

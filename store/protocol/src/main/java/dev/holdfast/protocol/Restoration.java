@@ -79,7 +79,7 @@ public final class Restoration {
         .with(
             saved
                 .sources()
-                .revised(it -> it.with(it.head().moved(by.revision(), 0), by).doubted(by)))
+                .revised(it -> it.with(it.head().moved(by.revision(), 0), by).markedDirty(by)))
         .withOverrides(permissionsToFailClosed())
         .with(audit());
   }

@@ -58,7 +58,7 @@ public record HeadProgress(
   }
 
   /// The head counts as planned again once a planner has compared the whole zone after `change`.
-  public HeadProgress doubted(Change change) {
+  public HeadProgress markedDirty(Change change) {
     return new HeadProgress(
         extent.atMost(Extent.PARTLY_PLANNED),
         change.revision(),

@@ -57,8 +57,8 @@ public record SourceZone(
     return with(head.with(changed), change);
   }
 
-  public SourceZone doubted(Change change) {
-    return with(head.progress().doubted(change), change);
+  public SourceZone markedDirty(Change change) {
+    return with(head.progress().markedDirty(change), change);
   }
 
   public SourceZone withNames(SortedTable<DomainName, Long> changed) {

@@ -195,17 +195,17 @@ public record Zone(
   }
 
   /// What an endpoint of this zone becomes with `next` live.
-  Endpoint enact(NameState standing, Live next) {
-    requireAboveFloor(standing.owner(), next.fence());
-    return standing.endpoint().isPresent()
-        ? standing.endpoint().get().enact(next, settings.historyLimit())
+  Endpoint enact(NameState current, Live next) {
+    requireAboveFloor(current.owner(), next.fence());
+    return current.endpoint().isPresent()
+        ? current.endpoint().get().enact(next, settings.historyLimit())
         : Endpoint.first(next);
   }
 
   /// What an endpoint of this zone becomes when what it holds is live under `generation` too.
-  Endpoint keep(NameState standing, long generation, Change change) {
-    requireAboveFloor(standing.owner(), generation);
-    return standing
+  Endpoint keep(NameState current, long generation, Change change) {
+    requireAboveFloor(current.owner(), generation);
+    return current
         .endpoint()
         .map(endpoint -> endpoint.keep(generation))
         .orElseGet(() -> Endpoint.first(new Live(generation, RecordSets.NONE, change)));

@@ -71,7 +71,7 @@ class VotersTest {
   void beyondTheLimitTheCallerWithMostPlannersLosesItsLongestSilentOne() {
     report("quiet", "other", "mail");
     report("z", "team", "web");
-    for (int count = 2; count < Voting.MAX_VOTERS; count++) {
+    for (int count = 2; count < Voting.MAX_REPORTERS; count++) {
       store.pass(Duration.ofMinutes(5));
       report("p" + count, "team", "check " + count);
     }
@@ -79,7 +79,7 @@ class VotersTest {
 
     report("newest", "team", "shop");
 
-    assertThat(voters()).hasSize((int) Voting.MAX_VOTERS).doesNotContain("z");
+    assertThat(voters()).hasSize((int) Voting.MAX_REPORTERS).doesNotContain("z");
     assertThat(votersOf("web")).isEmpty();
     assertThat(votersOf("mail")).containsExactly("quiet");
     assertThat(votersOf("shop")).containsExactly("newest");
@@ -174,7 +174,7 @@ class VotersTest {
     report("peer", "team", "web", "mail", "shop");
 
     assertThat(votersOf("mail")).containsExactly("peer");
-    assertThat(voter("gone", "team").attendance().lostCheck()).contains("mail");
+    assertThat(voter("gone", "team").liveness().lostCheck()).contains("mail");
   }
 
   @Test
@@ -261,7 +261,7 @@ class VotersTest {
 
   @Test
   void beyondTheLimitACallerLeavesItsBallotsWithItsLastPlanner() {
-    for (int count = 0; count <= Voting.MAX_VOTERS; count++) {
+    for (int count = 0; count <= Voting.MAX_REPORTERS; count++) {
       store.pass(Duration.ofMinutes(5));
       report("p" + count, "caller" + count, count < 2 ? "web" : "check " + count);
     }

@@ -234,11 +234,15 @@ class FormatTest {
   private void assertIsRecordedState(State state) throws IOException {
     // The listings of formats 3 to 5 have a line for an index that is derived and not stored.
     // They also have the author, reason and time of a zone's freeze without the component `by`.
+    // Those of released formats have earlier names for ReporterSession.Liveness and BudgetUsage.
     List<String> recorded =
         Files.readAllLines(files.resolve("state.txt")).stream()
             .filter(line -> !line.startsWith("State.requests.spent.places"))
             .map(line ->
                 line.replaceFirst("^(State\\.freezes\\.zones\\[.*?]\\.)(?!by\\.|purpose)", "$1by."))
+            .map(line -> line.replace(".attendance.firstHeardAt", ".liveness.firstReportAt"))
+            .map(line -> line.replace(".attendance.", ".liveness."))
+            .map(line -> line.replace(".spent = Spending", ".spent = BudgetUsage"))
             .toList();
     assertThat(Listing.of("State", state)).containsSubsequence(recorded);
     assertThat(StateHash.of(state)).hasToString(Files.readString(files.resolve("hash")).strip());

@@ -38,7 +38,7 @@ public final class OldManualChanges {
 
   /// Marks the names when format 8 begins. This must precede [#withStoredMarks], which takes any
   /// write from the time of forgotten plans for a planner's.
-  static State withDoubts(State state) {
+  static State withUncertainProvenance(State state) {
     OldManualChanges edits = new OldManualChanges(state);
     Map<Provenance, Provenance> shared = new HashMap<>();
     List<EndpointUpdate> marked = new ArrayList<>();

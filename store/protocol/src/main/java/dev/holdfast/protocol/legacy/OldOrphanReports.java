@@ -58,16 +58,16 @@ public final class OldOrphanReports {
         list.equals(before)
             ? state
             : state.with(state.planners().with(command.planner(), planner.withOrphans(zone, list)));
-    OrphanScan survey = OldOrphanVotes.survey(reported, list, change);
+    OrphanScan scan = OldOrphanVotes.survey(reported, list, change);
     Optional<Instant> next =
-        survey.dueTimes().filter(state.clock()::isBefore).min(Comparator.naturalOrder());
-    if (survey.deletion().isEmpty()) {
+        scan.dueTimes().filter(state.clock()::isBefore).min(Comparator.naturalOrder());
+    if (scan.deletion().isEmpty()) {
       return Transition.of(reported, new Outcome.OrphansReported(List.of(), 0, settled, next));
     }
-    LiveWriter.Result written = survey.deletion().get();
+    LiveWriter.Result written = scan.deletion().get();
     State after = written.state();
     Predicate<DomainName> isGone =
-        owner -> survey.fates().containsKey(owner) && after.zones().at(owner).wanted().isEmpty();
+        owner -> scan.fates().containsKey(owner) && after.zones().at(owner).wanted().isEmpty();
     return new Transition(
         after.with(
             revised(
@@ -76,7 +76,7 @@ public final class OldOrphanReports {
                     it.with(
                         it.names().stream().filter(name -> !isGone.test(name.owner())).toList()))),
         new Outcome.OrphansReported(
-            survey.fates().keySet().stream().filter(isGone).toList(),
+            scan.fates().keySet().stream().filter(isGone).toList(),
             after.lastGeneration(),
             settled,
             next),

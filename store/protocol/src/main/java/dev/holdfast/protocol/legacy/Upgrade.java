@@ -19,7 +19,7 @@ public final class Upgrade {
   public static State to(int format, State state) {
     State marked =
         Feature.ONE_UNDO.isIn(format) && !state.has(Feature.ONE_UNDO)
-            ? OldManualChanges.withDoubts(state)
+            ? OldManualChanges.withUncertainProvenance(state)
             : state;
     State next =
         (Feature.DEFINITIONS.isIn(format) ? OldManualChanges.withStoredMarks(marked) : marked)

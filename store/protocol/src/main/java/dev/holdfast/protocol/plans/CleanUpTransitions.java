@@ -113,7 +113,7 @@ public final class CleanUpTransitions {
         sealed.size() > command.keepNewest()
             ? sealed.get(command.keepNewest() - 1).generation()
             : Long.MIN_VALUE;
-    List<Plan.Open> idle = PlanQuota.idleInTheWay(state);
+    List<Plan.Open> idle = PlanQuota.idlePlansToEvict(state);
     return state.plans().all().stream()
         .filter(plan ->
             switch (plan) {

@@ -54,12 +54,12 @@ final class PlanQuota {
 
   /// Abandons idle plans if a limit on open plans is reached.
   void giveUpIdle() {
-    idleInTheWay(before).forEach(this::clean);
+    idlePlansToEvict(before).forEach(this::clean);
   }
 
   /// The idle open plans of each caller that has reached its limit. If the limit for all callers
   /// together is reached, the idle open plans of all callers.
-  static List<Plan.Open> idleInTheWay(State state) {
+  static List<Plan.Open> idlePlansToEvict(State state) {
     long mostOfCaller = state.most(Limit.OPEN_PLANS_OF_CALLER);
     long most = state.most(Limit.OPEN_PLANS);
     int count = state.plans().totals().open();
@@ -96,7 +96,7 @@ final class PlanQuota {
   }
 
   /// Makes room for more octets in `staged`. That plan itself is never cleaned.
-  void forOctets(Plan.Open staged, long more) {
+  void forBytes(Plan.Open staged, long more) {
     if (!before.has(Feature.ROOM_FOR_PLANS)) {
       return;
     }

@@ -31,23 +31,23 @@ public final class PlanTransitions {
   private PlanTransitions() {}
 
   public static Transition openPlan(State state, Command.OpenPlan command, Change change) {
-    PlanQuota room = new PlanQuota(state, change);
-    room.giveUpIdle();
-    Optional<Refusal> tooMany = PlanQuota.tooManyOpen(room.state(), change.author());
-    if (tooMany.isEmpty() && !room.forSealedPlan()) {
+    PlanQuota quota = new PlanQuota(state, change);
+    quota.giveUpIdle();
+    Optional<Refusal> tooMany = PlanQuota.tooManyOpen(quota.state(), change.author());
+    if (tooMany.isEmpty() && !quota.forSealedPlan()) {
       tooMany = Optional.of(PlanQuota.tooManySealed(state));
     }
     if (tooMany.isPresent()) {
       return Transition.refused(state, tooMany.get());
     }
-    State drawn = room.state().drawingGeneration();
+    State drawn = quota.state().drawingGeneration();
     Plan plan =
         new Plan.Open(
             drawn.lastGeneration(), change, 0, change.at(), PlanContents.NONE, command.stated());
     return new Transition(
         drawn.with(plan),
         new Outcome.PlanOpened(plan.generation()),
-        room.eventsAnd(new Event.PlanChanged(plan)));
+        quota.eventsAnd(new Event.PlanChanged(plan)));
   }
 
   public static Transition stageRecordSets(
@@ -93,9 +93,9 @@ public final class PlanTransitions {
               plan.generation(), state.most(Limit.PLAN_ENDPOINTS), contents.endpoints().size()));
     }
     long more = contents.octets() - plan.contents().octets();
-    PlanQuota room = new PlanQuota(state, change);
-    room.forOctets(plan, more);
-    Optional<Refusal> tooLarge = PlanQuota.tooLarge(room.state(), plan, more);
+    PlanQuota quota = new PlanQuota(state, change);
+    quota.forBytes(plan, more);
+    Optional<Refusal> tooLarge = PlanQuota.tooLarge(quota.state(), plan, more);
     if (tooLarge.isPresent()) {
       return Transition.refused(state, tooLarge.get());
     }
@@ -103,7 +103,7 @@ public final class PlanTransitions {
     Plan.Open longer =
         new Plan.Open(
             plan.generation(), plan.opened(), plan.chunks() + 1, now, contents, plan.stated());
-    return new Transition(room.state().with(longer), staged(longer), room.eventsAnd());
+    return new Transition(quota.state().with(longer), staged(longer), quota.eventsAnd());
   }
 
   private static Outcome staged(Plan.Open plan) {

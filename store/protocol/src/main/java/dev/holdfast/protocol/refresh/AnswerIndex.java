@@ -182,7 +182,7 @@ public final class AnswerIndex {
       Zones before, DomainName was, DomainName is, boolean hasChanged, List<DomainName> written) {
     for (DomainName owner : was.equals(is) ? List.of(is) : List.of(was, is)) {
       if (hasChanged) {
-        unused.suspect(defined.remove(owner, before.at(owner).definition()));
+        unused.addCandidates(defined.remove(owner, before.at(owner).definition()));
         defined.add(owner, definitionAt(owner));
       }
       written.add(owner);
@@ -201,7 +201,7 @@ public final class AnswerIndex {
   /// The names of each check that has news.
   private List<List<DomainName>> ofReports(State before) {
     Set<String> checks = CheckChanges.touched(before, state);
-    unused.suspect(checks);
+    unused.addCandidates(checks);
     if (before.access().enabled() != state.access().enabled()
         || before.access().grants() != state.access().grants()
         || before.rules().format() != state.rules().format()) {

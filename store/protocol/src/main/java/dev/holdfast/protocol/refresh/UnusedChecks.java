@@ -10,7 +10,7 @@ import java.util.Set;
 final class UnusedChecks {
 
   private final DefinedNames defined;
-  private final Set<String> suspects = new LinkedHashSet<>();
+  private final Set<String> candidates = new LinkedHashSet<>();
   private final Set<String> unused = new LinkedHashSet<>();
 
   UnusedChecks(DefinedNames defined) {
@@ -18,17 +18,17 @@ final class UnusedChecks {
   }
 
   /// Notes checks that have changed, or have lost a name.
-  void suspect(Collection<String> checks) {
-    suspects.addAll(checks);
+  void addCandidates(Collection<String> checks) {
+    candidates.addAll(checks);
   }
 
   /// Looks at the suspects, and at the checks whose verdicts may have stood in for theirs.
   void moveTo(State state) {
-    for (String suspect : suspects) {
-      examine(suspect, state);
-      state.verdicts().siblings(suspect).forEach(it -> examine(it, state));
+    for (String candidate : candidates) {
+      examine(candidate, state);
+      state.verdicts().siblings(candidate).forEach(it -> examine(it, state));
     }
-    suspects.clear();
+    candidates.clear();
   }
 
   private void examine(String check, State state) {

@@ -24,14 +24,14 @@ record Backends(
     return new Backends(set, facts, isTrusted, drains);
   }
 
-  /// These backends as if those that `isDoubted` accepts had no verdict.
-  Backends doubting(Predicate<Rdata> isDoubted) {
-    Map<Rdata, Fact> doubted = new LinkedHashMap<>(facts);
-    doubted.replaceAll((value, fact) ->
-        isDoubted.test(value)
+  /// These backends as if those that `isStale` accepts had no verdict.
+  Backends withoutStale(Predicate<Rdata> isStale) {
+    Map<Rdata, Fact> reset = new LinkedHashMap<>(facts);
+    reset.replaceAll((value, fact) ->
+        isStale.test(value)
             ? new Fact(Fact.Health.UNCHECKED, fact.weight(), fact.drained())
             : fact);
-    return new Backends(set, doubted, isTrusted, ignored);
+    return new Backends(set, reset, isTrusted, ignored);
   }
 
   /// The share is counted with and without drained members. Otherwise the drain of a healthy one

@@ -79,14 +79,14 @@ public final class Selection {
       return chosen;
     }
     Steps.Chosen undrained = steps(backends.ignoring(Fact.Drained.FORCED), variant);
-    Predicate<Rdata> isDoubted =
+    Predicate<Rdata> isStale =
         value -> backends.workedOnce(value) && !has(undrained, value::equals);
-    if (!has(chosen, isDoubted)) {
+    if (!has(chosen, isStale)) {
       return chosen;
     }
-    Backends doubting = backends.doubting(isDoubted);
-    Steps.Chosen cautious = sparingTheLast(doubting, variant);
-    return has(cautious, doubting::works) ? cautious : chosen;
+    Backends withoutStale = backends.withoutStale(isStale);
+    Steps.Chosen conservative = sparingTheLast(withoutStale, variant);
+    return has(conservative, withoutStale::works) ? conservative : chosen;
   }
 
   /// A drain spares the last working value unless it is forced, and always spares the last value.

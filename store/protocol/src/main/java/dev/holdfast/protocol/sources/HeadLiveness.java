@@ -92,23 +92,23 @@ public final class HeadLiveness {
   }
 
   /// `after` with the doubts that a command has caused.
-  public static State withDoubts(State before, State after, Command command, Change change) {
+  public static State withDirtyHeads(State before, State after, Command command, Change change) {
     if (before == after
         || after.sources().byZone().isEmpty()
         || command instanceof Command.Refresh) {
       return after;
     }
-    HeadLiveness doubts = new HeadLiveness(before, after, command, change);
+    HeadLiveness liveness = new HeadLiveness(before, after, command, change);
     if (command instanceof Command.AbandonPlan(long generation)) {
-      sealed(before, generation).ifPresent(plan -> doubts.doubtWhereItWaits(plan, false));
+      sealed(before, generation).ifPresent(plan -> liveness.markDirtyWherePending(plan, false));
     } else if (command instanceof Command.SealPlan seal) {
       sealed(after, seal.generation())
           .filter(HeadLiveness::isOfEarlierRelease)
-          .ifPresent(plan -> doubts.doubtWhereItWaits(plan, true));
+          .ifPresent(plan -> liveness.markDirtyWherePending(plan, true));
     } else {
-      before.zones().byName().differences(after.zones().byName(), doubts::zoneChanged);
+      before.zones().byName().differences(after.zones().byName(), liveness::zoneChanged);
     }
-    return after.with(doubts.sources);
+    return after.with(liveness.sources);
   }
 
   private static Optional<Plan.Sealed> sealed(State state, long generation) {
@@ -124,14 +124,14 @@ public final class HeadLiveness {
         && plan.origin().sourceFiles().isEmpty();
   }
 
-  private void doubtWhereItWaits(Plan.Sealed plan, boolean isMixed) {
+  private void markDirtyWherePending(Plan.Sealed plan, boolean isMixed) {
     sources =
         sources.revised(it ->
             waitsIn(after, plan, it)
                 ? it.with(
                     it.head()
                         .progress()
-                        .doubted(change)
+                        .markedDirty(change)
                         .mixed(isMixed || it.head().progress().isMixed()),
                     change)
                 : it);
@@ -141,7 +141,7 @@ public final class HeadLiveness {
     if (was.isEmpty() || is.isEmpty()) {
       sources =
           sources.revised(
-              it -> it.zone().isWithin(apex) || apex.isWithin(it.zone()) ? it.doubted(change) : it);
+              it -> it.zone().isWithin(apex) || apex.isWithin(it.zone()) ? it.markedDirty(change) : it);
       return;
     }
     List<SourceZone> heads =
@@ -172,7 +172,7 @@ public final class HeadLiveness {
                     && stored.marks().containsKey(owner)
                     && overtakes(new NameState(owner, was, old), name)) {
                   // A planner whose newer files have the name again may be relying on that plan.
-                  sources = sources.with(stored.doubted(change));
+                  sources = sources.with(stored.markedDirty(change));
                 }
               }
             });
@@ -185,7 +185,7 @@ public final class HeadLiveness {
     if (command instanceof Command.RollBack && isWritten && isByHand) {
       return stored
           .withRolledBack(stored.rolledBack().plus(owner, change.revision()))
-          .doubted(change);
+          .markedDirty(change);
     }
     if (isOfSource
         && is.provenance() instanceof Provenance.ByHand edit
@@ -195,13 +195,13 @@ public final class HeadLiveness {
     }
     if (stored.rolledBack().containsKey(owner) && (!isByHand || isCorrected(was, is))) {
       SourceZone released = stored.withRolledBack(stored.rolledBack().minus(owner));
-      return isOfSource ? released : released.doubted(change);
+      return isOfSource ? released : released.markedDirty(change);
     }
     return !isOfSource
             && isWritten
             && (is.endpoint().filter(it -> it.live().change().isUndo()).isPresent()
                 || isAwaited(was))
-        ? stored.doubted(change)
+        ? stored.markedDirty(change)
         : stored;
   }
 

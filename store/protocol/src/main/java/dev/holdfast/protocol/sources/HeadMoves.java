@@ -79,20 +79,20 @@ public final class HeadMoves {
   public static Transition offerVersions(
       State state, Command.OfferVersions command, Change change) {
     Offer offer = command.offer();
-    Optional<Refusal> stranger = refusalOfCaller(state, offer, change);
-    if (stranger.isPresent()) {
-      return Transition.refused(state, stranger.get());
+    Optional<Refusal> unauthorized = refusalOfCaller(state, offer, change);
+    if (unauthorized.isPresent()) {
+      return Transition.refused(state, unauthorized.get());
     }
     HeadMoves moves = new HeadMoves(state, offer, change);
     int refused = 0;
     for (Offer.OfZone zone : offer.zones()) {
-      VersionComparison standing = VersionOrder.judge(state, change.author(), offer, zone);
-      if (standing == VersionComparison.FORBIDDEN || standing == VersionComparison.HEAD_MOVED) {
+      VersionComparison comparison = VersionOrder.judge(state, change.author(), offer, zone);
+      if (comparison == VersionComparison.FORBIDDEN || comparison == VersionComparison.HEAD_MOVED) {
         refused++;
-      } else if (zone.move().isPresent() && standing.mayPlan()) {
-        moves.move(zone, standing, 0, List.of());
+      } else if (zone.move().isPresent() && comparison.mayPlan()) {
+        moves.move(zone, comparison, 0, List.of());
       } else {
-        moves.note(zone, standing);
+        moves.note(zone, comparison);
         refused += zone.move().isPresent() ? 1 : 0;
       }
     }
@@ -130,15 +130,15 @@ public final class HeadMoves {
     }
     HeadMoves moves = new HeadMoves(state, offer, change);
     for (Offer.OfZone zone : offer.zones()) {
-      VersionComparison standing = VersionOrder.judge(state, change.author(), offer, zone);
-      if (!standing.mayPlan()) {
+      VersionComparison comparison = VersionOrder.judge(state, change.author(), offer, zone);
+      if (!comparison.mayPlan()) {
         return Transition.refused(
-            state, new Refusal.NotNewer(zone.zone(), offer.source(), standing));
+            state, new Refusal.NotNewer(zone.zone(), offer.source(), comparison));
       }
       if (zone.move().filter(it -> it.extent() != Extent.NO_FILES).isEmpty()) {
         return Transition.refused(state, new Refusal.VersionMissing(plan.generation()));
       }
-      moves.move(zone, standing, plan.generation(), names.get(zone.zone()));
+      moves.move(zone, comparison, plan.generation(), names.get(zone.zone()));
     }
     return Transition.of(
         moves.concluded(), new Outcome.VersionsOffered(0, moves.chosen, moves.marked));
@@ -185,7 +185,7 @@ public final class HeadMoves {
   }
 
   /// Stores which version the planner has.
-  private void note(Offer.OfZone zone, VersionComparison standing) {
+  private void note(Offer.OfZone zone, VersionComparison comparison) {
     sources
         .find(offer.source(), zone.zone())
         .filter(_ -> !offer.planner().isEmpty())
@@ -196,8 +196,8 @@ public final class HeadMoves {
               new Head.Copy(
                   offer.planner(),
                   version,
-                  standing,
-                  standing == VersionComparison.AT_HEAD
+                  comparison,
+                  comparison == VersionComparison.AT_HEAD
                       || new VersionOrder(state, offer, zone, head).hadHead(),
                   head.copyOf(offer.planner())
                       .filter(it -> it.version().isSameAs(version))
@@ -225,7 +225,7 @@ public final class HeadMoves {
   /// @param generation of the plan, or 0
   /// @param planned the plan's names in this zone
   private void move(
-      Offer.OfZone zone, VersionComparison standing, long generation, List<DomainName> planned) {
+      Offer.OfZone zone, VersionComparison comparison, long generation, List<DomainName> planned) {
     Offer.Move move = zone.move().orElseThrow();
     Optional<SourceZone> before = sources.find(offer.source(), zone.zone());
     if (move.extent() == Extent.NO_FILES) {
@@ -247,15 +247,15 @@ public final class HeadMoves {
                   Collections.nCopies(stored.names().size(), change.revision())));
     }
     Head head = stored.head();
-    if (standing != VersionComparison.AT_HEAD) {
-      replaced.merge(head.version().checkout(), standing == VersionComparison.CHOSEN, Boolean::logicalOr);
+    if (comparison != VersionComparison.AT_HEAD) {
+      replaced.merge(head.version().checkout(), comparison == VersionComparison.CHOSEN, Boolean::logicalOr);
       if (head.accepted().filter(version::isSameAs).isPresent()) {
         // The operator prefers this version to what planners of an earlier release have written.
         head = head.with(head.progress().mixed(false));
         stored = stored.with(head, change);
       }
       head = head.followedBy(version, change);
-      chosen += standing == VersionComparison.CHOSEN ? 1 : 0;
+      chosen += comparison == VersionComparison.CHOSEN ? 1 : 0;
     }
     stored =
         stored.with(
@@ -305,13 +305,13 @@ public final class HeadMoves {
       next = next.mixed(true);
       if (state.sources().find(offer.source(), stored.zone()).isEmpty()
           && PlannersWithoutSource.mayHaveOvertaken(state, offer)) {
-        next = next.doubted(change);
+        next = next.markedDirty(change);
       }
     }
     NameLookup lookup = new NameLookup(state.zones());
     if (planned.stream().anyMatch(owner -> !Fence.admits(generation, lookup.at(owner)))) {
       // A write has overtaken the plan while it was open.
-      return next.doubted(change);
+      return next.markedDirty(change);
     }
     return planned.isEmpty() ? next : next.stopped(change.at());
   }

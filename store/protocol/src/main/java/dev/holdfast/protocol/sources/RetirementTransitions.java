@@ -80,15 +80,15 @@ public final class RetirementTransitions {
     String reason =
         "no longer in the plan files"
             + (version.checkout().isOrdered() ? " at " + version.text() : "");
-    OrphanScan survey =
+    OrphanScan scan =
         OrphanScan.of(
             started, stored, new Change(change.author(), reason, change.at(), change.revision()));
-    if (survey.deletion().isEmpty()) {
+    if (scan.deletion().isEmpty()) {
       return Transition.of(started, new Outcome.Retired(List.of(), 0));
     }
-    State after = survey.deletion().get().state();
+    State after = scan.deletion().get().state();
     List<DomainName> retired =
-        survey.fates().keySet().stream()
+        scan.fates().keySet().stream()
             .filter(owner -> after.zones().at(owner).wanted().isEmpty())
             .toList();
     Sources sources =
@@ -106,7 +106,7 @@ public final class RetirementTransitions {
     return new Transition(
         after.with(sources),
         new Outcome.Retired(retired, after.lastGeneration()),
-        survey.deletion().get().events());
+        scan.deletion().get().events());
   }
 
   /// Removes the marks of names that are gone or are in other files. That must wait until the head

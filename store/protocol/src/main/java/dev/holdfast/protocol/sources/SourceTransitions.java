@@ -78,7 +78,7 @@ public final class SourceTransitions {
         && !sources.membershipOf(command.planner()).equals(Optional.of(membership))) {
       sources =
           sources.withMembers(
-              withRoom(state, membership.source())
+              withFreeSlot(state, membership.source())
                   .plus(command.planner(), new Sources.Member(membership, change.at())));
     }
     return Transition.of(
@@ -94,7 +94,7 @@ public final class SourceTransitions {
         files.total());
   }
 
-  private static SortedTable<String, Sources.Member> withRoom(State state, String source) {
+  private static SortedTable<String, Sources.Member> withFreeSlot(State state, String source) {
     SortedTable<String, Sources.Member> members = state.sources().members();
     List<String> own =
         members.keySet().stream().filter(it -> state.sources().isMember(it, source)).toList();
@@ -126,20 +126,20 @@ public final class SourceTransitions {
     List<NameState> names = files.names().stream().map(state.zones()::at).toList();
     List<List<SourceZone>> heads = names.stream().map(state.sources()::over).toList();
     return state.sources().byName().values().stream()
-        .map(source -> likeness(source, files, heads))
-        .filter(it -> (it.isSamePlace() || it.shared() > 0) && isCandidate.test(it.source()))
+        .map(source -> similarity(source, files, heads))
+        .filter(it -> (it.isSameLocation() || it.shared() > 0) && isCandidate.test(it.source()))
         .max(
-            Comparator.comparing(Likeness::isSamePlace)
-                .thenComparing(Likeness::isMostOfBoth)
-                .thenComparing(Likeness::shared))
-        .map(it -> new Membership(it.source(), it.isSamePlace() || it.isMostOfBoth()));
+            Comparator.comparing(Similarity::isSameLocation)
+                .thenComparing(Similarity::isMostOfBoth)
+                .thenComparing(Similarity::shared))
+        .map(it -> new Membership(it.source(), it.isSameLocation() || it.isMostOfBoth()));
   }
 
   /// @param shared how many names of the sample the source has or had
-  private record Likeness(String source, boolean isSamePlace, boolean isMostOfBoth, int shared) {}
+  private record Similarity(String source, boolean isSameLocation, boolean isMostOfBoth, int shared) {}
 
   /// @param heads for each name of the sample, those that could have it
-  private static Likeness likeness(Source source, FilesSample files, List<List<SourceZone>> heads) {
+  private static Similarity similarity(Source source, FilesSample files, List<List<SourceZone>> heads) {
     Set<DomainName> former = new HashSet<>(source.files().names());
     former.addAll(source.retired());
     SortedMap<DomainName, Integer> sizes = new TreeMap<>();
@@ -165,7 +165,7 @@ public final class SourceTransitions {
             ? source.files().total()
             : sizes.values().stream().mapToLong(it -> it).sum();
     long ofBoth = shared == 0 ? 0 : (long) shared * files.total() / heads.size();
-    return new Likeness(
+    return new Similarity(
         source.name(),
         !files.location().isEmpty() && files.location().equals(source.files().location()),
         2 * ofBoth > Math.max(files.total(), ofSource),

@@ -63,7 +63,7 @@ public final class VersionOrder {
     // A base in the future was read from another cluster.
     return head.movedAt() > offer.base() || offer.base() > state.revision()
         ? VersionComparison.HEAD_MOVED
-        : new VersionOrder(state, offer, offered, head).standing();
+        : new VersionOrder(state, offer, offered, head).compare();
   }
 
   /// A later commit may have removed the zone's file, and moved its names into the file of the zone
@@ -95,7 +95,7 @@ public final class VersionOrder {
                 .isEmpty());
   }
 
-  private VersionComparison standing() {
+  private VersionComparison compare() {
     Checkout ofHead = head.version().checkout();
     if (version.isSameAs(head.version())) {
       return VersionComparison.AT_HEAD;

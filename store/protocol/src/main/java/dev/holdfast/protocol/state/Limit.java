@@ -12,17 +12,17 @@ import java.util.function.BiFunction;
 /// format version: see [Rules].
 public enum Limit {
   /// Plans that are open at a time, of one caller.
-  OPEN_PLANS_OF_CALLER(Rule.TOO_MANY_OPEN_PLANS, 64, "open plans of one caller", WayOn.OPEN),
+  OPEN_PLANS_OF_CALLER(Rule.TOO_MANY_OPEN_PLANS, 64, "open plans of one caller", Remedy.OPEN),
 
   /// Plans that are open at a time, of all callers.
-  OPEN_PLANS(Rule.TOO_MANY_OPEN_PLANS, 1_024, "open plans of all callers", WayOn.OPEN),
+  OPEN_PLANS(Rule.TOO_MANY_OPEN_PLANS, 1_024, "open plans of all callers", Remedy.OPEN),
 
   /// Sealed plans whose contents are kept.
   SEALED_PLANS(
       Rule.TOO_MANY_PLANS,
       2_000,
       "sealed plans that are not yet enacted, or that outside targets hold",
-      WayOn.SEALED),
+      Remedy.SEALED),
 
   /// Octets of record sets in the open plans of one caller: see
   /// [dev.holdfast.plan.PlanContents#octets].
@@ -30,92 +30,92 @@ public enum Limit {
       Rule.STAGED_OCTETS_OF_CALLER,
       128L << 20,
       "size of the open plans of one caller",
-      WayOn.STAGED),
+      Remedy.STAGED),
 
   /// Octets of record sets in all plans together, open or sealed.
-  STAGED_OCTETS(Rule.STAGED_OCTETS, 512L << 20, "size of all open and sealed plans", WayOn.SEALED),
+  STAGED_OCTETS(Rule.STAGED_OCTETS, 512L << 20, "size of all open and sealed plans", Remedy.SEALED),
 
   /// Endpoints in one plan.
-  PLAN_ENDPOINTS(Rule.PLAN_SIZE, 2_000_000, "endpoints in one plan", WayOn.SPLIT),
+  PLAN_ENDPOINTS(Rule.PLAN_SIZE, 2_000_000, "endpoints in one plan", Remedy.SPLIT),
 
   /// Record sets at one name.
-  RECORD_SETS(Rule.ENDPOINT_SIZE, 100, "record sets at one name", WayOn.SPREAD),
+  RECORD_SETS(Rule.ENDPOINT_SIZE, 100, "record sets at one name", Remedy.SPREAD),
 
   /// Octets of all record sets at one name, so that an answer of the API can hold it.
   ENDPOINT_OCTETS(
-      Rule.ENDPOINT_SIZE, 1L << 20, "size of the record sets at one name", WayOn.SPREAD),
+      Rule.ENDPOINT_SIZE, 1L << 20, "size of the record sets at one name", Remedy.SPREAD),
 
   /// Endpoints that are frozen at a time.
-  FROZEN_ENDPOINTS(Rule.TOO_MANY_FREEZES, 2_000_000, "frozen endpoints", WayOn.UNFREEZE),
+  FROZEN_ENDPOINTS(Rule.TOO_MANY_FREEZES, 2_000_000, "frozen endpoints", Remedy.UNFREEZE),
 
   /// Zones that are frozen at a time.
-  FROZEN_ZONES(Rule.TOO_MANY_FREEZES, 100_000, "frozen zones", WayOn.UNFREEZE),
+  FROZEN_ZONES(Rule.TOO_MANY_FREEZES, 100_000, "frozen zones", Remedy.UNFREEZE),
 
   /// Endpoints of one zone that have guards of their own.
   GUARDED_ENDPOINTS(
       Rule.TOO_MANY_GUARD_SETTINGS,
       100_000,
       "endpoints of one zone that have guards of their own",
-      WayOn.GUARD_ZONE),
+      Remedy.GUARD_ZONE),
 
   /// Drains that have not expired.
-  DRAINS(Rule.TOO_MANY_DRAINS, 1_000, "drains in force", WayOn.UNDRAIN),
+  DRAINS(Rule.TOO_MANY_DRAINS, 1_000, "drains in force", Remedy.UNDRAIN),
   /// Drains of one caller that is no operator of the whole store.
   DRAINS_OF_CALLER(
       Rule.TOO_MANY_DRAINS,
       500,
       "drains of one caller that is no operator of the whole store",
-      WayOn.UNDRAIN),
+      Remedy.UNDRAIN),
 
   /// External providers.
-  TARGETS(Rule.TOO_MANY_TARGETS, 64, "outside targets", WayOn.FORGET),
+  TARGETS(Rule.TOO_MANY_TARGETS, 64, "outside targets", Remedy.FORGET),
 
   /// Claims in force or not yet forgotten, of all targets together.
-  CLAIMS(Rule.TOO_MANY_CLAIMS, 256, "claims on plans for outside targets", WayOn.EXPIRE),
+  CLAIMS(Rule.TOO_MANY_CLAIMS, 256, "claims on plans for outside targets", Remedy.EXPIRE),
 
   /// Endpoints that all targets together are reported to hold.
   REPORTS(
       Rule.TOO_MANY_REPORTS,
       2_000_000,
       "endpoints in the reports of all outside targets",
-      WayOn.FORGET),
+      Remedy.FORGET),
 
   /// Planners whose reports of backends have not expired.
   PLANNERS(
       Rule.TOO_MANY_PLANNERS,
       64,
       "planners that report the health of backends",
-      WayOn.STOP_PLANNER),
+      Remedy.STOP_PLANNER),
 
   /// Backends in the report of one planner, which it sends in parts.
-  CHECKS(Rule.TOO_MANY_CHECKS, 250_000, "health checks of one planner", WayOn.DIVIDE_ZONES),
+  CHECKS(Rule.TOO_MANY_CHECKS, 250_000, "health checks of one planner", Remedy.DIVIDE_ZONES),
 
   /// Planners that report their zones and drift. A silent one makes room for a new one.
   REPORTING_PLANNERS(
-      Rule.TOO_MANY_PLANNER_REPORTS, 256, "planners that report drift", WayOn.FORGET_PLANNER),
+      Rule.TOO_MANY_PLANNER_REPORTS, 256, "planners that report drift", Remedy.FORGET_PLANNER),
 
   /// Zones and drifting names in the reports of all planners.
   PLANNER_ENTRIES(
       Rule.TOO_MANY_PLANNER_REPORTS,
       1_000_000,
       "zones and drifting names in the reports of all planners",
-      WayOn.FORGET_PLANNER),
+      Remedy.FORGET_PLANNER),
 
   /// Overrides that are neither used up nor expired.
-  OVERRIDES(Rule.TOO_MANY_OVERRIDES, 10_000, "overrides in force", WayOn.REVOKE_OVERRIDE),
+  OVERRIDES(Rule.TOO_MANY_OVERRIDES, 10_000, "overrides in force", Remedy.REVOKE_OVERRIDE),
 
   /// Names in the overrides for enactors that have not expired.
   NAMES_FOR_ENACTORS(
       Rule.TOO_MANY_OVERRIDES,
       100_000,
       "names in all overrides for enactors",
-      WayOn.REVOKE_OVERRIDE),
+      Remedy.REVOKE_OVERRIDE),
 
   /// Roles granted, to all principals together.
-  GRANTS(Rule.TOO_MANY_GRANTS, 10_000, "roles granted to all callers", WayOn.REVOKE_ROLE),
+  GRANTS(Rule.TOO_MANY_GRANTS, 10_000, "roles granted to all callers", Remedy.REVOKE_ROLE),
 
   /// Bearer tokens that have not expired or are not forgotten yet.
-  TOKENS(Rule.TOO_MANY_TOKENS, 10_000, "bearer tokens", WayOn.REVOKE_TOKEN);
+  TOKENS(Rule.TOO_MANY_TOKENS, 10_000, "bearer tokens", Remedy.REVOKE_TOKEN);
 
   private static final int RESERVE_DIVISOR = 10;
 
@@ -176,7 +176,7 @@ public enum Limit {
     return found <= most ? Optional.empty() : Optional.of(refusal.apply(most, found));
   }
 
-  private static final class WayOn {
+  private static final class Remedy {
     static final String OPEN =
         "Seal a plan, or delete one with 'holdfast plan abandon GENERATION'. Plans that have not"
             + " changed for 10 minutes are deleted when others need the room";

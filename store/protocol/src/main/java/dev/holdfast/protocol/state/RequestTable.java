@@ -27,7 +27,7 @@ public record RequestTable(
 
   /// A margin for the replies that may be added, and so push older ones out, while a request
   /// travels to the log.
-  private static final int ON_THEIR_WAY = Limits.REMEMBERED_REQUESTS / 10;
+  private static final int IN_FLIGHT_MARGIN = Limits.REMEMBERED_REQUESTS / 10;
 
   public static final RequestTable EMPTY =
       new RequestTable(RecentValues.empty(), SortedTable.empty(), 0, ForgottenRequestIds.NONE);
@@ -70,7 +70,7 @@ public record RequestTable(
     if (bySequence.size() == nextSequence) {
       return true;
     }
-    int soonForgotten = Math.max(0, bySequence.size() + ON_THEIR_WAY - Limits.REMEMBERED_REQUESTS);
+    int soonForgotten = Math.max(0, bySequence.size() + IN_FLIGHT_MARGIN - Limits.REMEMBERED_REQUESTS);
     return !bySequence.isEmpty()
         && bySequence.get(bySequence.firstPlace() + soonForgotten).at().isBefore(then)
         && then.isAfter(now.minus(Limits.REQUEST_MEMORY));

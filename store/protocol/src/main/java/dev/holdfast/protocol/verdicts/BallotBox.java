@@ -25,7 +25,7 @@ final class BallotBox {
 
   private final Instant now;
   private final long revision;
-  private final ReporterGroups electorates;
+  private final ReporterGroups groups;
   private SortedTable<String, List<Ballot>> stored;
 
   /// The changes that are not in `stored` yet. An empty list removes its check.
@@ -40,7 +40,7 @@ final class BallotBox {
   BallotBox(State state, long revision) {
     this.now = state.clock();
     this.revision = revision;
-    this.electorates = new ReporterGroups(state);
+    this.groups = new ReporterGroups(state);
     this.stored = state.verdicts().byCheck();
   }
 
@@ -63,12 +63,12 @@ final class BallotBox {
     SortedSet<String> callers = Verdicts.callersOf(before);
     callers.add(caller);
     List<Ballot> after = new ArrayList<>();
-    for (List<String> electorate : electorates.of(callers)) {
-      Optional<Ballot> ballot = continued(before, electorate);
-      if (!electorate.contains(caller)) {
+    for (List<String> group : groups.of(callers)) {
+      Optional<Ballot> ballot = continued(before, group);
+      if (!group.contains(caller)) {
         ballot.ifPresent(after::add);
       } else if (ballot.isEmpty()) {
-        after.add(Ballot.first(electorate, vote, now, revision));
+        after.add(Ballot.first(group, vote, now, revision));
       } else {
         after.add(
             admits.test(ballot.get())
@@ -101,40 +101,40 @@ final class BallotBox {
           callers.removeIf(stays.negate());
           put(
               check,
-              electorates.of(callers).stream()
+              groups.of(callers).stream()
                   .flatMap(it -> continued(ofSameNames(before, it, moved), it).stream())
                   .toList());
         });
   }
 
-  /// The ballots that differ from `electorate` only by moved callers, or all if there is none.
+  /// The ballots that differ from `group` only by moved callers, or all if there is none.
   /// Otherwise a planner that gains a role in a zone could bring along the verdict of its own zone.
   private static List<Ballot> ofSameNames(
-      List<Ballot> before, List<String> electorate, List<String> moved) {
+      List<Ballot> before, List<String> group, List<String> moved) {
     UnaryOperator<List<String>> unmoved =
         callers -> callers.stream().filter(it -> !moved.contains(it)).toList();
-    List<String> staying = unmoved.apply(electorate);
+    List<String> staying = unmoved.apply(group);
     List<Ballot> same =
         before.stream().filter(it -> unmoved.apply(it.callers()).equals(staying)).toList();
     return same.isEmpty() ? before : same;
   }
 
-  /// The ballot of `electorate`. A new one goes on from the ballot that has most of its callers and
+  /// The ballot of `group`. A new one goes on from the ballot that has most of its callers and
   /// the fewest others.
-  private Optional<Ballot> continued(List<Ballot> before, List<String> electorate) {
+  private Optional<Ballot> continued(List<Ballot> before, List<String> group) {
     return before.stream()
-        .filter(it -> !Collections.disjoint(it.callers(), electorate))
+        .filter(it -> !Collections.disjoint(it.callers(), group))
         .max(
             Comparator.comparingLong(
-                    (Ballot it) -> it.callers().stream().filter(electorate::contains).count())
+                    (Ballot it) -> it.callers().stream().filter(group::contains).count())
                 .thenComparingInt(it -> -it.callers().size()))
         .map(it ->
-            it.callers().equals(electorate)
+            it.callers().equals(group)
                 ? it
-                : new Ballot(electorate, it.votes(), it.verdict(), it.revision())
+                : new Ballot(group, it.votes(), it.verdict(), it.revision())
                     .recounted(
                         Optional.empty(),
-                        vote -> !electorate.contains(vote.caller()),
+                        vote -> !group.contains(vote.caller()),
                         now,
                         revision));
   }

@@ -40,10 +40,10 @@ final class ReporterGroups {
         holders.computeIfAbsent(scope, _ -> new ArrayList<>()).add(caller);
       }
     }
-    Set<List<String>> electorates = new LinkedHashSet<>();
+    Set<List<String>> groups = new LinkedHashSet<>();
     for (Scope scope : holders.keySet()) {
       for (List<Scope> together : scopesAtNamesOf(scope)) {
-        electorates.add(
+        groups.add(
             together.stream()
                 .flatMap(it -> holders.getOrDefault(it, List.of()).stream())
                 .distinct()
@@ -51,7 +51,7 @@ final class ReporterGroups {
                 .toList());
       }
     }
-    return List.copyOf(electorates);
+    return List.copyOf(groups);
   }
 
   /// Each combination of scopes that can cover a name whose narrowest scope is `scope`.

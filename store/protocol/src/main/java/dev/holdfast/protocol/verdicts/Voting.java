@@ -30,19 +30,19 @@ import java.util.function.UnaryOperator;
 public final class Voting {
 
   /// Room for as many planners as may report, and for as many that they have replaced.
-  public static final long MAX_VOTERS = 2 * Limit.PLANNERS.usual();
+  public static final long MAX_REPORTERS = 2 * Limit.PLANNERS.usual();
 
   /// @param turned how many verdicts have gone up or down because votes were lost
   public record Result(State state, int turned) {}
 
   private final State state;
   private final BallotBox box;
-  private SortedTable<String, ReporterSession> voters;
+  private SortedTable<String, ReporterSession> sessions;
 
   private Voting(State state, long revision) {
     this.state = state;
     this.box = new BallotBox(state, revision);
-    this.voters = state.verdicts().voters();
+    this.sessions = state.verdicts().voters();
   }
 
   private Voting(State state) {
@@ -51,9 +51,9 @@ public final class Voting {
 
   private State concluded() {
     SortedTable<String, List<Ballot>> ballots = box.all();
-    return ballots == state.verdicts().byCheck() && voters == state.verdicts().voters()
+    return ballots == state.verdicts().byCheck() && sessions == state.verdicts().voters()
         ? state
-        : state.with(new Verdicts(ballots, voters));
+        : state.with(new Verdicts(ballots, sessions));
   }
 
   /// Counts a report.
@@ -68,7 +68,7 @@ public final class Voting {
     Voting voting = new Voting(state);
     SortedTable<String, CheckResult> results = state.backends().resultsOf(report.planner());
     if (!results.isEmpty()) {
-      voting.hear(report, earlier.isEmpty());
+      voting.processReport(report, earlier.isEmpty());
     }
     for (String check :
         report.isPart() || report.unchanged() ? report.removed() : earlier.keySet()) {
@@ -79,34 +79,34 @@ public final class Voting {
     return new Result(voting.concluded(), voting.box.turned());
   }
 
-  private void hear(Command.ReportBackends report, boolean hadNoReport) {
+  private void processReport(Command.ReportBackends report, boolean hadNoReport) {
     String planner = report.planner();
-    Optional<ReporterSession> known = Optional.ofNullable(voters.get(planner));
-    ReporterSession voter =
+    Optional<ReporterSession> known = Optional.ofNullable(sessions.get(planner));
+    ReporterSession session =
         known
             .orElseGet(() -> ReporterSession.first(state.clock()))
-            .heard(state.clock(), voters.minus(planner));
-    voters =
-        voters.plus(
+            .renewed(state.clock(), sessions.minus(planner));
+    sessions =
+        sessions.plus(
             planner,
             known.isPresent() && hadNoReport
-                ? voter.withUnconfirmedFor(Optional.of(Duration.ZERO))
-                : voter);
-    List<String> outlasted = voter.outlasted();
-    report.backends().forEach(backend -> cast(planner, backend, outlasted));
-    if (voters.get(planner).unconfirmedFor().equals(Optional.of(ReporterSession.PATIENCE))) {
+                ? session.withUnconfirmedFor(Optional.of(Duration.ZERO))
+                : session);
+    List<String> expiredPeers = session.expiredPeers();
+    report.backends().forEach(backend -> cast(planner, backend, expiredPeers));
+    if (sessions.get(planner).unconfirmedFor().equals(Optional.of(ReporterSession.SESSION_TIMEOUT))) {
       removeUnconfirmedVotes(planner);
     }
-    if (!known.map(ReporterSession::outlasted).orElse(List.of()).containsAll(outlasted)) {
-      removeSilentVotes(planner, outlasted);
+    if (!known.map(ReporterSession::expiredPeers).orElse(List.of()).containsAll(expiredPeers)) {
+      removeSilentVotes(planner, expiredPeers);
     }
     dismissReplacedBy(planner);
-    if (voters.size() > MAX_VOTERS) {
-      makeRoom();
+    if (sessions.size() > MAX_REPORTERS) {
+      evictOneReporter();
     }
   }
 
-  private void cast(String planner, Backend backend, List<String> outlasted) {
+  private void cast(String planner, Backend backend, List<String> expiredPeers) {
     inherit(backend.check());
     Vote vote =
         new Vote(
@@ -121,15 +121,15 @@ public final class Voting {
         backend.check(),
         vote,
         ballot -> ballot.admits(vote, backend.isTentative()),
-        other -> outlasted.contains(other.planner()) || reporter.replaces(other.planner()));
-    noteLosses(backend.check(), before, outlasted);
+        other -> expiredPeers.contains(other.planner()) || reporter.replaces(other.planner()));
+    noteLosses(backend.check(), before, expiredPeers);
   }
 
   /// Marks those of the `silent` planners as lost that have fewer votes on `check` than `before`.
   private void noteLosses(String check, List<Ballot> before, List<String> silent) {
     for (String planner : silent) {
       if (votesOf(planner, box.of(check)) < votesOf(planner, before)
-          && voters.get(planner).attendance().lostCheck().isEmpty()) {
+          && sessions.get(planner).liveness().lostCheck().isEmpty()) {
         change(planner, it -> it.lost(check));
       }
     }
@@ -142,11 +142,11 @@ public final class Voting {
   /// A planner often returns under another name. `successor` replaces a lost planner if it began
   /// after that planner's last report, and votes where that planner did, as far as this is known.
   private void dismissReplacedBy(String successor) {
-    Instant began = voters.get(successor).attendance().firstHeardAt();
-    voters.forEach((planner, voter) -> {
-      if (voter.isLost() && began.isAfter(voter.heardAt())) {
+    Instant began = sessions.get(successor).liveness().firstReportAt();
+    sessions.forEach((planner, session) -> {
+      if (session.isLost() && began.isAfter(session.heardAt())) {
         List<Ballot> left =
-            box.of(voter.attendance().lostCheck().orElseThrow()).stream()
+            box.of(session.liveness().lostCheck().orElseThrow()).stream()
                 .filter(it -> it.callers().contains(callerOf(planner)))
                 .toList();
         if (left.isEmpty() || votesOf(successor, left) > 0) {
@@ -159,7 +159,7 @@ public final class Voting {
   /// `state` in which `planner` does not count as lost, whenever its votes end.
   public static State dismissing(State state, String planner) {
     Voting voting = new Voting(state);
-    if (voting.voters.containsKey(planner)) {
+    if (voting.sessions.containsKey(planner)) {
       voting.change(planner, ReporterSession::dismissed);
     }
     return voting.concluded();
@@ -193,26 +193,26 @@ public final class Voting {
     change(planner, it -> it.withUnconfirmedFor(Optional.empty()));
   }
 
-  private void removeSilentVotes(String witness, List<String> silent) {
+  private void removeSilentVotes(String observer, List<String> silent) {
     BiPredicate<Ballot, Vote> isLost =
-        (ballot, vote) -> silent.contains(vote.planner()) && ballot.voteOf(witness).isPresent();
-    for (String check : state.backends().resultsOf(witness).keySet()) {
+        (ballot, vote) -> silent.contains(vote.planner()) && ballot.voteOf(observer).isPresent();
+    for (String check : state.backends().resultsOf(observer).keySet()) {
       List<Ballot> before = box.of(check);
       box.remove(check, isLost);
       noteLosses(check, before, silent);
     }
-    forgetIdleVoters();
+    forgetIdleReporters();
   }
 
   private void change(String planner, UnaryOperator<ReporterSession> change) {
-    voters = voters.plus(planner, change.apply(voters.get(planner)));
+    sessions = sessions.plus(planner, change.apply(sessions.get(planner)));
   }
 
   /// Forgets the silent planners that no ballot needs, unless they are lost or `holdfast drift`
   /// lists them.
-  private void forgetIdleVoters() {
-    SortedSet<String> idle = new TreeSet<>(silentVoters());
-    idle.removeIf(it -> voters.get(it).isLost() || state.planners().byKey().containsKey(it));
+  private void forgetIdleReporters() {
+    SortedSet<String> idle = new TreeSet<>(silentReporters());
+    idle.removeIf(it -> sessions.get(it).isLost() || state.planners().byKey().containsKey(it));
     if (idle.isEmpty()) {
       return;
     }
@@ -225,19 +225,19 @@ public final class Voting {
         });
     for (String planner : idle) {
       if (!callers.contains(callerOf(planner)) || plannersOf(callerOf(planner)) > 1) {
-        voters = voters.minus(planner);
+        sessions = sessions.minus(planner);
       }
     }
   }
 
   /// Forgets the longest silent planner of the caller that has the most, together with its votes.
-  private void makeRoom() {
-    silentVoters().stream()
+  private void evictOneReporter() {
+    silentReporters().stream()
         .min(
             Comparator.comparingLong((String it) -> -plannersOf(callerOf(it)))
-                .thenComparing(it -> voters.get(it).heardAt()))
+                .thenComparing(it -> sessions.get(it).heardAt()))
         .ifPresent(planner -> {
-          voters = voters.minus(planner);
+          sessions = sessions.minus(planner);
           box.all()
               .keySet()
               .forEach(check -> box.remove(check, (_, vote) -> vote.planner().equals(planner)));
@@ -247,14 +247,14 @@ public final class Voting {
         });
   }
 
-  private List<String> silentVoters() {
-    return voters.keySet().stream()
-        .filter(it -> state.backends().find(it).isEmpty() || voters.get(it).isSilent(state.clock()))
+  private List<String> silentReporters() {
+    return sessions.keySet().stream()
+        .filter(it -> state.backends().find(it).isEmpty() || sessions.get(it).isSilent(state.clock()))
         .toList();
   }
 
   private long plannersOf(String caller) {
-    return voters.keySet().stream().filter(it -> callerOf(it).equals(caller)).count();
+    return sessions.keySet().stream().filter(it -> callerOf(it).equals(caller)).count();
   }
 
   private static String callerOf(String planner) {
@@ -295,9 +295,9 @@ public final class Voting {
   ///   checks again
   private void castReport(String planner, BiPredicate<String, Vote> hasCounted) {
     Reporter reporter = Reporter.of(planner);
-    List<String> outlasted =
-        voters.get(planner).outlasted().stream()
-            .filter(it -> voters.containsKey(it) && voters.get(it).isSilent(state.clock()))
+    List<String> expiredPeers =
+        sessions.get(planner).expiredPeers().stream()
+            .filter(it -> sessions.containsKey(it) && sessions.get(it).isSilent(state.clock()))
             .toList();
     state
         .backends()
@@ -312,8 +312,8 @@ public final class Voting {
               ballot ->
                   ballot.voteOf(planner).isEmpty()
                       && ballot.admits(vote, !hasCounted.test(check, vote)),
-              gone -> reporter.replaces(gone.planner()) || outlasted.contains(gone.planner()));
-          noteLosses(check, before, outlasted);
+              gone -> reporter.replaces(gone.planner()) || expiredPeers.contains(gone.planner()));
+          noteLosses(check, before, expiredPeers);
         });
   }
 
@@ -325,7 +325,7 @@ public final class Voting {
         .withoutExpired(state.clock())
         .byPlanner()
         .forEach((planner, report) -> {
-          voting.voters = voting.voters.plus(planner, ReporterSession.first(report.at()));
+          voting.sessions = voting.sessions.plus(planner, ReporterSession.first(report.at()));
           voting.castReport(planner, (_, _) -> true);
         });
     return voting.concluded();
@@ -358,7 +358,7 @@ public final class Voting {
     checks.stream()
         .filter(check -> !state.backends().has(check, state.clock()))
         .forEach(check -> voting.box.put(check, List.of()));
-    voting.forgetIdleVoters();
+    voting.forgetIdleReporters();
     return voting.concluded();
   }
 }

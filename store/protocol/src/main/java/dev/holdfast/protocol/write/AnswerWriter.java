@@ -203,14 +203,14 @@ public final class AnswerWriter {
       return alike.get();
     }
     Judgement own = judgeAlone(name, needed);
-    if (shape.isPresent() && needed.isUnused() && isUnhindered(own)) {
+    if (shape.isPresent() && needed.isUnused() && isUnblocked(own)) {
       models.put(shape.get(), new Model(shape.get(), own));
     }
     return own;
   }
 
   /// Whether no guard had a say. Overrides and aliases differ from name to name.
-  private static boolean isUnhindered(Judgement judgement) {
+  private static boolean isUnblocked(Judgement judgement) {
     return judgement
         .allowed()
         .map(it ->

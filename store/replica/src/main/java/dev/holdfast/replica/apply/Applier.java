@@ -78,8 +78,8 @@ public final class Applier {
   }
 
   /// Decodes the bytes of a log entry.
-  public LogEntry read(ByteString octets) {
-    return LogEntry.decode(octets.asReadOnlyByteBuffer(), formats.newest());
+  public LogEntry read(ByteString bytes) {
+    return LogEntry.decode(bytes.asReadOnlyByteBuffer(), formats.newest());
   }
 
   /// Applies the entry at `at` and returns the outcomes of its requests.

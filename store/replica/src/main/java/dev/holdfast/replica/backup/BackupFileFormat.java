@@ -23,27 +23,27 @@ final class BackupFileFormat {
   static final byte[] MAGIC = "holdfast-backup\n".getBytes(StandardCharsets.US_ASCII);
 
   /// Octets behind the state: its hash and the digest of the file.
-  static final int TRAILER_OCTETS = 2 * Digest.OCTETS;
+  static final int TRAILER_BYTES = 2 * Digest.OCTETS;
 
-  static final int MANIFEST_OCTETS_MAX = 1 << 16;
+  static final int MAX_MANIFEST_BYTES = 1 << 16;
 
   private BackupFileFormat() {}
 
   static void write(BackupManifest manifest, OutputStream out) throws IOException {
-    CodedOutputStream octets = CodedOutputStream.newInstance(out);
-    octets.writeBytesNoTag(Codec.encode(manifest));
-    octets.flush();
+    CodedOutputStream bytes = CodedOutputStream.newInstance(out);
+    bytes.writeBytesNoTag(Codec.encode(manifest));
+    bytes.flush();
   }
 
   /// @throws CodecException if the manifest is missing or cannot be read
   static BackupManifest manifest(InputStream in) throws IOException {
     int first = in.read();
     int length = first < 0 ? 0 : CodedInputStream.readRawVarint32(first, in);
-    boolean possible = length > 0 && length <= MANIFEST_OCTETS_MAX;
-    byte[] octets = possible ? in.readNBytes(length) : new byte[0];
-    if (octets.length == 0 || octets.length != length) {
+    boolean possible = length > 0 && length <= MAX_MANIFEST_BYTES;
+    byte[] bytes = possible ? in.readNBytes(length) : new byte[0];
+    if (bytes.length == 0 || bytes.length != length) {
       throw new CodecException("it has no manifest");
     }
-    return Codec.decode("its manifest", BackupManifest.class, ByteString.copyFrom(octets));
+    return Codec.decode("its manifest", BackupManifest.class, ByteString.copyFrom(bytes));
   }
 }

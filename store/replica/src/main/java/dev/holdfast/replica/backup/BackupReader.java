@@ -22,7 +22,7 @@ import java.util.Optional;
 /// Reads a backup and verifies all of it.
 public final class BackupReader {
 
-  private static final int BUFFER_OCTETS = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 16;
 
   private final String file;
   private final FileChannel content;
@@ -73,14 +73,14 @@ public final class BackupReader {
   }
 
   private Backup backup() throws IOException {
-    long octets = content.size();
+    long bytes = content.size();
     requireBackup();
-    Digest digest = requireDigest(octets);
+    Digest digest = requireDigest(bytes);
     try (InputStream in = open()) {
       in.skipNBytes(BackupFileFormat.MAGIC.length);
       Optional<Backup> last = Optional.empty();
       while (last.isEmpty()) {
-        last = sectionIfLast(in, digest, octets);
+        last = sectionIfLast(in, digest, bytes);
       }
       return last.get();
     } catch (CodecException e) {
@@ -89,14 +89,14 @@ public final class BackupReader {
   }
 
   /// Reads a section, and drops its state if a readable one follows, so that only one needs heap.
-  private Optional<Backup> sectionIfLast(InputStream in, Digest digest, long octets)
+  private Optional<Backup> sectionIfLast(InputStream in, Digest digest, long bytes)
       throws IOException {
-    Backup section = section(in, digest, octets);
+    Backup section = section(in, digest, bytes);
     return readableSectionFollows(in) ? Optional.empty() : Optional.of(section);
   }
 
   private static boolean readableSectionFollows(InputStream in) throws IOException {
-    in.mark(2 * BackupFileFormat.MANIFEST_OCTETS_MAX);
+    in.mark(2 * BackupFileFormat.MAX_MANIFEST_BYTES);
     boolean more = in.readNBytes(Digest.OCTETS + 1).length > Digest.OCTETS;
     in.reset();
     boolean readable = more && BackupFileFormat.manifest(in).formatVersion() <= Formats.NEWEST;
@@ -104,7 +104,7 @@ public final class BackupReader {
     return readable;
   }
 
-  private Backup section(InputStream in, Digest digest, long octets) throws IOException {
+  private Backup section(InputStream in, Digest digest, long bytes) throws IOException {
     BackupManifest manifest = BackupFileFormat.manifest(in);
     requireFormat(manifest);
     State state = StateReader.read(in).with(Rules.of(manifest.formatVersion()));
@@ -119,7 +119,7 @@ public final class BackupReader {
           file, "its state has the hash %s where it says %s".formatted(found, expected));
     }
     requireAgreement(manifest, state);
-    return new Backup(manifest, state, found, digest, octets);
+    return new Backup(manifest, state, found, digest, bytes);
   }
 
   private void requireBackup() throws IOException {
@@ -132,15 +132,15 @@ public final class BackupReader {
   }
 
   /// The digest at the end of the file, which is that of everything before it.
-  private Digest requireDigest(long octets) throws IOException {
-    long left = octets - Digest.OCTETS;
-    if (left < BackupFileFormat.MAGIC.length + BackupFileFormat.TRAILER_OCTETS - Digest.OCTETS) {
+  private Digest requireDigest(long bytes) throws IOException {
+    long left = bytes - Digest.OCTETS;
+    if (left < BackupFileFormat.MAGIC.length + BackupFileFormat.TRAILER_BYTES - Digest.OCTETS) {
       throw InvalidBackupException.damaged(
-          file, "it ends after %d octets, within its manifest".formatted(octets));
+          file, "it ends after %d octets, within its manifest".formatted(bytes));
     }
     MessageDigest sha = Digest.sha256();
     try (InputStream in = open()) {
-      byte[] buffer = new byte[BUFFER_OCTETS];
+      byte[] buffer = new byte[BUFFER_BYTES];
       while (left > 0) {
         int read = in.readNBytes(buffer, 0, (int) Math.min(left, buffer.length));
         if (read == 0) {
@@ -155,7 +155,7 @@ public final class BackupReader {
         throw InvalidBackupException.damaged(
             file,
             "the digest of its %d octets is %s where it ends in %s, so it was cut short or changed"
-                .formatted(octets - Digest.OCTETS, found, expected));
+                .formatted(bytes - Digest.OCTETS, found, expected));
       }
       return found;
     }
@@ -180,7 +180,7 @@ public final class BackupReader {
   }
 
   private InputStream open() throws IOException {
-    return new BufferedInputStream(Channels.newInputStream(content.position(0)), BUFFER_OCTETS) {
+    return new BufferedInputStream(Channels.newInputStream(content.position(0)), BUFFER_BYTES) {
       @Override
       public void close() {
         // The channel is read again.

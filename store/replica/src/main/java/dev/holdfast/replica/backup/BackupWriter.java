@@ -14,7 +14,7 @@ import java.security.MessageDigest;
 /// consistent however long that takes.
 public final class BackupWriter {
 
-  private static final int BUFFER_OCTETS = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 16;
 
   /// The format of release 0.2.0. If a file has several sections, that release discards the first,
   /// uses the second and ignores the others. So its section needs a placeholder before it.
@@ -80,7 +80,7 @@ public final class BackupWriter {
     MessageDigest ofState = Digest.sha256();
     BackupFileFormat.write(manifest, file);
     OutputStream out =
-        new BufferedOutputStream(new DigestOutputStream(file, ofState), BUFFER_OCTETS);
+        new BufferedOutputStream(new DigestOutputStream(file, ofState), BUFFER_BYTES);
     records.writeTo(out);
     out.flush();
     file.write(ofState.digest());

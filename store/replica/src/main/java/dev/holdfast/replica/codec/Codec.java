@@ -5,7 +5,7 @@ import com.google.protobuf.ByteString;
 /// Stores single records, in the form that [FieldCodecs] gives them.
 public final class Codec {
 
-  private static final ClassValue<MessageCodec> FORMS =
+  private static final ClassValue<MessageCodec> CODECS =
       new ClassValue<>() {
         @Override
         protected MessageCodec computeValue(Class<?> type) {
@@ -22,17 +22,17 @@ public final class Codec {
   }
 
   static void encode(Record value, WireOutput out) {
-    FORMS.get(value.getClass()).writeFields(value, out);
+    CODECS.get(value.getClass()).writeFields(value, out);
   }
 
   /// @param what the octets are, for the exception
   /// @throws CodecException if they hold no such record
-  public static <T> T decode(String what, Class<T> type, ByteString octets) {
+  public static <T> T decode(String what, Class<T> type, ByteString bytes) {
     return Decoding.of(
         what,
         () -> {
-          WireInput in = new WireInput(octets.newCodedInput(), Changes.IN_FULL);
-          return type.cast(FORMS.get(type).readFields(in));
+          WireInput in = new WireInput(bytes.newCodedInput(), Changes.IN_FULL);
+          return type.cast(CODECS.get(type).readFields(in));
         });
   }
 }

@@ -9,12 +9,12 @@ import dev.holdfast.protocol.state.Request;
 public final class EncodedRequest {
 
   private final Request request;
-  private final ByteString octets;
+  private final ByteString bytes;
   private final int formatVersion;
 
-  private EncodedRequest(Request request, ByteString octets) {
+  private EncodedRequest(Request request, ByteString bytes) {
     this.request = request;
-    this.octets = octets;
+    this.bytes = bytes;
     this.formatVersion = Formats.of(request.command());
   }
 
@@ -23,13 +23,13 @@ public final class EncodedRequest {
   ///
   /// @throws CodecException if the decoded request differs
   public static EncodedRequest of(Request request) {
-    ByteString octets = Codec.encode(request);
-    if (!isSurelyStorable(request) && !decode(octets).equals(request)) {
+    ByteString bytes = Codec.encode(request);
+    if (!isSurelyStorable(request) && !decode(bytes).equals(request)) {
       throw new CodecException(
           "the request of %s cannot be stored unchanged; its text may hold invalid characters"
               .formatted(request.caller()));
     }
-    return new EncodedRequest(request, octets);
+    return new EncodedRequest(request, bytes);
   }
 
   /// The commands that carry most of the load have only numbers, names and record sets, which their
@@ -55,8 +55,8 @@ public final class EncodedRequest {
     return true;
   }
 
-  static Request decode(ByteString octets) {
-    return Codec.decode("a request", Request.class, octets);
+  static Request decode(ByteString bytes) {
+    return Codec.decode("a request", Request.class, bytes);
   }
 
   /// The encoded request, equal to the one that a reader of the log gets.
@@ -65,7 +65,7 @@ public final class EncodedRequest {
   }
 
   public int size() {
-    return octets.size();
+    return bytes.size();
   }
 
   /// The format version needed to read it.
@@ -74,6 +74,6 @@ public final class EncodedRequest {
   }
 
   ByteString octets() {
-    return octets;
+    return bytes;
   }
 }

@@ -36,31 +36,31 @@ sealed interface Field {
   }
 
   /// A field with a number, or with what Protobuf leaves out in its place.
-  record Single(int tag, FieldCodec form) implements Field {
-    Single(FieldCodec form, int number) {
-      this(Field.tag(number, form.wireType()), form);
+  record Single(int tag, FieldCodec codec) implements Field {
+    Single(FieldCodec codec, int number) {
+      this(Field.tag(number, codec.wireType()), codec);
     }
 
     @Override
     public void write(Object value, WireOutput out) {
-      if (!form.isLeftOut(value)) {
+      if (!codec.isLeftOut(value)) {
         put(value, out);
       }
     }
 
     void put(Object value, WireOutput out) {
       out.varint(tag);
-      form.write(value, out);
+      codec.write(value, out);
     }
 
     @Override
     public Object read(int found, Object before, WireInput in) throws IOException {
-      return form.read(in);
+      return codec.read(in);
     }
 
     @Override
     public Object complete(Object read) {
-      return read == NONE ? form.leftOut() : read;
+      return read == NONE ? codec.leftOut() : read;
     }
   }
 
@@ -95,16 +95,16 @@ sealed interface Field {
   }
 
   /// A list. Numbers stand together in one field.
-  record Repeated(int tag, FieldCodec form) implements Field {
+  record Repeated(int tag, FieldCodec codec) implements Field {
 
     private record Elements(List<Object> all) {}
 
-    Repeated(FieldCodec form, int number) {
-      this(Field.tag(number, WireFormat.WIRETYPE_LENGTH_DELIMITED), form);
+    Repeated(FieldCodec codec, int number) {
+      this(Field.tag(number, WireFormat.WIRETYPE_LENGTH_DELIMITED), codec);
     }
 
     private boolean isPacked() {
-      return form.wireType() != WireFormat.WIRETYPE_LENGTH_DELIMITED;
+      return codec.wireType() != WireFormat.WIRETYPE_LENGTH_DELIMITED;
     }
 
     @Override
@@ -113,12 +113,12 @@ sealed interface Field {
       if (isPacked() && !all.isEmpty()) {
         out.varint(tag);
         int place = out.begin();
-        all.forEach(one -> form.write(one, out));
+        all.forEach(one -> codec.write(one, out));
         out.end(place);
       } else {
         for (Object one : all) {
           out.varint(tag);
-          form.write(one, out);
+          codec.write(one, out);
         }
       }
     }
@@ -129,11 +129,11 @@ sealed interface Field {
       if (isPacked()) {
         int behind = in.octets().pushLimit(in.octets().readRawVarint32());
         while (in.octets().getBytesUntilLimit() > 0) {
-          read.all().add(form.read(in));
+          read.all().add(codec.read(in));
         }
         in.octets().popLimit(behind);
       } else {
-        read.all().add(form.read(in));
+        read.all().add(codec.read(in));
       }
       return read;
     }

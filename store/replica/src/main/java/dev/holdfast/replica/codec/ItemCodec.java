@@ -63,8 +63,8 @@ final class ItemCodec {
 
   /// Parts of a newer format are left out where they are empty, so that members that do not know
   /// them compute the same sum.
-  static void totals(ItemEncoder form, State state) {
-    of(form, Item.TOTALS)
+  static void totals(ItemEncoder encoder, State state) {
+    of(encoder, Item.TOTALS)
         .number(state.revision())
         .instant(state.clock())
         .number(state.lastGeneration())
@@ -75,14 +75,14 @@ final class ItemCodec {
         .flag(state.access().enabled());
     long spentIds = state.requests().spent().next();
     if (spentIds > 0) {
-      form.number(spentIds);
+      encoder.number(spentIds);
     }
-    state.counters().lastBackup().ifPresent(form::stored);
+    state.counters().lastBackup().ifPresent(encoder::stored);
   }
 
-  static void zone(ItemEncoder form, Zone zone) {
+  static void zone(ItemEncoder encoder, Zone zone) {
     Soa soa = zone.soa();
-    of(form, Item.ZONE)
+    of(encoder, Item.ZONE)
         .name(zone.name())
         .count(soa.ttlSeconds())
         .name(soa.primary())
@@ -95,129 +95,129 @@ final class ItemCodec {
         .number(zone.floor())
         .stored(zone.settings().guards())
         .count(zone.settings().historyLimit());
-    zone.floorsBelow().byApex().forEach((apex, floor) -> form.name(apex).number(floor));
-    zone.signing().ifPresent(form::stored);
-    zone.spent().oldestFirst().forEach(form::stored);
+    zone.floorsBelow().byApex().forEach((apex, floor) -> encoder.name(apex).number(floor));
+    zone.signing().ifPresent(encoder::stored);
+    zone.spent().oldestFirst().forEach(encoder::stored);
     if (!zone.sweep().equals(Sweep.NEVER)) {
-      form.stored(zone.sweep());
+      encoder.stored(zone.sweep());
     }
-    zone.settings().rollOutPolicy().ifPresent(form::stored);
+    zone.settings().rollOutPolicy().ifPresent(encoder::stored);
   }
 
   /// Continues the item of [#zone] with the settings that formats before 8 leave out of the sum.
-  static void laterSettings(ItemEncoder form, ZoneSettings settings) {
-    form.count(settings.retirements().size());
-    settings.retirements().forEach(form::stored);
-    settings.gateTrial().ifPresent(form::stored);
+  static void laterSettings(ItemEncoder encoder, ZoneSettings settings) {
+    encoder.count(settings.retirements().size());
+    settings.retirements().forEach(encoder::stored);
+    settings.gateTrial().ifPresent(encoder::stored);
   }
 
-  static void deletedZone(ItemEncoder form, DomainName apex, long floor) {
-    of(form, Item.DELETED_ZONE).name(apex).number(floor);
+  static void deletedZone(ItemEncoder encoder, DomainName apex, long floor) {
+    of(encoder, Item.DELETED_ZONE).name(apex).number(floor);
   }
 
-  static void lastSerial(ItemEncoder form, DomainName apex, Serial serial) {
-    of(form, Item.LAST_SERIAL).name(apex).number(serial.value());
+  static void lastSerial(ItemEncoder encoder, DomainName apex, Serial serial) {
+    of(encoder, Item.LAST_SERIAL).name(apex).number(serial.value());
   }
 
   static void guardsAt(
-      ItemEncoder form, DomainName zone, DomainName owner, GuardSettings settings) {
-    of(form, Item.GUARDS_AT).name(zone).name(owner).stored(settings);
+      ItemEncoder encoder, DomainName zone, DomainName owner, GuardSettings settings) {
+    of(encoder, Item.GUARDS_AT).name(zone).name(owner).stored(settings);
   }
 
-  static void live(ItemEncoder form, DomainName zone, DomainName owner, Live live) {
-    of(form, Item.LIVE)
+  static void live(ItemEncoder encoder, DomainName zone, DomainName owner, Live live) {
+    of(encoder, Item.LIVE)
         .name(zone)
         .name(owner)
         .number(live.generation())
         .contents(live.contents())
         .change(live.change());
     if (live.change().generation() > 0) {
-      form.number(live.change().generation());
+      encoder.number(live.change().generation());
     }
-    live.change().cause().ifPresent(cause -> form.text(cause.name()));
+    live.change().cause().ifPresent(cause -> encoder.text(cause.name()));
   }
 
   /// Continues the item of [#live]. The fence identifies the item that has the definition.
-  static void basisWithoutDefinition(ItemEncoder form, Basis basis) {
-    form.number(basis.fence()).count(basis.drained().size());
-    basis.drained().forEach(form::rdata);
+  static void basisWithoutDefinition(ItemEncoder encoder, Basis basis) {
+    encoder.number(basis.fence()).count(basis.drained().size());
+    basis.drained().forEach(encoder::rdata);
   }
 
-  static void definition(ItemEncoder form, DomainName zone, DomainName owner, Live live) {
-    of(form, Item.DEFINITION)
+  static void definition(ItemEncoder encoder, DomainName zone, DomainName owner, Live live) {
+    of(encoder, Item.DEFINITION)
         .name(zone)
         .name(owner)
         .number(live.fence())
         .storedOften(live.definition());
   }
 
-  static void removals(ItemEncoder form, DomainName zone, DomainName owner, Removals removals) {
-    of(form, Item.REMOVALS).name(zone).name(owner);
+  static void removals(ItemEncoder encoder, DomainName zone, DomainName owner, Removals removals) {
+    of(encoder, Item.REMOVALS).name(zone).name(owner);
     for (Removals.Removal removal : removals.oldestFirst()) {
-      form.instant(removal.at()).count(removal.addresses());
+      encoder.instant(removal.at()).count(removal.addresses());
     }
   }
 
-  static void charges(ItemEncoder form, DomainName zone, DomainName owner, BudgetCharges charges) {
-    of(form, Item.CHARGES).name(zone).name(owner).stored(charges);
+  static void charges(ItemEncoder encoder, DomainName zone, DomainName owner, BudgetCharges charges) {
+    of(encoder, Item.CHARGES).name(zone).name(owner).stored(charges);
   }
 
   static void provenance(
-      ItemEncoder form, DomainName zone, DomainName owner, Provenance provenance) {
-    of(form, Item.PROVENANCE).name(zone).name(owner);
-    form.number(provenance.files().digest()).number(provenance.files().since());
+      ItemEncoder encoder, DomainName zone, DomainName owner, Provenance provenance) {
+    of(encoder, Item.PROVENANCE).name(zone).name(owner);
+    encoder.number(provenance.files().digest()).number(provenance.files().since());
     if (provenance.files().hasSource()) {
-      form.flag(true);
+      encoder.flag(true);
     }
     if (provenance instanceof Provenance.InDoubt doubt) {
-      form.flag(false).stored(doubt);
+      encoder.flag(false).stored(doubt);
     }
     if (provenance instanceof Provenance.ByHand(_, var planned, var types, var definition)) {
-      form.contents(planned);
-      types.forEach(type -> form.count(type.code()));
+      encoder.contents(planned);
+      types.forEach(type -> encoder.count(type.code()));
       if (!definition.isEmpty()) {
-        form.storedOften(definition);
+        encoder.storedOften(definition);
       }
     }
   }
 
   /// @param generation of the plan that has the pools; 0 for those of an endpoint
   static void pools(
-      ItemEncoder form, long generation, DomainName zone, DomainName owner, Pools pools) {
-    of(form, Item.POOLS).number(generation).name(zone).name(owner).stored(pools);
+      ItemEncoder encoder, long generation, DomainName zone, DomainName owner, Pools pools) {
+    of(encoder, Item.POOLS).number(generation).name(zone).name(owner).stored(pools);
   }
 
-  static void intent(ItemEncoder form, long generation, DomainName owner, Intent intent) {
-    of(form, Item.INTENT).number(generation).name(owner).storedOften(intent);
+  static void intent(ItemEncoder encoder, long generation, DomainName owner, Intent intent) {
+    of(encoder, Item.INTENT).number(generation).name(owner).storedOften(intent);
   }
 
-  static void plan(ItemEncoder form, Plan plan) {
-    of(form, Item.PLAN).stored(StateRecord.PlanHead.of(plan));
+  static void plan(ItemEncoder encoder, Plan plan) {
+    of(encoder, Item.PLAN).stored(StateRecord.PlanHead.of(plan));
   }
 
-  static void wanted(ItemEncoder form, long generation, DomainName owner, RecordSets contents) {
-    of(form, Item.WANTED).number(generation).name(owner).contents(contents);
+  static void wanted(ItemEncoder encoder, long generation, DomainName owner, RecordSets contents) {
+    of(encoder, Item.WANTED).number(generation).name(owner).contents(contents);
   }
 
   /// An entry of the [StateParts].
-  static void entry(ItemEncoder form, Item item, StateRecord entry) {
-    of(form, item).stored((Record) entry);
+  static void entry(ItemEncoder encoder, Item item, StateRecord entry) {
+    of(encoder, item).stored((Record) entry);
   }
 
-  static void request(ItemEncoder form, RequestTable.Entry entry) {
-    of(form, Item.REQUEST)
+  static void request(ItemEncoder encoder, RequestTable.Entry entry) {
+    of(encoder, Item.REQUEST)
         .text(entry.id())
         .digest(entry.body())
         .instant(entry.at())
         .stored(entry.reply());
   }
 
-  static void spentId(ItemEncoder form, long hash) {
-    of(form, Item.SPENT_ID).number(hash);
+  static void spentId(ItemEncoder encoder, long hash) {
+    of(encoder, Item.SPENT_ID).number(hash);
   }
 
-  static void audit(ItemEncoder form, AuditEntry entry) {
-    of(form, Item.AUDIT)
+  static void audit(ItemEncoder encoder, AuditEntry entry) {
+    of(encoder, Item.AUDIT)
         .number(entry.sequence())
         .instant(entry.at())
         .number(entry.revision())
@@ -228,10 +228,10 @@ final class ItemCodec {
         .flag(entry.accepted())
         .text(entry.result())
         .texts(entry.refusals());
-    entry.facts().ifPresent(form::stored);
+    entry.facts().ifPresent(encoder::stored);
   }
 
-  private static ItemEncoder of(ItemEncoder form, Item kind) {
-    return form.octet(kind.ordinal());
+  private static ItemEncoder of(ItemEncoder encoder, Item kind) {
+    return encoder.octet(kind.ordinal());
   }
 }

@@ -22,11 +22,11 @@ import java.util.Map;
 /// octets. Only [StateSum] uses this form; it is never read back.
 final class ItemEncoder {
 
-  private static final int FIRST_OCTETS = 1024;
+  private static final int FIRST_BYTES = 1024;
   private static final int MAX_REMEMBERED = 1_000;
 
-  private byte[] octets = new byte[FIRST_OCTETS];
-  private ByteBuffer fixed = ByteBuffer.wrap(octets);
+  private byte[] bytes = new byte[FIRST_BYTES];
+  private ByteBuffer fixed = ByteBuffer.wrap(bytes);
   private int length;
   private final WireOutput scratch = WireOutput.forChecksum();
 
@@ -42,7 +42,7 @@ final class ItemEncoder {
 
   ItemEncoder octet(int value) {
     need(1);
-    octets[length++] = (byte) value;
+    bytes[length++] = (byte) value;
     return this;
   }
 
@@ -88,7 +88,7 @@ final class ItemEncoder {
     int size = scratch.length();
     count(size);
     need(size);
-    scratch.moveTo(octets, length);
+    scratch.moveTo(bytes, length);
     length += size;
     return this;
   }
@@ -104,7 +104,7 @@ final class ItemEncoder {
     }
     int start = length + Integer.BYTES;
     stored(value);
-    encoded.put(value, Arrays.copyOfRange(octets, start, length));
+    encoded.put(value, Arrays.copyOfRange(bytes, start, length));
     return this;
   }
 
@@ -112,7 +112,7 @@ final class ItemEncoder {
     int more = value.sortKeyLength();
     count(more);
     need(more);
-    value.copySortKeyTo(octets, length);
+    value.copySortKeyTo(bytes, length);
     length += more;
     return this;
   }
@@ -124,7 +124,7 @@ final class ItemEncoder {
   ItemEncoder contents(RecordSets value) {
     if (value.isPacked()) {
       need(value.packedLength());
-      value.copyPackedTo(octets, length);
+      value.copyPackedTo(bytes, length);
       length += value.packedLength();
       return this;
     }
@@ -147,22 +147,22 @@ final class ItemEncoder {
   void rdata(Rdata value) {
     count(value.length());
     need(value.length());
-    value.copyTo(octets, length);
+    value.copyTo(bytes, length);
     length += value.length();
   }
 
   private ItemEncoder octets(byte[] value) {
     count(value.length);
     need(value.length);
-    System.arraycopy(value, 0, octets, length, value.length);
+    System.arraycopy(value, 0, bytes, length, value.length);
     length += value.length;
     return this;
   }
 
   private void need(int more) {
-    if (octets.length - length < more) {
-      octets = Arrays.copyOf(octets, Math.max(2 * octets.length, length + more));
-      fixed = ByteBuffer.wrap(octets);
+    if (bytes.length - length < more) {
+      bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + more));
+      fixed = ByteBuffer.wrap(bytes);
     }
   }
 
@@ -172,6 +172,6 @@ final class ItemEncoder {
 
   /// Has the item that was written last hashed.
   void update(MessageDigest digest) {
-    digest.update(octets, 0, length);
+    digest.update(bytes, 0, length);
   }
 }

@@ -53,20 +53,20 @@ public record LogEntry(int formatVersion, Instant stamp, List<Request> requests)
   /// Encodes an entry in the oldest format version that can hold all of `requests`, so that members
   /// with older releases can read the log until a newer feature is used.
   public static byte[] encode(Instant stamp, List<EncodedRequest> requests) {
-    List<ByteString> octets = requests.stream().map(EncodedRequest::octets).toList();
-    return Codec.encode(new Stored(version(requests), stamp, octets)).toByteArray();
+    List<ByteString> bytes = requests.stream().map(EncodedRequest::octets).toList();
+    return Codec.encode(new Stored(version(requests), stamp, bytes)).toByteArray();
   }
 
   /// @throws CodecException if the octets are no entry, or one of a version not known here
-  public static LogEntry decode(ByteBuffer octets) {
-    return decode(octets, Formats.NEWEST);
+  public static LogEntry decode(ByteBuffer bytes) {
+    return decode(bytes, Formats.NEWEST);
   }
 
   /// @param newest the newest version to read
   /// @throws CodecException if the octets are no entry, or one of a newer version
-  public static LogEntry decode(ByteBuffer octets, int newest) {
+  public static LogEntry decode(ByteBuffer bytes, int newest) {
     Stored stored =
-        Codec.decode("a log entry", Stored.class, UnsafeByteOperations.unsafeWrap(octets));
+        Codec.decode("a log entry", Stored.class, UnsafeByteOperations.unsafeWrap(bytes));
     requireVersion(stored.formatVersion(), newest);
     return new LogEntry(
         stored.formatVersion(),

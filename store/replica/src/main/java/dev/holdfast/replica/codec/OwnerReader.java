@@ -251,14 +251,14 @@ final class OwnerReader {
         basis);
   }
 
-  private Object shared(CodedInputStream in, MessageCodec form, Map<ByteString, Object> known)
+  private Object shared(CodedInputStream in, MessageCodec codec, Map<ByteString, Object> known)
       throws IOException {
     ByteString stored = in.readBytes();
     if (!known.containsKey(stored)) {
       if (known.size() == MAX_REMEMBERED) {
         known.clear();
       }
-      known.put(stored, form.readFields(new WireInput(stored.newCodedInput(), changes)));
+      known.put(stored, codec.readFields(new WireInput(stored.newCodedInput(), changes)));
     }
     return known.get(stored);
   }

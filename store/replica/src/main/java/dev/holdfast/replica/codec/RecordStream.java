@@ -8,11 +8,11 @@ import java.io.InputStream;
 /// would allocate four kilobytes for each, and there are millions.
 final class RecordStream {
 
-  private static final int BUFFER_OCTETS = 1 << 14;
+  private static final int BUFFER_BYTES = 1 << 14;
 
   private final InputStream in;
-  private final byte[] buffer = new byte[BUFFER_OCTETS];
-  private byte[] octets = buffer;
+  private final byte[] buffer = new byte[BUFFER_BYTES];
+  private byte[] bytes = buffer;
   private int length;
 
   RecordStream(InputStream in) {
@@ -30,8 +30,8 @@ final class RecordStream {
       throw new CodecException("a record of a state has a length of %d octets".formatted(length));
     }
     // The length may be damaged; readNBytes allocates no more than there are octets.
-    octets = length <= buffer.length ? buffer : in.readNBytes(length);
-    int read = octets == buffer ? in.readNBytes(buffer, 0, length) : octets.length;
+    bytes = length <= buffer.length ? buffer : in.readNBytes(length);
+    int read = bytes == buffer ? in.readNBytes(buffer, 0, length) : bytes.length;
     if (read < length) {
       throw new CodecException(
           "a state ends after %d octets of a record that has %d".formatted(read, length));
@@ -41,6 +41,6 @@ final class RecordStream {
 
   /// The record gone to, to be read before the next one.
   CodedInputStream record() {
-    return CodedInputStream.newInstance(octets, 0, length);
+    return CodedInputStream.newInstance(bytes, 0, length);
   }
 }

@@ -164,7 +164,7 @@ final class StateBuilder {
           head(it.source(), it.zone()).marks().add(it.owner(), it.mark());
       case StateRecord.RolledBackName it ->
           head(it.source(), it.zone()).rolledBack().add(it.owner(), it.revision());
-      case StateRecord.KnownVoter it -> voters.put(it.planner(), it.voter());
+      case StateRecord.KnownReporter it -> voters.put(it.planner(), it.voter());
       case StateRecord.Ballots it -> {
         heap.ballots(it.check(), it.ballots());
         ballots.put(it.check(), interner.ballots(it.ballots()));
@@ -435,13 +435,13 @@ final class StateBuilder {
   }
 
   private static Plan plan(PlanInProgress in) {
-    long octets = 0;
+    long bytes = 0;
     SortedTable<DomainName, RecordSets> endpoints = in.endpoints().table();
     for (var entry : endpoints.entrySet()) {
-      octets += PlanContents.octets(entry.getKey(), entry.getValue());
+      bytes += PlanContents.octets(entry.getKey(), entry.getValue());
     }
-    octets += in.pools().values().stream().mapToLong(Pools::octets).sum();
-    octets += in.intents().values().stream().mapToLong(Intent::octets).sum();
-    return in.plan().plan(endpoints, in.pools().table(), in.intents().table(), octets);
+    bytes += in.pools().values().stream().mapToLong(Pools::octets).sum();
+    bytes += in.intents().values().stream().mapToLong(Intent::octets).sum();
+    return in.plan().plan(endpoints, in.pools().table(), in.intents().table(), bytes);
   }
 }

@@ -41,7 +41,7 @@ final class StateItems {
   private static final int NEW = 1;
 
   private final Sink sink;
-  private final ItemEncoder form = new ItemEncoder();
+  private final ItemEncoder encoder = new ItemEncoder();
 
   /// Whether definitions are items of their own. Earlier formats have a definition within each
   /// content of its endpoint, so that each failover encodes it again.
@@ -82,7 +82,7 @@ final class StateItems {
         before,
         after,
         (item, was, is) ->
-            items.pair(was, is, (form, entry) -> ItemCodec.entry(form, item, entry)));
+            items.pair(was, is, (encoder, entry) -> ItemCodec.entry(encoder, item, entry)));
     items.requests(before.requests(), after.requests());
     items.audit(before.audit(), after.audit());
   }
@@ -103,15 +103,15 @@ final class StateItems {
     }
   }
 
-  private void zoneHead(ItemEncoder form, Zone zone) {
-    ItemCodec.zone(form, zone);
+  private void zoneHead(ItemEncoder encoder, Zone zone) {
+    ItemCodec.zone(encoder, zone);
     if (separatesDefinitions) {
-      ItemCodec.laterSettings(form, zone.settings());
+      ItemCodec.laterSettings(encoder, zone.settings());
     }
   }
 
   private interface Writing<T> {
-    void write(ItemEncoder form, T value);
+    void write(ItemEncoder encoder, T value);
   }
 
   private <T> void pair(Optional<T> was, Optional<T> is, Writing<T> writing) {
@@ -124,8 +124,8 @@ final class StateItems {
   }
 
   private <T> void report(int sign, long place, T item, Writing<T> writing) {
-    writing.write(form.begin(place), item);
-    sink.item(sign, form);
+    writing.write(encoder.begin(place), item);
+    sink.item(sign, encoder);
   }
 
   /// The empty state has no item at all, so that its sum is nothing; nor has one that was read from
@@ -143,17 +143,17 @@ final class StateItems {
         was.map(it -> it.settings().guardsAt()),
         is.map(it -> it.settings().guardsAt()),
         (owner, set, reset) ->
-            pair(set, reset, (form, settings) -> ItemCodec.guardsAt(form, name, owner, settings)));
+            pair(set, reset, (encoder, settings) -> ItemCodec.guardsAt(encoder, name, owner, settings)));
     endpoints(was)
         .differences(endpoints(is), (owner, before, after) -> endpoint(name, owner, before, after));
   }
 
   private void deletedZone(DomainName apex, Optional<Long> was, Optional<Long> is) {
-    pair(was, is, (form, floor) -> ItemCodec.deletedZone(form, apex, floor));
+    pair(was, is, (encoder, floor) -> ItemCodec.deletedZone(encoder, apex, floor));
   }
 
   private void lastSerial(DomainName apex, Optional<Serial> was, Optional<Serial> is) {
-    pair(was, is, (form, serial) -> ItemCodec.lastSerial(form, apex, serial));
+    pair(was, is, (encoder, serial) -> ItemCodec.lastSerial(encoder, apex, serial));
   }
 
   private static SortedTable<DomainName, Endpoint> endpoints(Optional<Zone> zone) {
@@ -171,17 +171,17 @@ final class StateItems {
     Optional<Provenance> then = provenance(was);
     Optional<Provenance> now = provenance(is);
     if (!then.equals(now)) {
-      pair(then, now, (form, provenance) -> ItemCodec.provenance(form, zone, owner, provenance));
+      pair(then, now, (encoder, provenance) -> ItemCodec.provenance(encoder, zone, owner, provenance));
     }
     Optional<Pools> had = was.map(Endpoint::pools).filter(it -> !it.isEmpty());
     Optional<Pools> has = is.map(Endpoint::pools).filter(it -> !it.isEmpty());
     if (!had.equals(has)) {
-      pair(had, has, (form, pools) -> ItemCodec.pools(form, 0, zone, owner, pools));
+      pair(had, has, (encoder, pools) -> ItemCodec.pools(encoder, 0, zone, owner, pools));
     }
     Optional<BudgetCharges> charged = was.map(Endpoint::charges).filter(it -> !it.isEmpty());
     Optional<BudgetCharges> charges = is.map(Endpoint::charges).filter(it -> !it.isEmpty());
     if (!charged.equals(charges)) {
-      pair(charged, charges, (form, it) -> ItemCodec.charges(form, zone, owner, it));
+      pair(charged, charges, (encoder, it) -> ItemCodec.charges(encoder, zone, owner, it));
     }
     Removals before = was.map(Endpoint::removals).orElse(Removals.NONE);
     Removals after = is.map(Endpoint::removals).orElse(Removals.NONE);
@@ -189,7 +189,7 @@ final class StateItems {
       pair(
           Optional.of(before).filter(it -> it != Removals.NONE),
           Optional.of(after).filter(it -> it != Removals.NONE),
-          (form, removals) -> ItemCodec.removals(form, zone, owner, removals));
+          (encoder, removals) -> ItemCodec.removals(encoder, zone, owner, removals));
     }
   }
 
@@ -235,14 +235,14 @@ final class StateItems {
   }
 
   private void live(int sign, DomainName zone, DomainName owner, Live live) {
-    ItemCodec.live(form.begin(0), zone, owner, live);
+    ItemCodec.live(encoder.begin(0), zone, owner, live);
     if (separatesDefinitions && !live.definition().isEmpty()) {
       hasReportedDefinition = true;
-      ItemCodec.basisWithoutDefinition(form, live.basis());
+      ItemCodec.basisWithoutDefinition(encoder, live.basis());
     } else if (!live.basis().equals(Basis.NONE)) {
-      form.storedOften(live.basis());
+      encoder.storedOften(live.basis());
     }
-    sink.item(sign, form);
+    sink.item(sign, encoder);
   }
 
   /// Reports the definitions that `endpoint` has and `other` lacks. An edit and the failovers
@@ -261,8 +261,8 @@ final class StateItems {
       if (!live.definition().isEmpty()
           && !hasDefinitionOf(live, endpoint, place)
           && !hasDefinitionOf(live, other, count(other))) {
-        ItemCodec.definition(form.begin(0), zone, owner, live);
-        sink.item(sign, form);
+        ItemCodec.definition(encoder.begin(0), zone, owner, live);
+        sink.item(sign, encoder);
       }
     }
   }
@@ -296,14 +296,14 @@ final class StateItems {
                 pair(
                     wanted,
                     nowWanted,
-                    (form, sets) -> ItemCodec.wanted(form, generation, owner, sets)));
+                    (encoder, sets) -> ItemCodec.wanted(encoder, generation, owner, sets)));
     contents(was)
         .intents()
         .differences(
             contents(is).intents(),
             (owner, had, has) ->
                 pair(
-                    had, has, (form, intent) -> ItemCodec.intent(form, generation, owner, intent)));
+                    had, has, (encoder, intent) -> ItemCodec.intent(encoder, generation, owner, intent)));
     contents(was)
         .pools()
         .differences(
@@ -312,8 +312,8 @@ final class StateItems {
                 pair(
                     had,
                     has,
-                    (form, pools) ->
-                        ItemCodec.pools(form, generation, DomainName.ROOT, owner, pools)));
+                    (encoder, pools) ->
+                        ItemCodec.pools(encoder, generation, DomainName.ROOT, owner, pools)));
   }
 
   private static PlanContents contents(Optional<Plan> plan) {

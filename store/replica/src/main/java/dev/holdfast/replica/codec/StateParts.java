@@ -126,7 +126,7 @@ final class StateParts {
         Item.VERDICT,
         Optional.of(before.voters()),
         Optional.of(after.voters()),
-        StateRecord.KnownVoter::new);
+        StateRecord.KnownReporter::new);
     table(
         Item.VERDICT,
         Optional.of(before.byCheck()),

@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
 public final class StateReader {
 
   private static final MessageCodec RECORD = FieldCodecs.message(StateRecord.class);
-  private static final int RECORDS_PER_LOOK = 1 << 12;
+  private static final int RECORDS_PER_HEAP_CHECK = 1 << 12;
 
   private final ChangeTable changes = new ChangeTable();
   private final StateBuilder building = new StateBuilder();
@@ -50,7 +50,7 @@ public final class StateReader {
         building.take(record);
       }
       records++;
-      if (records % RECORDS_PER_LOOK == 0) {
+      if (records % RECORDS_PER_HEAP_CHECK == 0) {
         heap.accept(building.heap().octets());
       }
     }

@@ -209,9 +209,9 @@ sealed interface StateRecord {
         SortedTable<DomainName, RecordSets> endpoints,
         SortedTable<DomainName, Pools> pools,
         SortedTable<DomainName, Intent> intents,
-        long octets) {
+        long bytes) {
       PlanContents contents =
-          new PlanContents(endpoints, recordSets, octets, digest, pools, intents);
+          new PlanContents(endpoints, recordSets, bytes, digest, pools, intents);
       return switch (stage) {
         case Stage.Open(int chunks, var stagedAt) ->
             new Plan.Open(
@@ -459,7 +459,7 @@ sealed interface StateRecord {
 
   @Stored(32)
   @Since(Feature.VERDICTS)
-  record KnownVoter(String planner, ReporterSession voter) implements StateRecord {}
+  record KnownReporter(String planner, ReporterSession voter) implements StateRecord {}
 
   @Stored(33)
   @Since(Feature.VERDICTS)

@@ -16,7 +16,7 @@ final class StateSumBuilder implements StateItems.Sink {
   private long third;
   private long fourth;
   private long items;
-  private long octets;
+  private long bytes;
 
   @Override
   public void item(int sign, ItemEncoder item) {
@@ -26,7 +26,7 @@ final class StateSumBuilder implements StateItems.Sink {
     third += sign * lanes.getLong(16);
     fourth += sign * lanes.getLong(24);
     items += sign;
-    octets += (long) sign * item.length();
+    bytes += (long) sign * item.length();
   }
 
   private void hash(ItemEncoder item) {
@@ -39,6 +39,6 @@ final class StateSumBuilder implements StateItems.Sink {
   }
 
   StateSum sum() {
-    return new StateSum(first, second, third, fourth, items, octets);
+    return new StateSum(first, second, third, fourth, items, bytes);
   }
 }

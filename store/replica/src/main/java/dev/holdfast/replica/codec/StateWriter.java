@@ -28,7 +28,7 @@ public final class StateWriter {
 
   private final OutputStream out;
   private final Function<StateRecord, Optional<StateRecord>> conversion;
-  private final WireOutput octets = new WireOutput(new ChangeTable());
+  private final WireOutput bytes = new WireOutput(new ChangeTable());
   private long records;
 
   private StateWriter(OutputStream out, Function<StateRecord, Optional<StateRecord>> conversion) {
@@ -72,8 +72,8 @@ public final class StateWriter {
 
   private void put(StateRecord record) {
     try {
-      RECORD.write(record, octets);
-      octets.moveTo(out);
+      RECORD.write(record, bytes);
+      bytes.moveTo(out);
       records++;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

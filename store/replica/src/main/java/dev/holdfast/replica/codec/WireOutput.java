@@ -10,21 +10,21 @@ import java.util.Arrays;
 /// before it afterwards.
 final class WireOutput {
 
-  private static final int FIRST_OCTETS = 512;
+  private static final int FIRST_BYTES = 512;
   private static final int MAX_VARINT = 10;
   private static final int RECENT_VALUES = 16;
   private static final Object[] NO_VALUES = {};
-  private static final byte[][] NO_OCTETS = {};
+  private static final byte[][] NO_BYTES = {};
 
   private final Changes changes;
   private final boolean keepsCapitals;
-  private byte[] octets = new byte[FIRST_OCTETS];
+  private byte[] bytes = new byte[FIRST_BYTES];
   private int length;
 
   /// The values that [#shared] has written lately, and their octets. Most outputs never need them.
   private Object[] recent = NO_VALUES;
 
-  private byte[][] recentOctets = NO_OCTETS;
+  private byte[][] recentBytes = NO_BYTES;
   private int oldest;
 
   WireOutput(Changes changes) {
@@ -55,16 +55,16 @@ final class WireOutput {
     need(MAX_VARINT);
     long rest = value;
     for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
-      octets[length++] = (byte) (rest | 0x80);
+      bytes[length++] = (byte) (rest | 0x80);
     }
-    octets[length++] = (byte) rest;
+    bytes[length++] = (byte) rest;
   }
 
   /// Writes the lowest octets of `value`, the last first.
   void fixed(long value, int octetCount) {
     need(octetCount);
     for (int i = 0; i < octetCount; i++) {
-      octets[length++] = (byte) (value >>> 8 * i);
+      bytes[length++] = (byte) (value >>> 8 * i);
     }
   }
 
@@ -76,27 +76,27 @@ final class WireOutput {
   /// Writes an immutable value that contains no change, or copies its octets if the same object was
   /// written lately. A definition occurs in each version of a name, and often at its neighbours
   /// too.
-  void shared(Object value, FieldCodec form) {
+  void shared(Object value, FieldCodec codec) {
     for (int i = 0; i < recent.length; i++) {
       if (recent[i] == value) {
-        append(recentOctets[i]);
+        append(recentBytes[i]);
         return;
       }
     }
     if (recent.length == 0) {
       recent = new Object[RECENT_VALUES];
-      recentOctets = new byte[RECENT_VALUES][];
+      recentBytes = new byte[RECENT_VALUES][];
     }
     int start = length;
-    form.write(value, this);
+    codec.write(value, this);
     recent[oldest] = value;
-    recentOctets[oldest] = Arrays.copyOfRange(octets, start, length);
+    recentBytes[oldest] = Arrays.copyOfRange(bytes, start, length);
     oldest = (oldest + 1) % RECENT_VALUES;
   }
 
   private void append(byte[] value) {
     need(value.length);
-    System.arraycopy(value, 0, octets, length, value.length);
+    System.arraycopy(value, 0, bytes, length, value.length);
     length += value.length;
   }
 
@@ -111,7 +111,7 @@ final class WireOutput {
     int moved = CodedOutputStream.computeUInt32SizeNoTag(size) - 1;
     if (moved > 0) {
       need(moved);
-      System.arraycopy(octets, place, octets, place + moved, size);
+      System.arraycopy(bytes, place, bytes, place + moved, size);
     }
     length = place - 1;
     varint(size);
@@ -119,20 +119,20 @@ final class WireOutput {
   }
 
   private void need(int more) {
-    if (octets.length - length < more) {
-      octets = Arrays.copyOf(octets, Math.max(2 * octets.length, length + more));
+    if (bytes.length - length < more) {
+      bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + more));
     }
   }
 
   /// Writes all to `target`, and begins anew.
   void moveTo(OutputStream target) throws IOException {
-    target.write(octets, 0, length);
+    target.write(bytes, 0, length);
     length = 0;
   }
 
   /// Copies all to `target` from `offset` on, and begins anew.
   void moveTo(byte[] target, int offset) {
-    System.arraycopy(octets, 0, target, offset, length);
+    System.arraycopy(bytes, 0, target, offset, length);
     length = 0;
   }
 
@@ -141,6 +141,6 @@ final class WireOutput {
   }
 
   ByteString written() {
-    return ByteString.copyFrom(octets, 0, length);
+    return ByteString.copyFrom(bytes, 0, length);
   }
 }

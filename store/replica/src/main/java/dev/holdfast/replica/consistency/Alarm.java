@@ -41,9 +41,9 @@ public record Alarm(String node, Kind kind, long limit, long figure) {
 
   public String limitText() {
     return switch (kind) {
-      case DISK_SPACE -> "%s at least".formatted(octets(limit));
-      case MEMORY -> "%s of its heap in use".formatted(octets(limit));
-      case STATE_SIZE -> octets(limit);
+      case DISK_SPACE -> "%s at least".formatted(sizeText(limit));
+      case MEMORY -> "%s of its heap in use".formatted(sizeText(limit));
+      case STATE_SIZE -> sizeText(limit);
       case STATE_DIFFERS -> "none";
     };
   }
@@ -51,19 +51,19 @@ public record Alarm(String node, Kind kind, long limit, long figure) {
   /// The figure, and the next step.
   public String figureText() {
     return switch (kind) {
-      case DISK_SPACE -> "%s; make room on its disk".formatted(octets(figure));
-      case MEMORY -> "%s; clean up, or give it more with -Xmx".formatted(octets(figure));
+      case DISK_SPACE -> "%s; make room on its disk".formatted(sizeText(figure));
+      case MEMORY -> "%s; clean up, or give it more with -Xmx".formatted(sizeText(figure));
       case STATE_SIZE ->
           "%s; clean up, plans that were left open too, delete, or raise replication.state_quota"
-              .formatted(octets(figure));
+              .formatted(sizeText(figure));
       case STATE_DIFFERS ->
           "%d at log index %d, and no majority of the members agrees; bring back those that are silent"
               .formatted(figure, limit);
     };
   }
 
-  private static String octets(long octets) {
-    return octets < 10 << 20 ? "%d octets".formatted(octets) : "%d MiB".formatted(octets >> 20);
+  private static String sizeText(long bytes) {
+    return bytes < 10 << 20 ? "%d octets".formatted(bytes) : "%d MiB".formatted(bytes >> 20);
   }
 
   /// A sentence for people.

@@ -31,7 +31,7 @@ public final class AlarmGate {
   private long firstOctets;
 
   /// What the store has grown by, with the requests admitted after the last measurement.
-  private long grownOctets;
+  private long grownBytes;
 
   private boolean hasLogged;
 
@@ -42,18 +42,18 @@ public final class AlarmGate {
     alarm = alarms.stream().filter(one -> voters.contains(one.node())).findFirst();
     if (alarm.isEmpty()) {
       firstOctets = 0;
-      grownOctets = 0;
+      grownBytes = 0;
       hasLogged = false;
     } else if (stateOctets > 0) {
       firstOctets = firstOctets == 0 ? stateOctets : firstOctets;
-      grownOctets = stateOctets - firstOctets;
+      grownBytes = stateOctets - firstOctets;
     }
   }
 
   /// The alarm that refuses `request`, if there is one.
   ///
-  /// @param octets of the request in the log
-  public synchronized Optional<Alarm> refusal(Request request, int octets, State state) {
+  /// @param bytes of the request in the log
+  public synchronized Optional<Alarm> refusal(Request request, int bytes, State state) {
     Command command = request.command();
     if (alarm.isEmpty()) {
       return Optional.empty();
@@ -61,10 +61,10 @@ public final class AlarmGate {
     boolean isAdmitted =
         switch (Traits.of(command, state).admission()) {
           case ALWAYS, DURING_ALARMS -> true;
-          case FROM_RESERVE -> takeFromReserve(octets);
+          case FROM_RESERVE -> takeFromReserve(bytes);
           case WITHOUT_ALARM ->
               OldPlanners.isForHealthPlan(request, state)
-                  && (isStaged(command) || takeFromReserve(octets));
+                  && (isStaged(command) || takeFromReserve(bytes));
         };
     return isAdmitted ? Optional.empty() : alarm;
   }
@@ -74,10 +74,10 @@ public final class AlarmGate {
     return command instanceof Command.SealPlan || command instanceof Command.EnactPlan;
   }
 
-  private boolean takeFromReserve(int octets) {
+  private boolean takeFromReserve(int bytes) {
     long reserve = Math.max(MIN_RESERVE, firstOctets / RESERVE_PART);
-    if (grownOctets + octets <= reserve) {
-      grownOctets += octets;
+    if (grownBytes + bytes <= reserve) {
+      grownBytes += bytes;
       return true;
     }
     if (!hasLogged) {

@@ -39,7 +39,7 @@ public final class LocalAlarms {
   /// Updates the alarms.
   ///
   /// @return whether to collect memory before the next check, see [GcSchedule]
-  public synchronized boolean look(long freeOctets, MemoryUse memory, long stateOctets) {
+  public synchronized boolean update(long freeOctets, MemoryUse memory, long stateOctets) {
     judge(
         new Alarm(node, Alarm.Kind.DISK_SPACE, freeSpaceAlarm, freeOctets),
         freeOctets < freeSpaceAlarm,

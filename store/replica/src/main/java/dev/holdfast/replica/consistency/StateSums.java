@@ -64,7 +64,7 @@ public final class StateSums implements AutoCloseable {
   private State state;
   private StateSum carried = StateSum.ZERO;
   private Optional<StateSum> base = Optional.empty();
-  private boolean underWay;
+  private boolean isRunning;
   private long recounted = -1;
   private long miscounts;
   private volatile boolean closed;
@@ -144,7 +144,7 @@ public final class StateSums implements AutoCloseable {
 
   /// Whether no full checksum exists or is being computed, so that there is none to update.
   private synchronized boolean isUnasked() {
-    return base.isEmpty() && !underWay;
+    return base.isEmpty() && !isRunning;
   }
 
   private synchronized void begin(Beginning beginning) {
@@ -155,7 +155,7 @@ public final class StateSums implements AutoCloseable {
     keep(beginning.index());
     base = Optional.empty();
     recounted = -1;
-    underWay = false;
+    isRunning = false;
   }
 
   private synchronized void restart(Work broken) {
@@ -167,8 +167,8 @@ public final class StateSums implements AutoCloseable {
   }
 
   private synchronized void count() {
-    if (!underWay) {
-      underWay = true;
+    if (!isRunning) {
+      isRunning = true;
       long of = run;
       long at = last;
       State counted = state;
@@ -187,14 +187,14 @@ public final class StateSums implements AutoCloseable {
   }
 
   private synchronized void giveUp(NotCounted failed) {
-    underWay &= failed.run() != run;
+    isRunning &= failed.run() != run;
   }
 
   private synchronized void take(Counted count) {
     if (count.run() != run) {
       return;
     }
-    underWay = false;
+    isRunning = false;
     StateSum counted = count.counted().minus(count.carried());
     if (base.isPresent() && !base.get().equals(counted)) {
       miscounts++;

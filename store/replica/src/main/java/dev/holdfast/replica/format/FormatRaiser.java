@@ -60,7 +60,7 @@ public final class FormatRaiser {
             .filter(reported -> others.contains(reported.getKey()))
             .mapToInt(Map.Entry::getValue)
             .reduce(gate.newest(), Math::min);
-    gate.waitFor(silent.isEmpty() ? behind(newest) : unheard(silent));
+    gate.waitFor(silent.isEmpty() ? behind(newest) : unreachableText(silent));
     if (silent.isEmpty() && known > gate.inUse()) {
       LOG.info(
           "Every member knows format version {}; it is used from here on, and {} is not written"
@@ -86,7 +86,7 @@ public final class FormatRaiser {
     return those.isEmpty() ? "it is being raised; try again" : those;
   }
 
-  private String unheard(Set<String> silent) {
+  private String unreachableText(Set<String> silent) {
     return "%s cannot ask %s".formatted(node, String.join(" and ", silent));
   }
 }

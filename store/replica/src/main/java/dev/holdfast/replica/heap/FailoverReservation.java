@@ -58,18 +58,18 @@ final class FailoverReservation {
 
   /// The room of all names.
   static long of(Zones zones) {
-    FailoverReservation room = new FailoverReservation(zones);
-    long octets = 0;
+    FailoverReservation reservation = new FailoverReservation(zones);
+    long bytes = 0;
     for (Zone zone : zones.all()) {
       for (Map.Entry<DomainName, Endpoint> entry : zone.endpoints().entrySet()) {
         Live live = entry.getValue().live();
         if (!live.definition().isEmpty()
             && !zones.nameIn(zone.name(), entry.getKey()).isOuterSide()) {
-          octets += room.of(live.wanted());
+          bytes += reservation.of(live.wanted());
         }
       }
     }
-    return octets;
+    return bytes;
   }
 
   /// How the room differs between two states with the same zones.
@@ -101,14 +101,14 @@ final class FailoverReservation {
                             .behind(target, type)
                             .equals(now.largest.behind(target, type))));
     NameLookup names = new NameLookup(zones);
-    long octets = 0;
+    long bytes = 0;
     for (DomainName owner : edits.names()) {
       for (Wanted wanted : edits.at(owner)) {
         if (!wanted.definition().isEmpty()) {
           Wanted live = names.at(owner).wanted();
           if (!wanted.isSameAs(live)) {
             Size size = next.size(wanted);
-            octets += size.answer() + Math.max(0, size.room() - now.of(live));
+            bytes += size.answer() + Math.max(0, size.reserved() - now.of(live));
             followers.remove(owner);
           }
         }
@@ -116,13 +116,13 @@ final class FailoverReservation {
     }
     for (DomainName owner : followers) {
       Wanted live = zones.at(owner).wanted();
-      octets += Math.max(0, next.of(live) - now.of(live));
+      bytes += Math.max(0, next.of(live) - now.of(live));
     }
-    return octets;
+    return bytes;
   }
 
   private long of(Wanted wanted) {
-    return wanted.definition().isEmpty() ? 0 : size(wanted).room();
+    return wanted.definition().isEmpty() ? 0 : size(wanted).reserved();
   }
 
   private Size size(Wanted wanted) {
@@ -183,7 +183,7 @@ final class FailoverReservation {
       return hasVariants || packedLength > MAX_PACKED ? Math.max(packed, objects) : packed;
     }
 
-    long room() {
+    long reserved() {
       return ANSWERS * (VERSION + answer()) + CONDITION + VALUE_IN_CONDITION * values;
     }
   }

@@ -59,7 +59,7 @@ public final class HeapBudget {
   private long measuredNanos;
 
   /// The octets reserved for requests that were admitted and have not been applied yet.
-  private long underWay;
+  private long inFlight;
 
   /// The chunks of plans among those requests.
   private final Map<Room.Taken, Command.StageRecordSets> chunks = new IdentityHashMap<>();
@@ -95,11 +95,11 @@ public final class HeapBudget {
     // Without the lock: after large changes this takes a second, and every request would wait.
     State now = state.get();
     StateHeap.Measure measure = heap.measure(now);
-    long octets = measure.used() + (now.has(Feature.FAIL_OVER_ROOM) ? measure.reserved() : 0);
+    long bytes = measure.used() + (now.has(Feature.FAIL_OVER_ROOM) ? measure.reserved() : 0);
     synchronized (this) {
       if (includes >= measured) {
         measured = includes;
-        known = octets;
+        known = bytes;
         last = measure;
         measuredFormat = now.rules().format();
         reported.clear();
@@ -107,7 +107,7 @@ public final class HeapBudget {
       isKnown = true;
       measuredNanos = System.nanoTime();
     }
-    return octets;
+    return bytes;
   }
 
   private synchronized long applied() {
@@ -161,15 +161,15 @@ public final class HeapBudget {
 
   /// Reserves heap for a request until [#applied] is called, unless some member has too little.
   ///
-  /// @param octets the size of the request in the log
+  /// @param bytes the size of the request in the log
   /// @param inNeed whether the request repairs harm, and may therefore use more of the heap
-  public Room admit(Request request, int octets, boolean inNeed) {
+  public Room admit(Request request, int bytes, boolean inNeed) {
     // The chunks are read first. Otherwise one that is applied meanwhile would be missing from
     // both.
     List<Command.StageRecordSets> unapplied = unappliedChunks();
     State now = state.get();
-    Demand demand = demand(request, octets, now, unapplied);
-    if (demand.needsRoom() && (isUnknown() || hasNewFormat())) {
+    Demand demand = demand(request, bytes, now, unapplied);
+    if (demand.needsHeap() && (isUnknown() || hasNewFormat())) {
       look();
     }
     Room room = reserve(request, demand, inNeed);
@@ -182,23 +182,23 @@ public final class HeapBudget {
 
   /// What a request asks for. It is computed without the lock, because a large plan takes long.
   ///
-  /// @param octets of the request in the log
+  /// @param bytes of the request in the log
   /// @param growth of the [FailoverReservation]
-  private record Demand(int octets, boolean needsRoom, long growth, Optional<ReportQuota> report) {}
+  private record Demand(int bytes, boolean needsHeap, long growth, Optional<ReportQuota> report) {}
 
   private Demand demand(
-      Request request, int octets, State now, List<Command.StageRecordSets> unapplied) {
+      Request request, int bytes, State now, List<Command.StageRecordSets> unapplied) {
     Command command = request.command();
     if (command instanceof Command.ReportBackends report) {
       ReportQuota room =
           ReportQuota.of(
               report, now, beyondShare(Reporter.of(report.planner()).caller(), 0).isEmpty());
       // A new result also brings a vote and a verdict, of about its own size.
-      return new Demand(octets, room.needsRoom(), 2 * room.octets(), Optional.of(room));
+      return new Demand(bytes, room.needsHeap(), 2 * room.bytes(), Optional.of(room));
     }
     Traits traits = Traits.of(command, now);
     return new Demand(
-        octets,
+        bytes,
         traits.admission() != Admission.ALWAYS,
         FailoverReservation.growth(now.zones(), Edits.of(traits.work(), now, unapplied)),
         Optional.empty());
@@ -263,17 +263,17 @@ public final class HeapBudget {
       Map.Entry<String, Long> least) {
     State now = state.get();
     Command command = request.command();
-    int octets = demand.octets();
-    HeapNeed need = HeapNeed.of(command, octets, now).plus(command, demand.growth());
+    int bytes = demand.bytes();
+    HeapNeed need = HeapNeed.of(command, bytes, now).plus(command, demand.growth());
     long most = (long) ((inNeed ? USABLE_IN_NEED : USABLE) * least.getValue());
     long taken = need.now() + (long) need.endpoints() * RefusalCount.OCTETS;
-    long other = IDLE + known + (applied - measured) + underWay + need.later();
+    long other = IDLE + known + (applied - measured) + inFlight + need.later();
     if (other + taken > most && need.endpoints() > 0) {
       taken = need.now() + RefusalCount.count(command, now) * RefusalCount.OCTETS;
     }
-    if (demand.needsRoom()) {
+    if (demand.needsHeap()) {
       Optional<HeapShortage> shortage =
-          demand.report().flatMap(it -> beyondShare(it.caller(), it.octets()));
+          demand.report().flatMap(it -> beyondShare(it.caller(), it.bytes()));
       if (other + taken > most) {
         shortage =
             Optional.of(
@@ -283,15 +283,15 @@ public final class HeapBudget {
         return new Room.Lacking(shortage.get(), demand.report().map(ReportQuota::known));
       }
     }
-    demand.report().ifPresent(it -> reported.merge(it.caller(), it.octets(), Long::sum));
-    underWay += taken;
+    demand.report().ifPresent(it -> reported.merge(it.caller(), it.bytes(), Long::sum));
+    inFlight += taken;
     return new Room.Taken(taken, id);
   }
 
   /// A request that was admitted has been applied, or will not be.
   public synchronized void applied(Room.Taken room) {
-    underWay -= room.octets();
-    applied += room.octets();
+    inFlight -= room.bytes();
+    applied += room.bytes();
     room.id().ifPresent(ids::remove);
     chunks.remove(room);
   }
@@ -299,9 +299,9 @@ public final class HeapBudget {
   /// Whether a request may go into the log.
   public sealed interface Room {
 
-    /// @param octets that it may need
+    /// @param bytes that it may need
     /// @param id of the request, if it has one
-    record Taken(long octets, Optional<String> id) implements Room {}
+    record Taken(long bytes, Optional<String> id) implements Room {}
 
     /// @param knownChecks the part of a report of backends that needs no room
     record Lacking(HeapShortage shortage, Optional<Command.ReportBackends> knownChecks)

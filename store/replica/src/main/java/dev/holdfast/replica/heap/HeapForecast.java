@@ -17,7 +17,7 @@ public final class HeapForecast {
   private static final int MANY = 100_000;
 
   /// The share of the heap that may be needed without a warning.
-  private static final double COMFORTABLE = 0.9;
+  private static final double SAFE_HEAP_SHARE = 0.9;
 
   private final long maxHeap;
   private int staged;
@@ -54,14 +54,14 @@ public final class HeapForecast {
   /// @param added octets that are needed permanently
   /// @param meanwhile octets that may be needed in addition while the command is applied
   private void judge(String what, State state, long added, long meanwhile) {
-    if (used() + added + meanwhile <= COMFORTABLE * maxHeap) {
+    if (used() + added + meanwhile <= SAFE_HEAP_SHARE * maxHeap) {
       return;
     }
     long kept = StateHeap.of(state) + added;
     if (kept > maxHeap) {
       throw new IllegalStateException(HeapAdvice.text(what, kept + meanwhile, maxHeap));
     }
-    if (kept + meanwhile > COMFORTABLE * maxHeap) {
+    if (kept + meanwhile > SAFE_HEAP_SHARE * maxHeap) {
       LOG.warn("Memory may run out: {}", HeapAdvice.text(what, kept + meanwhile, maxHeap));
     }
   }

@@ -38,42 +38,42 @@ record HeapNeed(long now, long later, int endpoints) {
 
   private static final int PER_REQUEST = 2 * HeapSizes.ITEM;
 
-  /// @param octets of the request in the log
-  static HeapNeed of(Command command, int octets, State state) {
+  /// @param bytes of the request in the log
+  static HeapNeed of(Command command, int bytes, State state) {
     return switch (Traits.of(command, state).work()) {
-      case Work.Little _, Work.Direct _ -> new HeapNeed(simple(octets), 0, 0);
-      case Work.Staging(var chunk) -> staging(chunk, octets, state);
+      case Work.Little _, Work.Direct _ -> new HeapNeed(simple(bytes), 0, 0);
+      case Work.Staging(var chunk) -> staging(chunk, bytes, state);
       case Work.Sealing(var seal) ->
-          new HeapNeed(simple(octets) + IN_HEAD * namesForHeads(seal, state), 0, 0);
+          new HeapNeed(simple(bytes) + IN_HEAD * namesForHeads(seal, state), 0, 0);
       case Work.Enacting plan ->
           switch (plan.scope()) {
-            case Command.Scope.All() -> writing(planned(plan.generation(), state), octets);
-            case Command.Scope.Named(var endpoints) -> writing(endpoints.size(), octets);
+            case Command.Scope.All() -> writing(planned(plan.generation(), state), bytes);
+            case Command.Scope.Named(var endpoints) -> writing(endpoints.size(), bytes);
           };
       case Work.RollingBack(var back) ->
           switch (back.selection()) {
             case Command.Selection.LiveFrom(long generation) ->
-                writing(planned(generation, state), octets);
-            case Command.Selection.Endpoints(var endpoints) -> writing(endpoints.size(), octets);
+                writing(planned(generation, state), bytes);
+            case Command.Selection.Endpoints(var endpoints) -> writing(endpoints.size(), bytes);
           };
-      case Work.Aborting(var zone) -> writing(restorable(zone, state), octets);
+      case Work.Aborting(var zone) -> writing(restorable(zone, state), bytes);
       case Work.Rewriting(var names) ->
-          new HeapNeed(simple(octets) + DRAINED * names.getAsLong(), 0, 0);
-      case Work.Signing(var zone) -> writing(signedElsewhere(zone, state), octets);
+          new HeapNeed(simple(bytes) + DRAINED * names.getAsLong(), 0, 0);
+      case Work.Signing(var zone) -> writing(signedElsewhere(zone, state), bytes);
       case Work.DeletingZone(var zone) ->
-          new HeapNeed(simple(octets) + GONE * endpoints(zone, state), 0, 0);
+          new HeapNeed(simple(bytes) + GONE * endpoints(zone, state), 0, 0);
     };
   }
 
   /// This need with more room for failovers, which a sealed plan takes only when it goes live.
-  HeapNeed plus(Command command, long room) {
+  HeapNeed plus(Command command, long reservation) {
     return command instanceof Command.SealPlan
-        ? new HeapNeed(now, later + room, endpoints)
-        : new HeapNeed(now + room, later, endpoints);
+        ? new HeapNeed(now, later + reservation, endpoints)
+        : new HeapNeed(now + reservation, later, endpoints);
   }
 
-  private static long simple(int octets) {
-    return PER_REQUEST + (long) PER_OCTET * octets;
+  private static long simple(int bytes) {
+    return PER_REQUEST + (long) PER_OCTET * bytes;
   }
 
   private static long endpoints(DomainName apex, State state) {
@@ -103,13 +103,13 @@ record HeapNeed(long now, long later, int endpoints) {
         : 0;
   }
 
-  private static HeapNeed writing(int endpoints, int octets) {
-    return new HeapNeed(simple(octets) + endpoints * (LIVE + WRITING), 0, endpoints);
+  private static HeapNeed writing(int endpoints, int bytes) {
+    return new HeapNeed(simple(bytes) + endpoints * (LIVE + WRITING), 0, endpoints);
   }
 
   /// All open plans may go live, one after the other.
-  private static HeapNeed staging(Command.StageRecordSets chunk, int octets, State state) {
-    long now = PER_REQUEST + octets;
+  private static HeapNeed staging(Command.StageRecordSets chunk, int bytes, State state) {
+    long now = PER_REQUEST + bytes;
     for (Command.Desired desired : chunk.endpoints()) {
       now += StateHeap.planned(desired.owner(), desired.contents());
       now += desired.pools().map(HeapSizes::of).orElse(0L);

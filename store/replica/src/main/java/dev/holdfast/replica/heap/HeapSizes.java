@@ -63,13 +63,13 @@ final class HeapSizes {
   }
 
   static long of(RecordSets contents) {
-    long octets = shell(contents);
+    long bytes = shell(contents);
     if (!contents.isPacked()) {
       for (RecordSet set : contents) {
-        octets += of(set);
+        bytes += of(set);
       }
     }
-    return octets;
+    return bytes;
   }
 
   /// Contents without their [RecordSet] objects, of which packed contents have none.
@@ -94,21 +94,21 @@ final class HeapSizes {
   }
 
   static long of(RecordSet set) {
-    long octets = RECORD_SET + of(set.rdata(), set.weights());
+    long bytes = RECORD_SET + of(set.rdata(), set.weights());
     return set.hasVariants()
-        ? octets
+        ? bytes
             + list(set.variants().size())
             + set.variants().stream().mapToLong(HeapSizes::of).sum()
-        : octets;
+        : bytes;
   }
 
   /// A record set whose values and conditions belong to a definition, or to the target of an ALIAS.
   static long selected(RecordSet set) {
-    long octets = selected(set.rdata().size(), set.isWeighted());
+    long bytes = selected(set.rdata().size(), set.isWeighted());
     for (Variant variant : set.variants()) {
-      octets += selected(variant.rdata().size(), !variant.weights().isEmpty());
+      bytes += selected(variant.rdata().size(), !variant.weights().isEmpty());
     }
-    return octets;
+    return bytes;
   }
 
   /// The catch-all or one variant of such a record set.
@@ -119,13 +119,13 @@ final class HeapSizes {
   }
 
   private static long of(List<Rdata> values, List<Integer> weights) {
-    long octets = list(values.size());
+    long bytes = list(values.size());
     for (Rdata value : values) {
-      octets += SMALL_OBJECT + array(value.length()) * (value.hasCapitals() ? 2 : 1);
+      bytes += SMALL_OBJECT + array(value.length()) * (value.hasCapitals() ? 2 : 1);
     }
     return weights.isEmpty()
-        ? octets
-        : octets + list(values.size()) + (long) SMALL_OBJECT * values.size();
+        ? bytes
+        : bytes + list(values.size()) + (long) SMALL_OBJECT * values.size();
   }
 
   private static long of(Variant variant) {
@@ -133,43 +133,43 @@ final class HeapSizes {
   }
 
   private static long of(Clients clients) {
-    long octets = SMALL_OBJECT + list(clients.subnets().size()) + list(clients.places().size());
-    octets +=
+    long bytes = SMALL_OBJECT + list(clients.subnets().size()) + list(clients.places().size());
+    bytes +=
         clients.subnets().stream()
             .mapToLong(it -> 2 * SMALL_OBJECT + array(it.base().length()))
             .sum();
-    return octets + clients.places().stream().mapToLong(it -> SMALL_OBJECT + of(it.code())).sum();
+    return bytes + clients.places().stream().mapToLong(it -> SMALL_OBJECT + of(it.code())).sum();
   }
 
   static long of(Pools pools) {
-    long octets = SMALL_OBJECT + list(pools.inOrder().size());
+    long bytes = SMALL_OBJECT + list(pools.inOrder().size());
     for (Pools.Pool pool : pools.inOrder()) {
-      octets += POOL + list(pool.values().size());
+      bytes += POOL + list(pool.values().size());
       for (Rdata value : pool.values()) {
-        octets += SMALL_OBJECT + array(value.length());
+        bytes += SMALL_OBJECT + array(value.length());
       }
     }
-    return octets;
+    return bytes;
   }
 
   /// A definition, with what a node keeps beside the state to find its names.
   static long of(Definition definition) {
-    long octets = DEFINITION;
+    long bytes = DEFINITION;
     for (Alias alias : definition.aliases()) {
-      octets += POOL + INDEXED_CHECK + of(alias.target());
+      bytes += POOL + INDEXED_CHECK + of(alias.target());
     }
     for (PooledSet set : definition.pooled()) {
-      octets +=
+      bytes +=
           POOLED_SET
               + of(set.lastResort().rdata(), List.of())
               + of(set.check().host())
               + of(set.check().path());
       for (PooledSet.Rule rule : set.rules()) {
-        octets += SMALL_OBJECT + list(rule.pools().size()) + of(rule.clients());
+        bytes += SMALL_OBJECT + list(rule.pools().size()) + of(rule.clients());
       }
       for (int variant = 0; variant <= set.rules().size(); variant++) {
         for (Pool pool : set.poolsOf(variant)) {
-          octets +=
+          bytes +=
               POOL
                   + of(pool.name())
                   + of(pool.values(), List.of())
@@ -177,7 +177,7 @@ final class HeapSizes {
         }
       }
     }
-    return octets;
+    return bytes;
   }
 
   /// A backend in the report of a planner, with what a node keeps beside the state to list it.
@@ -192,27 +192,27 @@ final class HeapSizes {
 
   /// The names of the pools and the looked-up addresses of a result.
   static long details(List<String> pools, Optional<List<Rdata>> found) {
-    long octets = list(pools.size()) + found(found);
+    long bytes = list(pools.size()) + found(found);
     for (String pool : pools) {
-      octets += of(pool);
+      bytes += of(pool);
     }
-    return octets;
+    return bytes;
   }
 
   /// The verdicts and votes on one check. A vote has the text of its problem from a result.
   static long of(String check, List<Ballot> ballots) {
-    long octets = SLOT + of(check) + list(ballots.size());
+    long bytes = SLOT + of(check) + list(ballots.size());
     for (Ballot ballot : ballots) {
-      octets +=
+      bytes +=
           BALLOT
               + list(ballot.votes().size())
               + of(ballot.verdict().problem())
               + found(ballot.verdict().found());
       for (Vote vote : ballot.votes()) {
-        octets += VOTE + found(vote.found());
+        bytes += VOTE + found(vote.found());
       }
     }
-    return octets;
+    return bytes;
   }
 
   private static long found(Optional<List<Rdata>> addresses) {
@@ -220,7 +220,7 @@ final class HeapSizes {
   }
 
   /// How much the text of a problem can still grow.
-  static long roomForProblem(String problem) {
+  static long reservationForProblem(String problem) {
     return Math.max(0, STRING + array(Limits.PROBLEM) - of(problem));
   }
 
@@ -256,7 +256,7 @@ final class HeapSizes {
     return size <= 2 ? SMALL_OBJECT : SMALL_OBJECT + array((long) REFERENCE * size);
   }
 
-  private static long array(long octets) {
-    return (ARRAY_HEADER + octets + 7) & ~7L;
+  private static long array(long bytes) {
+    return (ARRAY_HEADER + bytes + 7) & ~7L;
   }
 }

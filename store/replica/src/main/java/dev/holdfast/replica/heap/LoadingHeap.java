@@ -16,54 +16,54 @@ public final class LoadingHeap {
   /// What a name and its value take until the table is built.
   private static final int COLLECTED = 16;
 
-  private long octets;
+  private long bytes;
 
   public void owner(DomainName name) {
-    octets += HeapSizes.of(name);
+    bytes += HeapSizes.of(name);
   }
 
   /// The record sets that endpoints and plans share under one name.
   public void contents(RecordSets contents) {
-    octets += HeapSizes.of(contents);
+    bytes += HeapSizes.of(contents);
   }
 
   /// An answer that no earlier name has had.
   public void answer(RecordSets contents) {
-    octets += HeapSizes.shell(contents);
+    bytes += HeapSizes.shell(contents);
     if (!contents.isPacked()) {
-      contents.forEach(set -> octets += HeapSizes.selected(set));
+      contents.forEach(set -> bytes += HeapSizes.selected(set));
     }
   }
 
   public void endpoint(Endpoint endpoint) {
-    octets += HeapSizes.frame(endpoint) + COLLECTED;
+    bytes += HeapSizes.frame(endpoint) + COLLECTED;
   }
 
   /// Pools that no earlier name has had.
   public void pools(Pools pools) {
-    octets += HeapSizes.of(pools);
+    bytes += HeapSizes.of(pools);
   }
 
   /// A definition that no earlier name has had.
   public void definition(Definition definition) {
-    octets += HeapSizes.of(definition);
+    bytes += HeapSizes.of(definition);
   }
 
   /// A name in a plan.
   public void planned() {
-    octets += HeapSizes.SLOT + COLLECTED;
+    bytes += HeapSizes.SLOT + COLLECTED;
   }
 
   /// A backend in the report of a planner.
   public void result(String check, CheckResult result) {
-    octets += HeapSizes.of(check, result) + COLLECTED;
+    bytes += HeapSizes.of(check, result) + COLLECTED;
   }
 
   public void ballots(String check, List<Ballot> ballots) {
-    octets += HeapSizes.of(check, ballots) + COLLECTED;
+    bytes += HeapSizes.of(check, ballots) + COLLECTED;
   }
 
-  public long octets() {
-    return octets;
+  public long bytes() {
+    return bytes;
   }
 }

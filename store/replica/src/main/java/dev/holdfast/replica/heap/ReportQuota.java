@@ -13,8 +13,8 @@ import java.util.List;
 /// those that need room.
 ///
 /// @param known the report without the results that need room
-/// @param octets the most that the whole report adds to the planner's stored one
-record ReportQuota(Command.ReportBackends known, boolean needsRoom, long octets) {
+/// @param bytes the most that the whole report adds to the planner's stored one
+record ReportQuota(Command.ReportBackends known, boolean needsHeap, long bytes) {
 
   /// The pools and addresses of a known check may grow to this many octets without needing room.
   private static final long USUAL_DETAILS = 4_096;
@@ -26,18 +26,18 @@ record ReportQuota(Command.ReportBackends known, boolean needsRoom, long octets)
   /// @param isWithinShare whether the reports of the caller may still grow
   static ReportQuota of(Command.ReportBackends report, State state, boolean isWithinShare) {
     List<Backend> known = new ArrayList<>();
-    long octets = 0;
+    long bytes = 0;
     SortedTable<String, CheckResult> stored = state.backends().resultsOf(report.planner());
     for (Backend backend : report.backends()) {
       long details = HeapSizes.details(backend.pools(), backend.found());
       CheckResult last = stored.get(backend.check());
       boolean isKnown;
       if (last == null) {
-        octets += HeapSizes.result(backend.check()) + HeapSizes.roomForProblem("") + details;
+        bytes += HeapSizes.result(backend.check()) + HeapSizes.reservationForProblem("") + details;
         isKnown = details <= USUAL_DETAILS && lacksPlanners(backend.check(), state);
       } else {
         long more = details - HeapSizes.details(last.pools(), last.found());
-        octets += Math.max(0, more);
+        bytes += Math.max(0, more);
         isKnown = more <= 0 || (isWithinShare && details <= USUAL_DETAILS);
       }
       if (isKnown) {
@@ -45,11 +45,11 @@ record ReportQuota(Command.ReportBackends known, boolean needsRoom, long octets)
       }
     }
     return known.size() == report.backends().size()
-        ? new ReportQuota(report, false, octets)
+        ? new ReportQuota(report, false, bytes)
         : new ReportQuota(
             new Command.ReportBackends(report.planner(), known, false, true, report.removed()),
             true,
-            octets);
+            bytes);
   }
 
   String caller() {

@@ -11,7 +11,7 @@ final class SharedObjects {
   private static final int ENTRY = 2 * HeapSizes.SLOT;
 
   private final Map<Object, Integer> users = new IdentityHashMap<>();
-  private long octets;
+  private long bytes;
 
   /// @param sign 1 for one more user, -1 for one less
   <T> void use(T shared, int sign, ToLongFunction<T> size) {
@@ -20,11 +20,11 @@ final class SharedObjects {
       users.remove(shared);
     }
     if (count == Math.max(sign, 0)) {
-      octets += sign * (ENTRY + size.applyAsLong(shared));
+      bytes += sign * (ENTRY + size.applyAsLong(shared));
     }
   }
 
-  long octets() {
-    return octets;
+  long bytes() {
+    return bytes;
   }
 }

@@ -65,8 +65,8 @@ public final class StateHeap {
   /// The answers that failovers have given the present definitions.
   private final Answers failOvers = new Answers();
 
-  private long roomForAnswers;
-  private long roomForProblems;
+  private long reservedForAnswers;
+  private long reservedForProblems;
 
   /// The results in each planner's report, with their longest problems.
   private final Map<String, Long> reports = new HashMap<>();
@@ -90,9 +90,9 @@ public final class StateHeap {
       state = next;
     }
     return endpointsAndPlans
-        + whole.octets()
-        + lasting.octets()
-        + failOvers.octets()
+        + whole.bytes()
+        + lasting.bytes()
+        + failOvers.bytes()
         + SMALL_ITEM * Math.max(0, excessOfHeads)
         + others(next);
   }
@@ -101,7 +101,7 @@ public final class StateHeap {
     long used = moveTo(next);
     return new Measure(
         used,
-        Math.max(0, roomForAnswers - failOvers.octets()) + roomForProblems,
+        Math.max(0, reservedForAnswers - failOvers.bytes()) + reservedForProblems,
         Map.copyOf(reports));
   }
 
@@ -125,18 +125,18 @@ public final class StateHeap {
                           // Adding first keeps the objects that both have from being measured
                           // again.
                           added.ifPresent(
-                              it -> count.octets += endpoint(owner, it, 1, sharedAfter));
+                              it -> count.bytes += endpoint(owner, it, 1, sharedAfter));
                           gone.ifPresent(
-                              it -> count.octets -= endpoint(owner, it, -1, sharedBefore));
+                              it -> count.bytes -= endpoint(owner, it, -1, sharedBefore));
                           if (hasSameZones
                               && (hasFollowers || isDefined(gone) || isDefined(added))
                               && !wantsTheSame(gone, added)) {
                             edited.add(owner);
                           }
                         }));
-    roomForAnswers =
+    reservedForAnswers =
         hasSameZones
-            ? roomForAnswers + FailoverReservation.difference(before.zones(), after.zones(), edited)
+            ? reservedForAnswers + FailoverReservation.difference(before.zones(), after.zones(), edited)
             : FailoverReservation.of(after.zones());
   }
 
@@ -161,8 +161,8 @@ public final class StateHeap {
         .differences(
             after.verdicts().byCheck(),
             (check, gone, added) -> {
-              added.ifPresent(it -> count.octets += ballots(check, it, 1));
-              gone.ifPresent(it -> count.octets -= ballots(check, it, -1));
+              added.ifPresent(it -> count.bytes += ballots(check, it, 1));
+              gone.ifPresent(it -> count.bytes -= ballots(check, it, -1));
             });
     before
         .requests()
@@ -170,15 +170,15 @@ public final class StateHeap {
         .differences(
             after.requests().bySequence(),
             (_, gone, added) -> {
-              gone.ifPresent(it -> count.octets -= refusals(it.reply().outcome()));
-              added.ifPresent(it -> count.octets += refusals(it.reply().outcome()));
+              gone.ifPresent(it -> count.bytes -= refusals(it.reply().outcome()));
+              added.ifPresent(it -> count.bytes += refusals(it.reply().outcome()));
             });
     before
         .backends()
         .differences(
             after.backends(),
             (planner, check) ->
-                count.octets +=
+                count.bytes +=
                     result(after, planner, check, 1) - result(before, planner, check, -1));
     before
         .sources()
@@ -186,7 +186,7 @@ public final class StateHeap {
         .differences(
             after.sources().byZone(),
             (_, gone, added) -> {
-              count.octets += heads(added) - heads(gone);
+              count.bytes += heads(added) - heads(gone);
               excessOfHeads += names(added) - names(gone);
             });
     before
@@ -195,7 +195,7 @@ public final class StateHeap {
         .differences(
             after.sources().byName(),
             (_, gone, added) ->
-                count.octets +=
+                count.bytes +=
                     added.map(StateHeap::source).orElse(0L)
                         - gone.map(StateHeap::source).orElse(0L));
     Set<Long> generations = new TreeSet<>(before.plans().byGeneration().keySet());
@@ -203,7 +203,7 @@ public final class StateHeap {
     for (long generation : generations) {
       plan(generation, before, after, count);
     }
-    return count.octets;
+    return count.bytes;
   }
 
   private void use(Pools pools, int sign) {
@@ -228,7 +228,7 @@ public final class StateHeap {
               added.ifPresent(it -> use(it, 1));
               gone.ifPresent(it -> use(it, -1));
             });
-    count.octets += (long) HeapSizes.SLOT * (has.pools().size() - had.pools().size());
+    count.bytes += (long) HeapSizes.SLOT * (has.pools().size() - had.pools().size());
     had.intents()
         .differences(
             has.intents(),
@@ -236,18 +236,18 @@ public final class StateHeap {
               added.ifPresent(it -> use(it.definition(), 1));
               gone.ifPresent(it -> use(it.definition(), -1));
             });
-    count.octets += (long) HeapSizes.SLOT * (has.intents().size() - had.intents().size());
+    count.bytes += (long) HeapSizes.SLOT * (has.intents().size() - had.intents().size());
     SortedTable<DomainName, RecordSets> then = contents(before.plans().find(generation));
     SortedTable<DomainName, RecordSets> now = contents(after.plans().find(generation));
     excessOfHeads += then.size() - now.size();
     then.differences(
         now,
         (owner, gone, added) -> {
-          gone.ifPresent(it -> count.octets -= inPlan(owner, it, -1));
-          added.ifPresent(it -> count.octets += inPlan(owner, it, 1));
+          gone.ifPresent(it -> count.bytes -= inPlan(owner, it, -1));
+          added.ifPresent(it -> count.bytes += inPlan(owner, it, 1));
         });
     if (!then.isEmpty() && now.isEmpty()) {
-      count.octets += leftToEndpoints(generation, then, before, after);
+      count.bytes += leftToEndpoints(generation, then, before, after);
     }
   }
 
@@ -289,7 +289,7 @@ public final class StateHeap {
 
   private long ballots(String check, List<Ballot> ballots, int sign) {
     ballots.forEach(
-        it -> roomForProblems += sign * HeapSizes.roomForProblem(it.verdict().problem()));
+        it -> reservedForProblems += sign * HeapSizes.reservationForProblem(it.verdict().problem()));
     return HeapSizes.of(check, ballots);
   }
 
@@ -298,12 +298,12 @@ public final class StateHeap {
     if (result == null) {
       return 0;
     }
-    long octets = HeapSizes.of(check, result);
-    long room = HeapSizes.roomForProblem(result.problem());
-    roomForProblems += sign * room;
-    reports.merge(planner, sign * (octets + room), Long::sum);
+    long bytes = HeapSizes.of(check, result);
+    long reservation = HeapSizes.reservationForProblem(result.problem());
+    reservedForProblems += sign * reservation;
+    reports.merge(planner, sign * (bytes + reservation), Long::sum);
     reports.remove(planner, 0L);
-    return octets;
+    return bytes;
   }
 
   private static long refusals(Outcome outcome) {
@@ -319,12 +319,12 @@ public final class StateHeap {
       long generation, SortedTable<DomainName, RecordSets> plan, State before, State after) {
     NameLookup namesBefore = new NameLookup(before.zones());
     NameLookup namesAfter = new NameLookup(after.zones());
-    long octets = 0;
+    long bytes = 0;
     for (Map.Entry<DomainName, RecordSets> planned : plan.entrySet()) {
       DomainName owner = planned.getKey();
       Optional<Endpoint> endpoint = namesAfter.at(owner).endpoint();
       if (endpoint.isPresent() && namesBefore.at(owner).endpoint().orElse(null) == endpoint.get()) {
-        octets +=
+        bytes +=
             Stream.concat(Stream.of(endpoint.get().live()), endpoint.get().history().stream())
                 .filter(live ->
                     live.generation() == generation
@@ -334,7 +334,7 @@ public final class StateHeap {
                 .sum();
       }
     }
-    return octets;
+    return bytes;
   }
 
   /// Counts the endpoint as one more or one less user of what it shares.
@@ -342,7 +342,7 @@ public final class StateHeap {
   /// @return the octets that are its own
   private long endpoint(DomainName owner, Endpoint endpoint, int sign, SharedWithPlan shared) {
     use(endpoint.pools(), sign);
-    long octets = HeapSizes.frame(endpoint);
+    long bytes = HeapSizes.frame(endpoint);
     Definition newer = Definition.NONE;
     for (int place = 0; place <= endpoint.history().size(); place++) {
       Live live = place == 0 ? endpoint.live() : endpoint.history().get(place - 1);
@@ -353,13 +353,13 @@ public final class StateHeap {
       if (live.change().isRefresh()) {
         (newer == endpoint.live().definition() && !newer.isEmpty() ? failOvers : lasting)
             .refreshed(live, sign);
-        octets -= HeapSizes.LIVE;
+        bytes -= HeapSizes.LIVE;
       } else {
         lasting.sets(live.contents(), sign, type -> live.definition().alias(type).isPresent());
-        octets += shared.has(owner, live) ? 0 : contents(owner, live);
+        bytes += shared.has(owner, live) ? 0 : contents(owner, live);
       }
     }
-    return octets;
+    return bytes;
   }
 
   /// The name too: each content came with one of its own, and the first of them is the key.
@@ -436,13 +436,13 @@ public final class StateHeap {
       }
     }
 
-    long octets() {
-      return own + shared.octets();
+    long bytes() {
+      return own + shared.bytes();
     }
   }
 
   private static final class Count {
-    private long octets;
+    private long bytes;
   }
 
   /// Whether contents are those of a plan that is kept. Neighbours mostly come from one plan, so

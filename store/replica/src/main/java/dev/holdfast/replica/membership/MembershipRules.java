@@ -39,7 +39,7 @@ public final class MembershipRules {
   /// @throws MembershipRefusedException if a rule refuses the change
   public List<Configuration> steps(MembershipChange change, Optional<Long> expectedVersion) {
     expectedVersion.filter(version -> !wasBegunAt(version, change)).ifPresent(this::requireVersion);
-    requireNoneUnderWay(change);
+    requireNoneInProgress(change);
     return switch (change) {
       case MembershipChange.Add add -> {
         requireNew(add.member());
@@ -125,7 +125,7 @@ public final class MembershipRules {
     }
   }
 
-  private void requireNoneUnderWay(MembershipChange change) {
+  private void requireNoneInProgress(MembershipChange change) {
     now.promoting()
         .filter(member -> !concerns(change, member.id()))
         .ifPresent(member -> {

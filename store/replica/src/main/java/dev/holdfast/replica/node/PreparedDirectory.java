@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
 /// other members have seen of it.
 ///
 /// @param halt stops the node, and gives a missing data directory as the reason if that is the cause
-/// @param acquaintances the other members that have ever run
+/// @param knownPeers the other members that have ever run
 /// @param seen what this node knows of the directories of other members
-/// @param vitals asks the other members for their status
+/// @param statusClient asks the other members for their status
 /// @param mark how far the log was applied
 /// @param attempts the entry that the node had begun to apply
 /// @param known the members with which this node starts
@@ -44,9 +44,9 @@ record PreparedDirectory(
     NodeDirectory directory,
     Path path,
     FatalErrorHandler halt,
-    KnownNodeIds acquaintances,
+    KnownNodeIds knownPeers,
     SeenDirectoryStates seen,
-    MemberStatusClient vitals,
+    MemberStatusClient statusClient,
     AppliedMark mark,
     EntryAttempts attempts,
     SnapshotDirectory snapshots,
@@ -62,12 +62,12 @@ record PreparedDirectory(
       throws IOException {
     NodeDirectory directory = parts.add(open(config));
     FatalErrorHandler halt = FatalErrorHandler.of(directory, config.dataDirectory(), stop);
-    KnownNodeIds acquaintances = directory.acquaintances();
+    KnownNodeIds knownPeers = directory.knownPeers();
     SeenDirectoryStates seen = parts.add(directory.seenMembers());
-    MemberStatusClient vitals =
-        parts.add(new MemberStatusClient(config, acquaintances, seen, clocks));
+    MemberStatusClient statusClient =
+        parts.add(new MemberStatusClient(config, knownPeers, seen, clocks));
     Set<String> strangers =
-        directory.isNew() ? FirstStartCheck.requireUnknown(config, vitals) : Set.of();
+        directory.isNew() ? FirstStartCheck.requireUnknown(config, statusClient) : Set.of();
     AppliedMark mark = parts.add(directory.appliedMark());
     SnapshotDirectory snapshots = directory.snapshots();
     Recovery recovered = Recovery.run(directory, snapshots, mark.before());
@@ -78,14 +78,14 @@ record PreparedDirectory(
     Configuration known = KnownMembers.prepare(directory, config.node()).orElseGet(config::first);
     StaleDirectoryCheck copies =
         StaleDirectoryCheck.begin(
-            config, directory, known, vitals, recovered.end(), mark.before(), strangers);
+            config, directory, known, statusClient, recovered.end(), mark.before(), strangers);
     return new PreparedDirectory(
         directory,
         config.dataDirectory(),
         halt,
-        acquaintances,
+        knownPeers,
         seen,
-        vitals,
+        statusClient,
         mark,
         attempts,
         snapshots,
@@ -121,7 +121,7 @@ record PreparedDirectory(
   /// answer nor vote. The data stays in the directory for an investigation.
   void takeOutOfService(String reason) {
     try {
-      directory.condemn(reason);
+      directory.markOutOfService(reason);
     } catch (IOException e) {
       LOG.error("The data directory could not be marked as out of service", e);
     }
@@ -144,9 +144,9 @@ record PreparedDirectory(
         directory,
         path,
         halt,
-        acquaintances,
+        knownPeers,
         seen,
-        vitals,
+        statusClient,
         mark,
         attempts,
         snapshots,

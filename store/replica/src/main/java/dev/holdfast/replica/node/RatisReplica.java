@@ -155,11 +155,11 @@ public final class RatisReplica implements Replica {
   @Override
   public CompletableFuture<Committed> submit(Request request) {
     EncodedRequest encoded = EncodedRequest.of(request);
-    if (encoded.size() > ProposalQueue.MAX_REQUEST_OCTETS) {
+    if (encoded.size() > ProposalQueue.MAX_REQUEST_BYTES) {
       return CompletableFuture.failedFuture(
           new RequestTooLargeException(
               "the request has %d octets in the log, and at most %d are allowed; send it in smaller pieces"
-                  .formatted(encoded.size(), ProposalQueue.MAX_REQUEST_OCTETS)));
+                  .formatted(encoded.size(), ProposalQueue.MAX_REQUEST_BYTES)));
     }
     Optional<Alarm> alarm = alarmAgainst(request, encoded);
     if (alarm.isPresent()) {
@@ -450,7 +450,7 @@ public final class RatisReplica implements Replica {
                       config,
                       sums,
                       alarms,
-                      data.acquaintances(),
+                      data.knownPeers(),
                       data.seen(),
                       clocks::own,
                       memory.get().maxOctets())));
@@ -481,7 +481,7 @@ public final class RatisReplica implements Replica {
                   sums,
                   alarms,
                   heap,
-                  data.vitals(),
+                  data.statusClient(),
                   data::freeOctets,
                   memory,
                   () -> checkedMembers(config.node()),
@@ -564,8 +564,8 @@ public final class RatisReplica implements Replica {
     attempts.retried();
     stopIfFaultIsLocal(data);
     durable.begin();
-    data.vitals().sendDirectoryState(() -> state(data.directory()));
-    data.vitals()
+    data.statusClient().sendDirectoryState(() -> state(data.directory()));
+    data.statusClient()
         .listen(answers -> {
           data.copies().look(answers, data::takeOutOfService);
           progress.look(

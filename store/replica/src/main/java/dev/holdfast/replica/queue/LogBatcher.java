@@ -46,7 +46,7 @@ public final class LogBatcher implements AutoCloseable {
 
   private void sendNext() throws InterruptedException {
     inFlight.acquire();
-    List<PendingRequest> batch = waiting.take(REQUESTS_PER_ENTRY, ProposalQueue.MAX_REQUEST_OCTETS);
+    List<PendingRequest> batch = waiting.take(REQUESTS_PER_ENTRY, ProposalQueue.MAX_REQUEST_BYTES);
     if (batch.isEmpty()) {
       inFlight.release();
     } else {

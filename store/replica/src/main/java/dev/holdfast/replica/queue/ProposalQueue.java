@@ -18,12 +18,12 @@ import java.util.Map;
 public final class ProposalQueue {
 
   /// The largest encoded request: a message of 1 MiB, plus the fields that the log adds to it.
-  public static final int MAX_REQUEST_OCTETS = (1 << 20) + 4096;
+  public static final int MAX_REQUEST_BYTES = (1 << 20) + 4096;
 
   private static final String STOPPING = "this node is stopping";
 
   /// This leaves room for two requests of the largest size.
-  private static final long BULK_OCTETS_IN_FLIGHT = 2L * MAX_REQUEST_OCTETS;
+  private static final long BULK_BYTES_IN_FLIGHT = 2L * MAX_REQUEST_BYTES;
 
   /// One entry with bulk requests is being committed while a second one is written and sent.
   /// Allowing more entries would only make each of them smaller.
@@ -36,7 +36,7 @@ public final class ProposalQueue {
   private static final int LARGE_ENTRIES_IN_FLIGHT = 2;
 
   private final Map<Priority, Queue> queues = new EnumMap<>(Priority.class);
-  private long bulkOctetsInFlight;
+  private long bulkBytesInFlight;
   private int bulkEntriesInFlight;
   private int bulkRequestsInFlight;
   private int largeInFlight;
@@ -45,12 +45,12 @@ public final class ProposalQueue {
 
   ProposalQueue() {
     for (Priority priority : Priority.values()) {
-      queues.put(priority, new Queue(capacityOctets(priority)));
+      queues.put(priority, new Queue(capacityBytes(priority)));
     }
   }
 
   /// The total size of the requests that may wait with one priority.
-  private static long capacityOctets(Priority priority) {
+  private static long capacityBytes(Priority priority) {
     return switch (priority) {
       case FAST, REFRESH -> 8L << 20;
       case REPORT -> 32L << 20;
@@ -74,30 +74,30 @@ public final class ProposalQueue {
   /// An entry has either fast requests, refreshes, reports and bulk requests, or a single large
   /// request. Large and bulk requests take turns. Requests that have timed out are left out,
   /// because their callers have received the error that nothing was done.
-  synchronized List<PendingRequest> take(int maxRequests, long octets) throws InterruptedException {
+  synchronized List<PendingRequest> take(int maxRequests, long bytes) throws InterruptedException {
     while (!mayTake()) {
       wait();
     }
     if (mayTakeLarge() && !hasUrgent() && (largeIsNext || !mayTakeBulk())) {
-      return takeLarge(octets);
+      return takeLarge(bytes);
     }
     largeIsNext = true;
-    Batch batch = new Batch(maxRequests, octets);
+    Batch batch = new Batch(maxRequests, bytes);
     queues.get(Priority.FAST).moveTo(batch);
     queues.get(Priority.REFRESH).moveTo(batch);
     queues.get(Priority.REPORT).moveTo(batch);
     if (mayTakeBulk()) {
       queues.get(Priority.BULK).moveTo(batch);
     }
-    bulkOctetsInFlight += bulkOctets(batch.taken);
+    bulkBytesInFlight += bulkBytes(batch.taken);
     bulkEntriesInFlight += bulkEntries(batch.taken);
     bulkRequestsInFlight += bulkRequests(batch.taken);
     return batch.taken;
   }
 
-  private List<PendingRequest> takeLarge(long octets) {
+  private List<PendingRequest> takeLarge(long bytes) {
     largeIsNext = false;
-    Batch batch = new Batch(1, octets);
+    Batch batch = new Batch(1, bytes);
     queues.get(Priority.LARGE).moveTo(batch);
     largeInFlight += batch.taken.size();
     return batch.taken;
@@ -120,12 +120,12 @@ public final class ProposalQueue {
     return !bulk.isEmpty()
         && bulkEntriesInFlight < BULK_ENTRIES_IN_FLIGHT
         && bulk.count() >= bulkRequestsInFlight
-        && bulkOctetsInFlight + bulk.first().size() <= BULK_OCTETS_IN_FLIGHT;
+        && bulkBytesInFlight + bulk.first().size() <= BULK_BYTES_IN_FLIGHT;
   }
 
   /// Called when the entry of the `taken` requests has been applied or has failed.
   synchronized void finished(List<PendingRequest> taken) {
-    bulkOctetsInFlight -= bulkOctets(taken);
+    bulkBytesInFlight -= bulkBytes(taken);
     bulkEntriesInFlight -= bulkEntries(taken);
     bulkRequestsInFlight -= bulkRequests(taken);
     largeInFlight -= taken.getFirst().priority() == Priority.LARGE ? 1 : 0;
@@ -142,7 +142,7 @@ public final class ProposalQueue {
     return (int) taken.stream().filter(request -> request.priority() == Priority.BULK).count();
   }
 
-  private static long bulkOctets(List<PendingRequest> taken) {
+  private static long bulkBytes(List<PendingRequest> taken) {
     return taken.stream()
         .filter(request -> request.priority() == Priority.BULK)
         .mapToLong(PendingRequest::size)
@@ -162,33 +162,33 @@ public final class ProposalQueue {
   private static final class Batch {
     private final List<PendingRequest> taken = new ArrayList<>();
     private final int maxRequests;
-    private long octetsLeft;
+    private long bytesLeft;
 
-    Batch(int maxRequests, long octetsLeft) {
+    Batch(int maxRequests, long bytesLeft) {
       this.maxRequests = maxRequests;
-      this.octetsLeft = octetsLeft;
+      this.bytesLeft = bytesLeft;
     }
 
     /// The first request always fits, so that no request can block its queue.
     boolean hasRoomFor(PendingRequest request) {
-      return taken.isEmpty() || (taken.size() < maxRequests && request.size() <= octetsLeft);
+      return taken.isEmpty() || (taken.size() < maxRequests && request.size() <= bytesLeft);
     }
 
     void add(PendingRequest request) {
       if (request.take()) {
         taken.add(request);
-        octetsLeft -= request.size();
+        bytesLeft -= request.size();
       }
     }
   }
 
   private static final class Queue {
     private final Deque<PendingRequest> waiting = new ArrayDeque<>();
-    private final long limitOctets;
-    private long octets;
+    private final long limitBytes;
+    private long bytes;
 
-    Queue(long limitOctets) {
-      this.limitOctets = limitOctets;
+    Queue(long limitBytes) {
+      this.limitBytes = limitBytes;
     }
 
     boolean isEmpty() {
@@ -205,21 +205,21 @@ public final class ProposalQueue {
 
     /// @return whether there was room
     boolean add(PendingRequest request) {
-      if (octets + request.size() > limitOctets) {
+      if (bytes + request.size() > limitBytes) {
         request.fail(
             new OverloadedException(
                 "%d octets of requests wait for the log and at most %d may; try again shortly"
-                    .formatted(octets, limitOctets)));
+                    .formatted(bytes, limitBytes)));
         return false;
       }
-      octets += request.size();
+      bytes += request.size();
       return waiting.add(request);
     }
 
     void moveTo(Batch batch) {
       while (!waiting.isEmpty() && batch.hasRoomFor(waiting.peek())) {
         PendingRequest next = waiting.poll();
-        octets -= next.size();
+        bytes -= next.size();
         batch.add(next);
       }
     }
@@ -227,7 +227,7 @@ public final class ProposalQueue {
     void clear() {
       waiting.forEach(request -> request.notDone(STOPPING));
       waiting.clear();
-      octets = 0;
+      bytes = 0;
     }
   }
 }

@@ -34,7 +34,7 @@ import org.apache.ratis.server.leader.LogAppender;
 final class CommitNotifier implements AutoCloseable {
 
   private static final String KEY = "holdfast.commit-news";
-  private static final Duration LOOK_EVERY = Duration.ofMillis(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
   /// After commits that are closer together than this, the heartbeats wait for this long.
   private static final Duration CLOSELY = Duration.ofMillis(8);
@@ -101,7 +101,7 @@ final class CommitNotifier implements AutoCloseable {
     }
     long until = System.nanoTime() + GIVE_UP_AFTER.toNanos();
     while (!notifyFollowers(notified) && System.nanoTime() < until) {
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 

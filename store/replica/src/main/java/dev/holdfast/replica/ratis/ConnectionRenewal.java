@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class ConnectionRenewal implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionRenewal.class);
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
   /// A follower counts as silent after this time, which spans several heartbeats.
@@ -58,17 +58,17 @@ final class ConnectionRenewal implements AutoCloseable {
     this.division = division;
     this.followers = followers;
     this.thread =
-        RepeatedWork.start("renewing connections of " + server.getId(), () -> !closed, this::look);
+        RepeatedWork.start("renewing connections of " + server.getId(), () -> !closed, this::poll);
   }
 
-  private void look() throws InterruptedException {
-    Thread.sleep(LOOK_EVERY);
+  private void poll() throws InterruptedException {
+    Thread.sleep(POLL_INTERVAL);
     Map<RaftPeerId, Long> silent = silentMillis();
     unreachable.retainAll(others().stream().map(RaftPeer::getId).toList());
     for (RaftPeer peer : others()) {
       RaftPeerId id = peer.getId();
       if (silent.containsKey(id) || unreachable.contains(id)) {
-        look(peer, silent.getOrDefault(id, 0L));
+        poll(peer, silent.getOrDefault(id, 0L));
       }
     }
   }
@@ -104,7 +104,7 @@ final class ConnectionRenewal implements AutoCloseable {
     return Map.of();
   }
 
-  private void look(RaftPeer peer, long silentMillis) {
+  private void poll(RaftPeer peer, long silentMillis) {
     try (Socket probe = new Socket()) {
       probe.connect(address(peer.getAddress()), (int) CONNECT_TIMEOUT.toMillis());
     } catch (ConnectException refused) {

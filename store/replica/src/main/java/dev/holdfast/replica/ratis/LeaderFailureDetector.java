@@ -50,7 +50,7 @@ final class LeaderFailureDetector {
   private static final int REFUSALS = 3;
 
   private static final Duration AFTER_REFUSAL = Duration.ofMillis(10);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /// Far below the system's own connect timeout, which would look like a refusal.
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(250);
@@ -89,7 +89,7 @@ final class LeaderFailureDetector {
     if (isNewest(call)) {
       division
           .get()
-          .ifPresent(raft -> Thread.ofVirtual().name("leader-loss").start(() -> look(raft, call)));
+          .ifPresent(raft -> Thread.ofVirtual().name("leader-loss").start(() -> poll(raft, call)));
     }
   }
 
@@ -97,7 +97,7 @@ final class LeaderFailureDetector {
     return newestCall.get() == call;
   }
 
-  private synchronized void look(RaftServer.Division raft, long call) {
+  private synchronized void poll(RaftServer.Division raft, long call) {
     Optional<RaftPeer> leader =
         Optional.ofNullable(raft.getInfo().getLeaderId()).map(id -> raft.getRaftConf().getPeer(id));
     try {
@@ -137,7 +137,7 @@ final class LeaderFailureDetector {
       if (refusals == REFUSALS) {
         return true;
       }
-      Thread.sleep(refusals > 0 ? AFTER_REFUSAL : LOOK_EVERY);
+      Thread.sleep(refusals > 0 ? AFTER_REFUSAL : POLL_INTERVAL);
     }
     return false;
   }

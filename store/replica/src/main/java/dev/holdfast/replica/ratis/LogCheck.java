@@ -38,7 +38,7 @@ public final class LogCheck {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
 
-  private static final String REJOIN = "; it cannot be trusted; " + StorageException.WAY_BACK;
+  private static final String REJOIN = "; it cannot be trusted; " + StorageException.RECOVERY_HINT;
 
   private final long applied;
   private final OptionalLong synced;
@@ -127,11 +127,11 @@ public final class LogCheck {
   /// @param tornAt the offset at which an interrupted write is to be cut off
   private record Scan(long last, OptionalInt tornAt) {}
 
-  private Scan scan(LogSegments.Segment segment, byte[] octets) {
-    LogFrames frames = new LogFrames(octets);
+  private Scan scan(LogSegments.Segment segment, byte[] bytes) {
+    LogFrames frames = new LogFrames(bytes);
     long last = segment.last();
     if (!frames.hasHeader()) {
-      requireUnbegun(segment, octets);
+      requireOnlyPartialHeader(segment, bytes);
       return new Scan(last, OptionalInt.empty());
     }
     int at = LogFrames.HEADER.length;
@@ -188,9 +188,9 @@ public final class LogCheck {
 
   /// Ratis deletes a segment that has only the beginning of a header. Any other content without a
   /// header is damage.
-  private static void requireUnbegun(LogSegments.Segment segment, byte[] octets) {
-    int same = Math.max(0, Arrays.mismatch(octets, LogFrames.HEADER));
-    if (!new LogFrames(octets).isZeroFrom(same)) {
+  private static void requireOnlyPartialHeader(LogSegments.Segment segment, byte[] bytes) {
+    int same = Math.max(0, Arrays.mismatch(bytes, LogFrames.HEADER));
+    if (!new LogFrames(bytes).isZeroFrom(same)) {
       throw damaged(segment, 0, "it does not begin as a log segment");
     }
   }

@@ -29,7 +29,7 @@ final class LogDirectorySync {
   private final Path directory;
   private Set<Path> durable = Set.of();
   private Path open;
-  private int syncsOwed;
+  private int pendingSyncs;
 
   LogDirectorySync(Path directory) {
     this.directory = directory;
@@ -38,15 +38,15 @@ final class LogDirectorySync {
 
   /// Called before Ratis syncs entries and acknowledges them.
   synchronized void beforeSync() throws IOException {
-    if (syncsOwed > 0 || !Files.exists(open)) {
-      syncsOwed = Math.max(0, syncsOwed - 1);
+    if (pendingSyncs > 0 || !Files.exists(open)) {
+      pendingSyncs = Math.max(0, pendingSyncs - 1);
       sync();
     }
   }
 
   /// Called when Ratis queues the removal of entries that differ from the leader's.
   synchronized void beforeTruncate() {
-    syncsOwed = QUEUED;
+    pendingSyncs = QUEUED;
   }
 
   /// Syncs the directory, and the files that Ratis has closed and cut to their length since the last

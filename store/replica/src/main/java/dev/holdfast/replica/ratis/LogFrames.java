@@ -24,21 +24,21 @@ final class LogFrames {
   /// The smallest unit that a disk writes as a whole.
   private static final int SECTOR_BYTES = 512;
 
-  private static final int CRC_OCTETS = Integer.BYTES;
-  private static final int MAX_LENGTH_OCTETS = 5;
+  private static final int CRC_BYTES = Integer.BYTES;
+  private static final int MAX_LENGTH_BYTES = 5;
 
-  private final byte[] octets;
+  private final byte[] bytes;
 
-  LogFrames(byte[] octets) {
-    this.octets = octets;
+  LogFrames(byte[] bytes) {
+    this.bytes = bytes;
   }
 
   /// @param end the offset behind the frame
   record Frame(long term, long index, int end) {}
 
   boolean hasHeader() {
-    return octets.length >= HEADER.length
-        && Arrays.equals(octets, 0, HEADER.length, HEADER, 0, HEADER.length);
+    return bytes.length >= HEADER.length
+        && Arrays.equals(bytes, 0, HEADER.length, HEADER, 0, HEADER.length);
   }
 
   /// The frame at `offset`, if it is whole and its checksum right.
@@ -47,16 +47,16 @@ final class LogFrames {
     if (end.isEmpty()) {
       return Optional.empty();
     }
-    int crcAt = end.get() - CRC_OCTETS;
+    int crcAt = end.get() - CRC_BYTES;
     CRC32C crc = new CRC32C();
-    crc.update(octets, offset, crcAt - offset);
-    if (ByteBuffer.wrap(octets).getInt(crcAt) != (int) crc.getValue()) {
+    crc.update(bytes, offset, crcAt - offset);
+    if (ByteBuffer.wrap(bytes).getInt(crcAt) != (int) crc.getValue()) {
       return Optional.empty();
     }
-    int bodyAt = offset + lengthOctets(offset);
+    int bodyAt = offset + lengthBytes(offset);
     try {
       // A log has hundreds of megabytes, and none of its data is looked at here: nothing is copied.
-      var body = UnsafeByteOperations.unsafeWrap(octets, bodyAt, crcAt - bodyAt).newCodedInput();
+      var body = UnsafeByteOperations.unsafeWrap(bytes, bodyAt, crcAt - bodyAt).newCodedInput();
       body.enableAliasing(true);
       LogEntryProto entry = LogEntryProto.parser().parseFrom(body);
       return Optional.of(new Frame(entry.getTerm(), entry.getIndex(), end.get()));
@@ -67,34 +67,34 @@ final class LogFrames {
 
   /// The end of the frame at `offset` by its length field, if that is within the file.
   Optional<Integer> declaredEnd(int offset) {
-    if (offset >= octets.length) {
+    if (offset >= bytes.length) {
       return Optional.empty();
     }
     try {
-      int limit = Math.min(MAX_LENGTH_OCTETS, octets.length - offset);
-      int length = CodedInputStream.newInstance(octets, offset, limit).readRawVarint32();
-      long end = (long) offset + lengthOctets(offset) + length + CRC_OCTETS;
-      return length > 0 && end <= octets.length ? Optional.of((int) end) : Optional.empty();
+      int limit = Math.min(MAX_LENGTH_BYTES, bytes.length - offset);
+      int length = CodedInputStream.newInstance(bytes, offset, limit).readRawVarint32();
+      long end = (long) offset + lengthBytes(offset) + length + CRC_BYTES;
+      return length > 0 && end <= bytes.length ? Optional.of((int) end) : Optional.empty();
     } catch (IOException noLength) {
       return Optional.empty();
     }
   }
 
-  private int lengthOctets(int offset) {
+  private int lengthBytes(int offset) {
     int at = offset;
-    while (octets[at] < 0) {
+    while (bytes[at] < 0) {
       at++;
     }
     return at + 1 - offset;
   }
 
   boolean isZeroFrom(int offset) {
-    return isZero(offset, octets.length);
+    return isZero(offset, bytes.length);
   }
 
   private boolean isZero(int from, int to) {
     for (int i = from; i < to; i++) {
-      if (octets[i] != 0) {
+      if (bytes[i] != 0) {
         return false;
       }
     }
@@ -103,8 +103,8 @@ final class LogFrames {
 
   /// The offset of the first whole frame that begins at `from` or later.
   OptionalInt nextWhole(int from) {
-    for (int i = from; i < octets.length; i++) {
-      if (octets[i] != 0 && beginsLikeAnEntry(i) && at(i).isPresent()) {
+    for (int i = from; i < bytes.length; i++) {
+      if (bytes[i] != 0 && beginsLikeAnEntry(i) && at(i).isPresent()) {
         return OptionalInt.of(i);
       }
     }
@@ -128,11 +128,11 @@ final class LogFrames {
     // A damaged length may reach into the zeros at the end of the file.
     int end =
         Math.min(
-            declaredEnd(offset).orElse(offset + MAX_LENGTH_OCTETS),
-            nextWhole(offset + 1).orElse(octets.length));
+            declaredEnd(offset).orElse(offset + MAX_LENGTH_BYTES),
+            nextWhole(offset + 1).orElse(bytes.length));
     for (int from = offset; from < end; ) {
       int to = (from / SECTOR_BYTES + 1) * SECTOR_BYTES;
-      if (isZero(from, Math.min(to, octets.length))) {
+      if (isZero(from, Math.min(to, bytes.length))) {
         return true;
       }
       from = to;
@@ -142,10 +142,10 @@ final class LogFrames {
 
   /// Whether the data of the file ends within the broken frame at `offset`, before its checksum.
   boolean endsWithin(int offset) {
-    return declaredEnd(offset).map(end -> isZeroFrom(end - CRC_OCTETS)).orElse(true);
+    return declaredEnd(offset).map(end -> isZeroFrom(end - CRC_BYTES)).orElse(true);
   }
 
   private boolean beginsLikeAnEntry(int offset) {
-    return declaredEnd(offset).isPresent() && octets[offset + lengthOctets(offset)] == TERM_TAG;
+    return declaredEnd(offset).isPresent() && bytes[offset + lengthBytes(offset)] == TERM_TAG;
   }
 }

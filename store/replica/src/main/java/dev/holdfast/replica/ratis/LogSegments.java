@@ -52,12 +52,12 @@ record LogSegments(List<Segment> closed, List<Segment> open) {
     return Stream.concat(closed.stream(), open.stream()).toList();
   }
 
-  /// The last entry that may be deleted if the newest closed files, with at least `octets`
+  /// The last entry that may be deleted if the newest closed files, with at least `bytes`
   /// together, are to be kept. It is negative if there are no older files.
-  long lastEntryBefore(long octets) throws IOException {
+  long lastEntryBefore(long bytes) throws IOException {
     long newer = 0;
     for (Segment segment : closed.reversed()) {
-      if (newer >= octets) {
+      if (newer >= bytes) {
         return segment.last();
       }
       newer += Files.size(segment.file());
@@ -80,7 +80,7 @@ record LogSegments(List<Segment> closed, List<Segment> open) {
         throw new StorageException(
             ("the Raft log lacks the entries between %s and %s; restore the missing file from this"
                     + " node's own disk, or %s")
-                .formatted(all.get(i - 1).file(), all.get(i).file(), StorageException.WAY_BACK));
+                .formatted(all.get(i - 1).file(), all.get(i).file(), StorageException.RECOVERY_HINT));
       }
     }
   }

@@ -14,12 +14,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 public final class Proposal implements Message {
 
   private final LogEntry entry;
-  private final ByteString octets;
+  private final ByteString bytes;
   private volatile boolean appended;
 
-  private Proposal(LogEntry entry, byte[] octets) {
+  private Proposal(LogEntry entry, byte[] bytes) {
     this.entry = entry;
-    this.octets = UnsafeByteOperations.unsafeWrap(octets);
+    this.bytes = UnsafeByteOperations.unsafeWrap(bytes);
   }
 
   /// An entry with `requests`, in their order.
@@ -40,7 +40,7 @@ public final class Proposal implements Message {
 
   @Override
   public ByteString getContent() {
-    return octets;
+    return bytes;
   }
 
   /// Called right before the entry goes into this node's log.

@@ -41,10 +41,10 @@ final class RaftConnections extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext context, Object octets) {
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
       callback.run();
       context.pipeline().remove(this);
-      context.fireChannelRead(octets);
+      context.fireChannelRead(bytes);
     }
   }
 }

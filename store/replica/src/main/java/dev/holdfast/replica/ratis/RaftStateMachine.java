@@ -226,7 +226,7 @@ public final class RaftStateMachine extends BaseStateMachine {
     LogEntryProto entry = transaction.getLogEntry();
     LogPosition at = new LogPosition(entry.getTerm(), entry.getIndex());
     try {
-      var octets = entry.getStateMachineLogEntry().getLogData();
+      var bytes = entry.getStateMachineLogEntry().getLogData();
       long start = THREADS.getCurrentThreadCpuTime();
       EntryOutcomes replies =
           applier.apply(
@@ -234,12 +234,12 @@ public final class RaftStateMachine extends BaseStateMachine {
               () ->
                   transaction.getStateMachineContext() instanceof Proposal proposal
                       ? proposal.entry()
-                      : applier.read(octets));
+                      : applier.read(bytes));
       long nanos = THREADS.getCurrentThreadCpuTime() - start;
       updateLastAppliedTermIndex(at.term(), at.index());
       applied.accept(at.index());
       snapshotTaker.applied(
-          at, applier.state(), replies.replies().size(), octets.size(), nanos, members);
+          at, applier.state(), replies.replies().size(), bytes.size(), nanos, members);
       return CompletableFuture.completedFuture(replies);
     } catch (FailedEntryException failed) {
       if (closing) {

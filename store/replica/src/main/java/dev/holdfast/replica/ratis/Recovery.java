@@ -34,7 +34,7 @@ public record Recovery(
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
   private static final String REJOIN =
-      "; restore it from this node's own disk, or " + StorageException.WAY_BACK;
+      "; restore it from this node's own disk, or " + StorageException.RECOVERY_HINT;
 
   /// @param applied the last position that this node is known to have applied
   /// @throws StorageException if log and snapshots are incomplete

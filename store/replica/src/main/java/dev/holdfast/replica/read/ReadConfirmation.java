@@ -75,7 +75,7 @@ final class ReadConfirmation {
         .confirmed
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .exceptionallyCompose(
-            failure -> CompletableFuture.failedFuture(round.said(failure, timeout)));
+            failure -> CompletableFuture.failedFuture(round.explained(failure, timeout)));
   }
 
   private void ask(String voter) {
@@ -116,10 +116,10 @@ final class ReadConfirmation {
     return new NotLeaderException("this node could not prove that it leads: " + why);
   }
 
-  private synchronized Throwable said(Throwable failure, Duration timeout) {
+  private synchronized Throwable explained(Throwable failure, Duration timeout) {
     return switch (failure) {
       case CompletionException wrapped when wrapped.getCause() != null ->
-          said(wrapped.getCause(), timeout);
+          explained(wrapped.getCause(), timeout);
       case TimeoutException _ ->
           unproven(
               "within %d ms no majority of %s said that term %d is still the newest, only %s"

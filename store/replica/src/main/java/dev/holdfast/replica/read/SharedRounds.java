@@ -14,7 +14,7 @@ public final class SharedRounds<T> {
   private final Supplier<CompletableFuture<T>> round;
   private final Executor executor;
   private Optional<CompletableFuture<T>> next = Optional.empty();
-  private boolean underWay;
+  private boolean inFlight;
 
   /// @param round begins a round
   /// @param executor runs what follows a round
@@ -29,10 +29,10 @@ public final class SharedRounds<T> {
     synchronized (this) {
       joined = next.orElseGet(CompletableFuture::new);
       next = Optional.of(joined);
-      if (underWay) {
+      if (inFlight) {
         return joined;
       }
-      underWay = true;
+      inFlight = true;
     }
     begin();
     return joined;
@@ -51,7 +51,7 @@ public final class SharedRounds<T> {
     CompletableFuture<T> joined;
     synchronized (this) {
       if (next.isEmpty()) {
-        underWay = false;
+        inFlight = false;
         return;
       }
       joined = next.get();

@@ -29,7 +29,7 @@ public final class SnapshotFetcher {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
   private static final int PIECE_TIMEOUT_SECONDS = 10;
-  private static final int MESSAGE_OCTETS_MAX = 4 << 20;
+  private static final int MAX_MESSAGE_BYTES = 4 << 20;
 
   private final String cluster;
   private final SnapshotDirectory directory;
@@ -62,7 +62,7 @@ public final class SnapshotFetcher {
   }
 
   private Optional<Snapshot> newest(String address, long least) throws IOException {
-    ManagedChannel channel = channels.to(address).maxInboundMessageSize(MESSAGE_OCTETS_MAX).build();
+    ManagedChannel channel = channels.to(address).maxInboundMessageSize(MAX_MESSAGE_BYTES).build();
     try {
       Optional<Piece> first = first(channel).filter(piece -> piece.getIndex() >= least);
       return first.isPresent()

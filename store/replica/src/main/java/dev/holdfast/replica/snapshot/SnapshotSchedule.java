@@ -25,7 +25,7 @@ final class SnapshotSchedule {
   private final int nodes;
   private int place;
   private long requests;
-  private long octets;
+  private long bytes;
   private long applyingNanos;
   private boolean atRest;
 
@@ -43,7 +43,7 @@ final class SnapshotSchedule {
   /// @param nanos that applying took of a CPU
   synchronized void applied(int moreRequests, long moreOctets, long nanos) {
     requests += moreRequests;
-    octets += moreOctets;
+    bytes += moreOctets;
     applyingNanos += nanos;
     atRest = false;
   }
@@ -56,13 +56,13 @@ final class SnapshotSchedule {
     long applying = Math.max(APPLYING.toNanos(), SNAPSHOTS_PER_APPLYING * lastTook.toNanos());
     boolean due =
         requests >= enough(retention.snapshotChanges())
-            || octets >= enough(retention.snapshotBytes())
+            || bytes >= enough(retention.snapshotBytes())
             || applyingNanos >= enough(applying);
     atRest = true;
     if (due) {
       place = 0;
       requests = 0;
-      octets = 0;
+      bytes = 0;
       applyingNanos = 0;
     }
     return due;

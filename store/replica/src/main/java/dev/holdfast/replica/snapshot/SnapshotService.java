@@ -26,7 +26,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 public final class SnapshotService {
 
   /// Octets of a piece.
-  private static final int PIECE_OCTETS = 1 << 20;
+  private static final int PIECE_BYTES = 1 << 20;
 
   static final String NAME = "holdfast.replica.Snapshots";
 
@@ -40,22 +40,22 @@ public final class SnapshotService {
 
   private final String cluster;
   private final SnapshotDirectory directory;
-  private final SnapshotLeases lent;
+  private final SnapshotLeases leases;
   private final int newestFormat;
 
   private SnapshotService(
-      String cluster, SnapshotDirectory directory, SnapshotLeases lent, int newestFormat) {
+      String cluster, SnapshotDirectory directory, SnapshotLeases leases, int newestFormat) {
     this.cluster = cluster;
     this.directory = directory;
-    this.lent = lent;
+    this.leases = leases;
     this.newestFormat = newestFormat;
   }
 
-  /// @param lent receives which snapshots are being fetched
+  /// @param leases receives which snapshots are being fetched
   /// @param newestFormat the newest format version that this node knows
   public static ServerServiceDefinition of(
-      String cluster, SnapshotDirectory directory, SnapshotLeases lent, int newestFormat) {
-    SnapshotService service = new SnapshotService(cluster, directory, lent, newestFormat);
+      String cluster, SnapshotDirectory directory, SnapshotLeases leases, int newestFormat) {
+    SnapshotService service = new SnapshotService(cluster, directory, leases, newestFormat);
     return ServerServiceDefinition.builder(NAME)
         .addMethod(FETCH, ServerCalls.asyncUnaryCall(service::fetch))
         .addMethod(KNOWN_FORMATS, ServerCalls.asyncUnaryCall(service::knownFormats))
@@ -102,10 +102,10 @@ public final class SnapshotService {
                 Status.NOT_FOUND
                     .withDescription("this node does not have the snapshot asked for")
                     .asRuntimeException());
-    lent.given(snapshot.at().index());
+    leases.given(snapshot.at().index());
     try (FileChannel file = FileChannel.open(snapshot.file())) {
       long offset = Math.clamp(request.getOffset(), 0, file.size());
-      ByteBuffer data = ByteBuffer.allocate((int) Math.min(PIECE_OCTETS, file.size() - offset));
+      ByteBuffer data = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, file.size() - offset));
       while (data.hasRemaining() && file.read(data, offset + data.position()) >= 0) {
         // Reads on until the piece is full or the file ends.
       }

@@ -47,11 +47,11 @@ public final class SnapshotTaker implements AutoCloseable {
   private final SnapshotDirectory directory;
   private final String cluster;
   private final ReplicaConfig.Retention retention;
-  private final SnapshotLeases lent;
+  private final SnapshotLeases leases;
   private final LongConsumer dropLog;
   private final ScheduledExecutorService writer;
   private final SnapshotSchedule due;
-  private final WritePace pace = WritePace.easy();
+  private final WritePace pace = WritePace.throttled();
 
   /// The state for the next snapshot; null before the first entry.
   private volatile Applied newest;
@@ -66,12 +66,12 @@ public final class SnapshotTaker implements AutoCloseable {
   private record Applied(LogPosition at, State state, Map<String, String> members) {}
 
   /// @param loaded the snapshot this node started from
-  /// @param lent the snapshots that others are fetching, which must be kept
+  /// @param leases the snapshots that others are fetching, which must be kept
   /// @param dropLog receives the last entry that a new snapshot makes needless in the log
   public SnapshotTaker(
       ReplicaConfig config,
       SnapshotDirectory directory,
-      SnapshotLeases lent,
+      SnapshotLeases leases,
       Optional<Snapshot> loaded,
       LongConsumer dropLog) {
     this.directory = directory;
@@ -80,7 +80,7 @@ public final class SnapshotTaker implements AutoCloseable {
     this.due =
         new SnapshotSchedule(
             retention, config.members().headMap(config.node()).size(), config.members().size());
-    this.lent = lent;
+    this.leases = leases;
     this.dropLog = dropLog;
     this.finished = new AtomicReference<>(loaded);
     this.announced = new AtomicReference<>(loaded);
@@ -99,7 +99,7 @@ public final class SnapshotTaker implements AutoCloseable {
   /// existing one.
   public void begin() {
     writer.scheduleWithFixedDelay(
-        new RepeatedWork("taking snapshots", this::look),
+        new RepeatedWork("taking snapshots", this::poll),
         LOOKS.toMillis(),
         LOOKS.toMillis(),
         TimeUnit.MILLISECONDS);
@@ -112,16 +112,16 @@ public final class SnapshotTaker implements AutoCloseable {
       LogPosition at,
       State state,
       int requests,
-      long entryOctets,
+      long entryBytes,
       long nanos,
       Map<String, String> members) {
     newest = new Applied(at, state, members);
-    due.applied(requests, entryOctets, nanos);
+    due.applied(requests, entryBytes, nanos);
   }
 
   /// Takes a snapshot if one is due. The snapshot gets the format version of its state and not the
   /// version in use, because later entries may have raised that since.
-  void look() {
+  void poll() {
     if (due.take(lastWork)) {
       Applied last = newest;
       int format = last.state().rules().format();
@@ -139,7 +139,7 @@ public final class SnapshotTaker implements AutoCloseable {
       finished(written);
       note(announced, written);
       lastWork = Duration.ofNanos(THREADS.getCurrentThreadCpuTime() - work);
-      SortedSet<Long> needed = lent.now();
+      SortedSet<Long> needed = leases.now();
       directory.keepNewest(retention.snapshots(), needed);
       needed.add(header.at().index());
       Duration took = Duration.ofNanos(System.nanoTime() - start);

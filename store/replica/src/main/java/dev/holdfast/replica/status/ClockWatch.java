@@ -21,7 +21,7 @@ public final class ClockWatch implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
 
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final String node;
@@ -44,13 +44,13 @@ public final class ClockWatch implements AutoCloseable {
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("clock-watch-" + node).factory());
     looks.scheduleWithFixedDelay(
-        new RepeatedWork("checking the clock of " + node, this::look),
-        LOOK_EVERY.toMillis(),
-        LOOK_EVERY.toMillis(),
+        new RepeatedWork("checking the clock of " + node, this::poll),
+        POLL_INTERVAL.toMillis(),
+        POLL_INTERVAL.toMillis(),
         TimeUnit.MILLISECONDS);
   }
 
-  private void look() {
+  private void poll() {
     clock.acceptCorrection();
     warn(clock.warning());
     if (clock.isOff() && leads.getAsBoolean()) {

@@ -56,7 +56,7 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
   private static final int QUIET_FACTOR = 3;
 
   /// @param index at which sums were compared
-  private record Heard(Vitals vitals, long index, long nanos) {}
+  private record LastStatus(Vitals memberStatus, long index, long nanos) {}
 
   private final ReplicaConfig config;
   private final StateSums sums;
@@ -68,9 +68,9 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
   private final Consumer<String> outOfService;
   private final MemberStatusClient caller;
   private final AlarmGate gate = new AlarmGate();
-  private final SilenceLog presence = new SilenceLog();
+  private final SilenceLog silenceLog = new SilenceLog();
   private final LongSupplier freeOctets;
-  private final Map<String, Heard> heard = new HashMap<>();
+  private final Map<String, LastStatus> lastStatuses = new HashMap<>();
   private final ScheduledExecutorService rounds;
   private final RepeatedWork round = new RepeatedWork("comparing the copies", this::round);
   private Optional<Long> disputed = Optional.empty();
@@ -117,7 +117,7 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
     this.probe = sums.last();
     this.recountAt = System.nanoTime();
     this.last = new ConsistencyCheck(probe, Optional.empty(), -1, differing, 0, 0, List.of());
-    lookAtItself();
+    checkLocalResources();
     rounds =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("checkup-" + config.node()).factory());
@@ -153,18 +153,18 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
   }
 
   private void round() {
-    lookAtItself();
+    checkLocalResources();
     Members now = members.get();
     long index = probe;
     Map<String, Vitals> answers = caller.ask(now.others(), index);
-    presence.look(now.others().keySet(), answers.keySet(), System.nanoTime());
-    answers.forEach((node, vitals) -> heard.put(node, new Heard(vitals, index, System.nanoTime())));
-    heard.keySet().retainAll(now.others().keySet());
+    silenceLog.update(now.others().keySet(), answers.keySet(), System.nanoTime());
+    answers.forEach((node, memberStatus) -> lastStatuses.put(node, new LastStatus(memberStatus, index, System.nanoTime())));
+    lastStatuses.keySet().retainAll(now.others().keySet());
     compareHeaps(now.voters());
     compare(index, answers, now.voters());
     probe = sums.last();
     recountWhenDue();
-    ConsistencyCheck next = checkup();
+    ConsistencyCheck next = currentResult();
     gate.update(next.alarms(), now.voters(), next.stateOctets());
     last = next;
   }
@@ -174,9 +174,9 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
   private void compareHeaps(SortedSet<String> voters) {
     Map<String, Long> maxHeaps = new TreeMap<>();
     maxHeaps.put(config.node(), memory.get().maxOctets());
-    heard.forEach((node, last) -> {
-      if (voters.contains(node) && last.vitals().getMaxHeap() > 0) {
-        maxHeaps.put(node, last.vitals().getMaxHeap());
+    lastStatuses.forEach((node, last) -> {
+      if (voters.contains(node) && last.memberStatus().getMaxHeap() > 0) {
+        maxHeaps.put(node, last.memberStatus().getMaxHeap());
       }
     });
     heap.members(maxHeaps);
@@ -188,9 +188,9 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
     heapWarned = warning.isPresent();
   }
 
-  private void lookAtItself() {
+  private void checkLocalResources() {
     boolean collect =
-        alarms.look(
+        alarms.update(
             freeOctets.getAsLong(),
             memory.get(),
             sums.at(sums.last()).map(StateSum::octets).orElse(0L));
@@ -216,9 +216,9 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
     }
     Map<String, Digest> reported = new TreeMap<>();
     reported.put(config.node(), mine.get());
-    answers.forEach((node, vitals) -> {
-      if (vitals.getSumVersion() == StateSum.VERSION && !vitals.getSum().isEmpty()) {
-        reported.put(node, Digest.of(vitals.getSum().toByteArray()));
+    answers.forEach((node, memberStatus) -> {
+      if (memberStatus.getSumVersion() == StateSum.VERSION && !memberStatus.getSum().isEmpty()) {
+        reported.put(node, Digest.of(memberStatus.getSum().toByteArray()));
       }
     });
     switch (Comparison.of(config.node(), reported, voters)) {
@@ -293,11 +293,11 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
     }
   }
 
-  private ConsistencyCheck checkup() {
+  private ConsistencyCheck currentResult() {
     List<Alarm> all = new ArrayList<>(alarms.now());
-    heard.forEach((_, last) -> {
+    lastStatuses.forEach((_, last) -> {
       if (System.nanoTime() - last.nanos() < ALARMS_COUNT.toNanos()) {
-        all.addAll(MemberStatusService.alarms(last.vitals()));
+        all.addAll(MemberStatusService.alarms(last.memberStatus()));
       }
     });
     long index = sums.last();

@@ -32,15 +32,15 @@ public final class FirstStartCheck {
     config.members().forEach((id, member) -> others.put(id, member.raft()));
     others.remove(config.node());
     Map<String, Vitals> answers = caller.ask(others, 0);
-    List<String> witnesses =
+    List<String> peersThatKnow =
         answers.keySet().stream().filter(id -> hasRun(answers.get(id))).toList();
-    if (!witnesses.isEmpty()) {
+    if (!peersThatKnow.isEmpty()) {
       throw StorageException.lost(
           "data directory %s holds no data of node '%s', but %s known it to run"
               .formatted(
                   config.dataDirectory(),
                   config.node(),
-                  String.join(" and ", witnesses) + (witnesses.size() == 1 ? " has" : " have")));
+                  String.join(" and ", peersThatKnow) + (peersThatKnow.size() == 1 ? " has" : " have")));
     }
     LOG.info(
         answers.isEmpty()

@@ -44,7 +44,7 @@ public final class MemberStatusClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberStatusClient.class);
 
   private final ReplicaConfig config;
-  private final KnownNodeIds acquaintances;
+  private final KnownNodeIds knownPeers;
   private final MemberClocks clocks;
   private final NodeChannels channels;
   private final SeenDirectoryStates seen;
@@ -56,12 +56,12 @@ public final class MemberStatusClient implements AutoCloseable {
   /// @param clocks receives the time of each node's clock
   public MemberStatusClient(
       ReplicaConfig config,
-      KnownNodeIds acquaintances,
+      KnownNodeIds knownPeers,
       SeenDirectoryStates seen,
       MemberClocks clocks) {
     this.config = config;
     this.clocks = clocks;
-    this.acquaintances = acquaintances;
+    this.knownPeers = knownPeers;
     this.seen = seen;
     this.channels = new NodeChannels(config.tls());
   }
@@ -93,8 +93,8 @@ public final class MemberStatusClient implements AutoCloseable {
     Map<String, Vitals> answers = new TreeMap<>();
     calls.forEach((node, call) ->
         answer(call)
-            .filter(vitals -> vitals.getNode().equals(node))
-            .ifPresent(vitals -> answers.put(node, vitals)));
+            .filter(memberStatus -> memberStatus.getNode().equals(node))
+            .ifPresent(memberStatus -> answers.put(node, memberStatus)));
     remember(answers.keySet());
     seen.keep();
     answered.accept(answers);
@@ -103,7 +103,7 @@ public final class MemberStatusClient implements AutoCloseable {
 
   private void remember(Set<String> running) {
     try {
-      acquaintances.add(running);
+      knownPeers.add(running);
     } catch (IOException e) {
       LOG.warn("The ids of running members ({}) could not be stored; trying again", running, e);
     }

@@ -34,7 +34,7 @@ public final class MemberStatusService {
   private final ReplicaConfig config;
   private final StateSums sums;
   private final LocalAlarms alarms;
-  private final KnownNodeIds acquaintances;
+  private final KnownNodeIds knownPeers;
   private final SeenDirectoryStates seen;
   private final Supplier<WallTime> clock;
   private final long maxHeap;
@@ -43,14 +43,14 @@ public final class MemberStatusService {
       ReplicaConfig config,
       StateSums sums,
       LocalAlarms alarms,
-      KnownNodeIds acquaintances,
+      KnownNodeIds knownPeers,
       SeenDirectoryStates seen,
       Supplier<WallTime> clock,
       long maxHeap) {
     this.config = config;
     this.sums = sums;
     this.alarms = alarms;
-    this.acquaintances = acquaintances;
+    this.knownPeers = knownPeers;
     this.seen = seen;
     this.clock = clock;
     this.maxHeap = maxHeap;
@@ -62,12 +62,12 @@ public final class MemberStatusService {
       ReplicaConfig config,
       StateSums sums,
       LocalAlarms alarms,
-      KnownNodeIds acquaintances,
+      KnownNodeIds knownPeers,
       SeenDirectoryStates seen,
       Supplier<WallTime> clock,
       long maxHeap) {
     MemberStatusService service =
-        new MemberStatusService(config, sums, alarms, acquaintances, seen, clock, maxHeap);
+        new MemberStatusService(config, sums, alarms, knownPeers, seen, clock, maxHeap);
     return ServerServiceDefinition.builder(NAME)
         .addMethod(STATUS, ServerCalls.asyncUnaryCall(service::status))
         .build();
@@ -87,19 +87,19 @@ public final class MemberStatusService {
         sums.digestAt(request.getIndex())
             .map(digest -> UnsafeByteOperations.unsafeWrap(digest.toBytes()))
             .orElse(ByteString.EMPTY);
-    Vitals.Builder vitals = Vitals.newBuilder();
-    seen.of(request.getCaller()).map(StaleDirectoryCheck::encode).ifPresent(vitals::setSeen);
+    Vitals.Builder memberStatus = Vitals.newBuilder();
+    seen.of(request.getCaller()).map(StaleDirectoryCheck::encode).ifPresent(memberStatus::setSeen);
     if (request.hasDirectory()) {
       seen.note(request.getCaller(), StaleDirectoryCheck.decode(request.getDirectory()));
     }
     WallTime time = clock.get();
     caller.onNext(
-        vitals
+        memberStatus
             .setNode(config.node())
             .setSumVersion(StateSum.VERSION)
             .setSum(sum)
             .setRecounted(sums.recounted())
-            .setKnowsCaller(acquaintances.include(request.getCaller()))
+            .setKnowsCaller(knownPeers.include(request.getCaller()))
             .setUnixMillis(time.shown().toEpochMilli())
             .setJumpMillis(time.jump().toMillis())
             .setMaxHeap(maxHeap)
@@ -123,12 +123,12 @@ public final class MemberStatusService {
   }
 
   /// The alarms in a node's status; kinds that this software does not know are left out.
-  static List<Alarm> alarms(Vitals vitals) {
-    return vitals.getAlarmsList().stream()
+  static List<Alarm> alarms(Vitals memberStatus) {
+    return memberStatus.getAlarmsList().stream()
         .flatMap(alarm ->
             kind(alarm.getKind())
                 .map(
-                    kind -> new Alarm(vitals.getNode(), kind, alarm.getLimit(), alarm.getFigure())))
+                    kind -> new Alarm(memberStatus.getNode(), kind, alarm.getLimit(), alarm.getFigure())))
         .toList();
   }
 

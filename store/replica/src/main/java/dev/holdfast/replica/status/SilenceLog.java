@@ -23,7 +23,7 @@ final class SilenceLog {
   /// @param others the members but this one
   /// @param answering those of them that have just answered
   /// @param nanos now, since some moment
-  void look(Set<String> others, Set<String> answering, long nanos) {
+  void update(Set<String> others, Set<String> answering, long nanos) {
     heard.keySet().retainAll(others);
     silent.retainAll(others);
     for (String node : others) {

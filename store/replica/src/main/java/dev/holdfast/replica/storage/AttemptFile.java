@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
 public final class AttemptFile implements AutoCloseable {
 
   /// Longer texts are cut, so that their length fits into one byte.
-  private static final int TEXT_OCTETS = 255;
+  private static final int TEXT_BYTES = 255;
 
   private static final int OCTETS = 1024;
 
@@ -70,9 +70,9 @@ public final class AttemptFile implements AutoCloseable {
   }
 
   private String text() {
-    byte[] octets = new byte[Byte.toUnsignedInt(buffer.get())];
-    buffer.get(octets);
-    return new String(octets, StandardCharsets.UTF_8);
+    byte[] bytes = new byte[Byte.toUnsignedInt(buffer.get())];
+    buffer.get(bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
   }
 
   public synchronized void write(Attempt attempt) throws IOException {
@@ -87,9 +87,9 @@ public final class AttemptFile implements AutoCloseable {
   }
 
   private void put(String text) {
-    byte[] octets = text.getBytes(StandardCharsets.UTF_8);
-    int length = Math.min(octets.length, TEXT_OCTETS);
-    buffer.put((byte) length).put(Arrays.copyOf(octets, length));
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    int length = Math.min(bytes.length, TEXT_BYTES);
+    buffer.put((byte) length).put(Arrays.copyOf(bytes, length));
   }
 
   /// The checksum of the buffer up to its position.

@@ -47,7 +47,7 @@ public final class MembersFile {
     } catch (IOException | IllegalArgumentException e) {
       throw new StorageException(
           "members file %s cannot be read (%s); restore it from this node's own disk, or %s"
-              .formatted(file.path(), e.getMessage(), StorageException.WAY_BACK),
+              .formatted(file.path(), e.getMessage(), StorageException.RECOVERY_HINT),
           e);
     }
   }

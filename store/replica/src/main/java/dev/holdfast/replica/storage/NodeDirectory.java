@@ -86,7 +86,7 @@ public final class NodeDirectory implements AutoCloseable {
   }
 
   private void check(boolean mayInitialise) throws IOException {
-    requireNotCondemned();
+    requireInService();
     if (marker().exists()) {
       checkMarker();
       if (mayInitialise) {
@@ -97,12 +97,12 @@ public final class NodeDirectory implements AutoCloseable {
       throw new StorageException(
           ("data directory %s holds a Raft log but its marker %s is gone; "
                   + "restore the marker, or %s")
-              .formatted(directory, marker().path().getFileName(), StorageException.WAY_BACK));
+              .formatted(directory, marker().path().getFileName(), StorageException.RECOVERY_HINT));
     } else if (!mayInitialise) {
       throw new StorageException(
           ("data directory %s holds no data of node '%s', and it may not be initialised; allow that"
                   + " only for a node that has never run; if this one has, %s")
-              .formatted(directory, membership.node(), StorageException.WAY_BACK));
+              .formatted(directory, membership.node(), StorageException.RECOVERY_HINT));
     }
   }
 
@@ -118,7 +118,7 @@ public final class NodeDirectory implements AutoCloseable {
       throw new StorageException(
           ("node '%s' has run with data directory %s, but its Raft data in %s is gone; restore it from"
                   + " this node's own disk, or %s")
-              .formatted(membership.node(), directory, raftCurrent(), StorageException.WAY_BACK));
+              .formatted(membership.node(), directory, raftCurrent(), StorageException.RECOVERY_HINT));
     }
     requireMember();
   }
@@ -156,7 +156,7 @@ public final class NodeDirectory implements AutoCloseable {
   }
 
   /// The other members that this node has known to run.
-  public KnownNodeIds acquaintances() throws IOException {
+  public KnownNodeIds knownPeers() throws IOException {
     return KnownNodeIds.read(directory.resolve("acquaintances"));
   }
 
@@ -241,20 +241,20 @@ public final class NodeDirectory implements AutoCloseable {
   /// Takes this node out of service for good: it does not start from this directory again.
   ///
   /// @param reason the finding, as the end of "because"
-  public void condemn(String reason) throws IOException {
+  public void markOutOfService(String reason) throws IOException {
     byte[] text = (reason + "\n").getBytes(StandardCharsets.UTF_8);
-    FileSync.replace(condemned(), out -> out.write(text));
+    FileSync.replace(outOfServiceMarker(), out -> out.write(text));
   }
 
-  private void requireNotCondemned() throws IOException {
-    if (Files.exists(condemned())) {
+  private void requireInService() throws IOException {
+    if (Files.exists(outOfServiceMarker())) {
       throw new StorageException(
           "node '%s' took itself out of service, because %s; keep %s for an investigation, and %s"
               .formatted(
                   membership.node(),
-                  Files.readString(condemned()).strip(),
+                  Files.readString(outOfServiceMarker()).strip(),
                   directory,
-                  StorageException.WAY_BACK));
+                  StorageException.RECOVERY_HINT));
     }
   }
 
@@ -284,7 +284,7 @@ public final class NodeDirectory implements AutoCloseable {
     return AttemptFile.open(directory.resolve("applying"));
   }
 
-  private Path condemned() {
+  private Path outOfServiceMarker() {
     return directory.resolve("out-of-service");
   }
 

@@ -35,8 +35,8 @@ final class SmallFile {
 
   /// Replaces the content; when this returns the new one is on the disk under the file's name.
   void write(String text) throws IOException {
-    byte[] octets = (CHECKSUM + checksum(text) + "\n" + text).getBytes(StandardCharsets.UTF_8);
-    FileSync.replace(path, out -> out.write(octets));
+    byte[] bytes = (CHECKSUM + checksum(text) + "\n" + text).getBytes(StandardCharsets.UTF_8);
+    FileSync.replace(path, out -> out.write(bytes));
   }
 
   /// The text without its checksum.

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 final class SnapshotFile {
 
   private static final byte[] MAGIC = "holdfast-snapsh\n".getBytes(StandardCharsets.US_ASCII);
-  private static final int BUFFER_OCTETS = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 16;
 
   /// How much of the heap a state may take while it is read: beyond that a JVM only collects
   /// garbage.
@@ -47,7 +47,7 @@ final class SnapshotFile {
   private static void write(OutputStream file, SnapshotHeader header, State state)
       throws IOException {
     MessageDigest sha = Digest.sha256();
-    OutputStream out = new BufferedOutputStream(new DigestOutputStream(file, sha), BUFFER_OCTETS);
+    OutputStream out = new BufferedOutputStream(new DigestOutputStream(file, sha), BUFFER_BYTES);
     out.write(MAGIC);
     encode(header).writeDelimitedTo(out);
     StateWriter.write(state, out);
@@ -66,7 +66,7 @@ final class SnapshotFile {
         throw damaged(file, "it has only %d octets".formatted(left + Digest.OCTETS));
       }
       MessageDigest sha = Digest.sha256();
-      byte[] buffer = new byte[BUFFER_OCTETS];
+      byte[] buffer = new byte[BUFFER_BYTES];
       while (left > 0) {
         int read = in.readNBytes(buffer, 0, (int) Math.min(left, buffer.length));
         sha.update(buffer, 0, read);
@@ -88,15 +88,15 @@ final class SnapshotFile {
   /// @param maxHeap octets of heap there can be
   /// @throws StorageException if the state does not fit into it
   static State state(Path file, long maxHeap) {
-    try (FileInputStream octets = new FileInputStream(file.toFile());
-        DataInputStream in = new DataInputStream(new BufferedInputStream(octets, BUFFER_OCTETS))) {
+    try (FileInputStream bytes = new FileInputStream(file.toFile());
+        DataInputStream in = new DataInputStream(new BufferedInputStream(bytes, BUFFER_BYTES))) {
       int format = readHeader(file, in).formatVersion();
       State read =
           StateReader.read(
               in,
               heap -> {
                 if (heap > MAX_HEAP_SHARE * maxHeap) {
-                  throw tooLarge(file, heap, octets, maxHeap);
+                  throw tooLarge(file, heap, bytes, maxHeap);
                 }
               });
       return read.with(Rules.of(format));
@@ -107,9 +107,9 @@ final class SnapshotFile {
 
   /// The rest of the file is assumed to need as much heap as the part read so far.
   private static StorageException tooLarge(
-      Path file, long heap, FileInputStream octets, long maxHeap) {
+      Path file, long heap, FileInputStream bytes, long maxHeap) {
     try {
-      double read = (double) octets.getChannel().position() / Files.size(file);
+      double read = (double) bytes.getChannel().position() / Files.size(file);
       return new StorageException(
           HeapAdvice.text("the store in snapshot " + file, (long) (heap / read), maxHeap));
     } catch (IOException e) {
@@ -164,7 +164,7 @@ final class SnapshotFile {
   }
 
   private static InputStream open(Path file) throws IOException {
-    return new BufferedInputStream(Files.newInputStream(file), BUFFER_OCTETS);
+    return new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES);
   }
 
   private static DamagedSnapshotException damaged(Path file, String how) {

@@ -28,7 +28,7 @@ final class StartFile {
     } catch (IOException | IllegalArgumentException e) {
       throw new StorageException(
           "start file %s cannot be read (%s); restore it from this node's own disk, or %s"
-              .formatted(file.path(), e.getMessage(), StorageException.WAY_BACK),
+              .formatted(file.path(), e.getMessage(), StorageException.RECOVERY_HINT),
           e);
     }
   }

@@ -5,7 +5,7 @@ package dev.holdfast.replica.storage;
 public sealed class StorageException extends RuntimeException permits DamagedSnapshotException {
 
   /// The next step where data cannot be restored; many messages end with it.
-  public static final String WAY_BACK =
+  public static final String RECOVERY_HINT =
       "see 'A node that lost its data' in docs/tasks/operating.md";
 
   private static final long serialVersionUID = 1L;
@@ -18,7 +18,7 @@ public sealed class StorageException extends RuntimeException permits DamagedSna
   ///
   /// @param found the evidence
   public static StorageException lost(String found) {
-    return new StorageException(found + "; " + WAY_BACK);
+    return new StorageException(found + "; " + RECOVERY_HINT);
   }
 
   public StorageException(String message, Throwable cause) {

@@ -25,7 +25,7 @@ public final class WritePace {
   }
 
   /// A third of a CPU, on an idle machine.
-  public static WritePace easy() {
+  public static WritePace throttled() {
     return new WritePace(false);
   }
 
@@ -45,11 +45,11 @@ public final class WritePace {
       private long begun = System.nanoTime();
 
       @Override
-      public void write(byte[] octets, int offset, int length) throws IOException {
+      public void write(byte[] bytes, int offset, int length) throws IOException {
         if (cancelled) {
           throw new CancellationException("the write was cancelled");
         }
-        out.write(octets, offset, length);
+        out.write(bytes, offset, length);
         rest(System.nanoTime() - begun);
         begun = System.nanoTime();
       }

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /// Records the steps of consensus to a file beside the one with the commands.
 ///
 /// Votes, elections, members and snapshots get a line each, at once. What a node does under one
-/// leader is folded into a line for each [#STRETCH], so that load makes lines no more frequent. A
+/// leader is folded into a line for each [#FOLD_INTERVAL], so that load makes lines no more frequent. A
 /// thread of its own writes them; a killed node loses those of the last moments.
 public final class ConsensusTrace implements ConsensusRecorder {
 
@@ -27,7 +27,7 @@ public final class ConsensusTrace implements ConsensusRecorder {
   /// The format described at this package.
   private static final int FORMAT = 1;
 
-  private static final Duration STRETCH = Duration.ofMillis(100);
+  private static final Duration FOLD_INTERVAL = Duration.ofMillis(100);
 
   /// Lines that may wait to be written: minutes of them.
   private static final int WAITING = 16_384;
@@ -44,7 +44,7 @@ public final class ConsensusTrace implements ConsensusRecorder {
   private final Thread writer;
   private volatile Supplier<Optional<LogEnds>> log = Optional::empty;
   private volatile boolean over;
-  private FoldedSteps stretch = FoldedSteps.begin(0, LogEnds.NONE, -1);
+  private FoldedSteps folded = FoldedSteps.begin(0, LogEnds.NONE, -1);
   private LogPosition members = LogEnds.NONE.last();
 
   private ConsensusTrace(String node, TraceOptions options, TraceFile file) {
@@ -89,7 +89,7 @@ public final class ConsensusTrace implements ConsensusRecorder {
   public synchronized void found(Found found) {
     LogPosition last = found.log().isEmpty() ? LogEnds.NONE.last() : found.log().getLast();
     long applied = found.applied().map(LogPosition::index).orElse(-1L);
-    stretch = FoldedSteps.begin(found.vote().term(), new LogEnds(last, last.index(), applied), applied);
+    folded = FoldedSteps.begin(found.vote().term(), new LogEnds(last, last.index(), applied), applied);
     add(
         "start",
         json -> {
@@ -142,24 +142,24 @@ public final class ConsensusTrace implements ConsensusRecorder {
   public void follows(long term, String leader) {
     Optional<LogEnds> ends = log.get();
     synchronized (this) {
-      if (term == stretch.term() && !leader.equals(stretch.leader())) {
+      if (term == folded.term() && !leader.equals(folded.leader())) {
         enter(Optional.empty(), term, leader);
       }
-      ends.ifPresent(stretch::reach);
+      ends.ifPresent(folded::reach);
     }
   }
 
   @Override
   public synchronized void refused(long term, String leader) {
-    stretch.refused(term, leader);
+    folded.refused(term, leader);
   }
 
   @Override
   public void committed(long index, Set<String> holders) {
     Optional<LogEnds> ends = log.get();
     synchronized (this) {
-      ends.ifPresent(stretch::reach);
-      stretch.committed(index, holders);
+      ends.ifPresent(folded::reach);
+      folded.committed(index, holders);
     }
   }
 
@@ -182,8 +182,8 @@ public final class ConsensusTrace implements ConsensusRecorder {
 
   @Override
   public synchronized void read(long term, long index, long missing, Set<String> answered) {
-    if (term == stretch.term()) {
-      stretch.read(index, missing, answered);
+    if (term == folded.term()) {
+      folded.read(index, missing, answered);
     } else {
       add(
           "read",
@@ -200,26 +200,26 @@ public final class ConsensusTrace implements ConsensusRecorder {
   public void installed(LogPosition at) {
     Optional<LogEnds> ends = log.get();
     synchronized (this) {
-      enter(Optional.empty(), stretch.term(), stretch.leader());
+      enter(Optional.empty(), folded.term(), folded.leader());
       add("snapshot", json -> position(json, at));
-      stretch.reach(new LogEnds(at, at.index(), at.index()));
-      ends.ifPresent(stretch::reach);
-      stretch = stretch.next(stretch.term(), stretch.leader());
+      folded.reach(new LogEnds(at, at.index(), at.index()));
+      ends.ifPresent(folded::reach);
+      folded = folded.next(folded.term(), folded.leader());
     }
   }
 
   @Override
   public synchronized void durable(long index) {
-    stretch.durable(index);
+    folded.durable(index);
   }
 
   /// Ends the stretch under way and begins the next.
   private void enter(Optional<LogEnds> ends, long term, String leader) {
-    ends.ifPresent(stretch::reach);
-    if (!stretch.isEmpty()) {
-      add("progress", stretch::write);
+    ends.ifPresent(folded::reach);
+    if (!folded.isEmpty()) {
+      add("progress", folded::write);
     }
-    stretch = stretch.next(term, leader);
+    folded = folded.next(term, leader);
   }
 
   private void add(String record, JsonLine.Members members) {
@@ -246,7 +246,7 @@ public final class ConsensusTrace implements ConsensusRecorder {
 
   private void write() {
     try (file) {
-      long next = System.nanoTime() + STRETCH.toNanos();
+      long next = System.nanoTime() + FOLD_INTERVAL.toNanos();
       while (!over) {
         byte[] line = waiting.poll(next - System.nanoTime(), TimeUnit.NANOSECONDS);
         if (line == END) {
@@ -256,7 +256,7 @@ public final class ConsensusTrace implements ConsensusRecorder {
           write(line);
         } else {
           fold();
-          next = System.nanoTime() + STRETCH.toNanos();
+          next = System.nanoTime() + FOLD_INTERVAL.toNanos();
         }
       }
     } catch (IOException problem) {
@@ -283,7 +283,7 @@ public final class ConsensusTrace implements ConsensusRecorder {
   private void fold() {
     Optional<LogEnds> ends = log.get();
     synchronized (this) {
-      enter(ends, stretch.term(), stretch.leader());
+      enter(ends, folded.term(), folded.leader());
     }
   }
 

@@ -16,12 +16,12 @@ final class TraceFile implements AutoCloseable {
 
   private final FileChannel channel;
   private final long maxOctets;
-  private long octets;
+  private long bytes;
 
-  private TraceFile(FileChannel channel, long maxOctets, long octets) {
+  private TraceFile(FileChannel channel, long maxOctets, long bytes) {
     this.channel = channel;
     this.maxOctets = maxOctets;
-    this.octets = octets;
+    this.bytes = bytes;
   }
 
   static TraceFile open(TraceOptions options) throws IOException {
@@ -57,12 +57,12 @@ final class TraceFile implements AutoCloseable {
 
   /// Whether another line of so many octets fits, and an end after it.
   boolean hasRoomFor(long more) {
-    return octets + more + MAX_END <= maxOctets;
+    return bytes + more + MAX_END <= maxOctets;
   }
 
   /// Writes the last line, unless the file ends with an equal one already.
   void writeEnd(byte[] line) throws IOException {
-    if (octets + line.length <= maxOctets) {
+    if (bytes + line.length <= maxOctets) {
       write(line);
     }
   }
@@ -70,7 +70,7 @@ final class TraceFile implements AutoCloseable {
   void write(byte[] line) throws IOException {
     ByteBuffer buffer = ByteBuffer.wrap(line);
     while (buffer.hasRemaining()) {
-      octets += channel.write(buffer);
+      bytes += channel.write(buffer);
     }
   }
 

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 public record TraceOptions(Path file, long maxOctets) {
 
   /// Room for a first record and the end.
-  public static final long MIN_OCTETS = 64L << 10;
+  public static final long MIN_BYTES = 64L << 10;
 
   public TraceOptions {
-    if (maxOctets < MIN_OCTETS) {
+    if (maxOctets < MIN_BYTES) {
       throw new IllegalArgumentException(
           "a trace of at most %d octets holds nothing; allow %d or more"
-              .formatted(maxOctets, MIN_OCTETS));
+              .formatted(maxOctets, MIN_BYTES));
     }
   }
 

@@ -19,14 +19,14 @@ class LocalAlarmsTest {
 
   @Test
   void raisesNoAlarmWithinTheLimits() {
-    alarms.look(100 * MIB, FREE, 1000 * MIB);
+    alarms.update(100 * MIB, FREE, 1000 * MIB);
 
     assertThat(alarms.now()).isEmpty();
   }
 
   @Test
   void theDiskAlarmClearsTenPercentAboveItsLimit() {
-    alarms.look(99 * MIB, FREE, 0);
+    alarms.update(99 * MIB, FREE, 0);
     assertThat(alarms.now())
         .containsExactly(new Alarm("n1", Alarm.Kind.DISK_SPACE, 100 * MIB, 99 * MIB));
     assertThat(alarms.now().getFirst())
@@ -34,35 +34,35 @@ class LocalAlarmsTest {
             "free disk space of node n1 (free-space-alarm): the limit is 100 MiB at least, this is"
                 + " 99 MiB; make room on its disk");
 
-    alarms.look(109 * MIB, FREE, 0);
+    alarms.update(109 * MIB, FREE, 0);
     assertThat(alarms.now()).hasSize(1);
 
-    alarms.look(110 * MIB, FREE, 0);
+    alarms.update(110 * MIB, FREE, 0);
     assertThat(alarms.now()).isEmpty();
   }
 
   @Test
   void theMemoryAlarmClearsAtSeventyPercent() {
-    alarms.look(200 * MIB, FULL, 0);
-    alarms.look(200 * MIB, FULL, 0);
+    alarms.update(200 * MIB, FULL, 0);
+    alarms.update(200 * MIB, FULL, 0);
     assertThat(alarms.now()).extracting(Alarm::kind).containsExactly(Alarm.Kind.MEMORY);
 
-    alarms.look(200 * MIB, new MemoryUse(74 * MIB, 100 * MIB), 0);
+    alarms.update(200 * MIB, new MemoryUse(74 * MIB, 100 * MIB), 0);
     assertThat(alarms.now()).hasSize(1);
 
-    alarms.look(200 * MIB, new MemoryUse(69 * MIB, 100 * MIB), 0);
+    alarms.update(200 * MIB, new MemoryUse(69 * MIB, 100 * MIB), 0);
     assertThat(alarms.now()).isEmpty();
   }
 
   @Test
   void theQuotaAlarmClearsFivePercentBelowTheQuota() {
-    alarms.look(200 * MIB, FREE, 1001 * MIB);
+    alarms.update(200 * MIB, FREE, 1001 * MIB);
     assertThat(alarms.now()).extracting(Alarm::kind).containsExactly(Alarm.Kind.STATE_SIZE);
 
-    alarms.look(200 * MIB, FREE, 960 * MIB);
+    alarms.update(200 * MIB, FREE, 960 * MIB);
     assertThat(alarms.now()).hasSize(1);
 
-    alarms.look(200 * MIB, FREE, 950 * MIB);
+    alarms.update(200 * MIB, FREE, 950 * MIB);
     assertThat(alarms.now()).isEmpty();
   }
 
@@ -78,25 +78,25 @@ class LocalAlarmsTest {
 
   @Test
   void aHeapFullOfGarbageIsNoAlarm() {
-    assertThat(alarms.look(200 * MIB, FULL, 0)).as("asks for a collection").isTrue();
+    assertThat(alarms.update(200 * MIB, FULL, 0)).as("asks for a collection").isTrue();
     assertThat(alarms.now()).isEmpty();
 
-    assertThat(alarms.look(200 * MIB, FREE, 0)).isFalse();
+    assertThat(alarms.update(200 * MIB, FREE, 0)).isFalse();
     assertThat(alarms.now()).isEmpty();
 
-    assertThat(alarms.look(200 * MIB, FULL, 0)).as("asks anew the next time").isTrue();
+    assertThat(alarms.update(200 * MIB, FULL, 0)).as("asks anew the next time").isTrue();
     assertThat(alarms.now()).isEmpty();
   }
 
   @Test
   void aMemoryAlarmCollectsGarbageEachTimeTheStoreShrinks() {
-    assertThat(alarms.look(200 * MIB, FREE, 500 * MIB)).isFalse();
-    assertThat(alarms.look(200 * MIB, FREE, 100 * MIB)).isFalse();
-    assertThat(alarms.look(200 * MIB, FULL, 100 * MIB)).isTrue();
-    assertThat(alarms.look(200 * MIB, FULL, 200 * MIB)).isFalse();
-    assertThat(alarms.look(200 * MIB, FULL, 180 * MIB)).isTrue();
-    assertThat(alarms.look(200 * MIB, FULL, 180 * MIB)).isFalse();
-    assertThat(alarms.look(200 * MIB, FULL, 100 * MIB)).isTrue();
+    assertThat(alarms.update(200 * MIB, FREE, 500 * MIB)).isFalse();
+    assertThat(alarms.update(200 * MIB, FREE, 100 * MIB)).isFalse();
+    assertThat(alarms.update(200 * MIB, FULL, 100 * MIB)).isTrue();
+    assertThat(alarms.update(200 * MIB, FULL, 200 * MIB)).isFalse();
+    assertThat(alarms.update(200 * MIB, FULL, 180 * MIB)).isTrue();
+    assertThat(alarms.update(200 * MIB, FULL, 180 * MIB)).isFalse();
+    assertThat(alarms.update(200 * MIB, FULL, 100 * MIB)).isTrue();
   }
 
   /// The heap holds more than the store. Without writes nothing else triggers a collection, so the
@@ -105,7 +105,7 @@ class LocalAlarmsTest {
   void aMemoryAlarmCollectsGarbageAtGrowingIntervals() {
     List<Integer> collected =
         IntStream.range(0, 5 * GcSchedule.FIRST)
-            .filter(_ -> alarms.look(200 * MIB, FULL, 100 * MIB))
+            .filter(_ -> alarms.update(200 * MIB, FULL, 100 * MIB))
             .boxed()
             .toList();
 

@@ -204,7 +204,7 @@ class HeapBudgetTest {
     Command drain =
         new Command.Drain(
             List.of(Network.of("10.0.0.0/8")), List.of(Scope.STORE), Optional.empty());
-    assertThat(((HeapBudget.Room.Taken) admit(budget, drain, 100, true)).octets()).isLessThan(MIB);
+    assertThat(((HeapBudget.Room.Taken) admit(budget, drain, 100, true)).bytes()).isLessThan(MIB);
     plans.apply(
         new Command.ReportPlanner(
             "planner-1",
@@ -214,7 +214,7 @@ class HeapBudgetTest {
             List.of(),
             List.of(),
             List.of()));
-    assertThat(((HeapBudget.Room.Taken) admit(budget, drain, 100, true)).octets())
+    assertThat(((HeapBudget.Room.Taken) admit(budget, drain, 100, true)).bytes())
         .isGreaterThan(10 * MIB);
   }
 

@@ -35,12 +35,12 @@ class SnapshotTakerTest {
   }
 
   /// The number of snapshots of a node that applies one entry for each count in `requests`.
-  private long taken(String node, int entryOctets, int... requests) throws IOException {
+  private long taken(String node, int entryBytes, int... requests) throws IOException {
     SnapshotTaker taker = taker(node, SnapshotDirectory.open(directory.resolve(node), "test"));
     for (int index = 0; index < requests.length; index++) {
       taker.applied(
-          new LogPosition(1, index), State.EMPTY, requests[index], entryOctets, 0, Map.of());
-      taker.look();
+          new LogPosition(1, index), State.EMPTY, requests[index], entryBytes, 0, Map.of());
+      taker.poll();
     }
     taker.close();
     return taker.tally().taken();
@@ -74,7 +74,7 @@ class SnapshotTakerTest {
     taker.applied(new LogPosition(1, 1), State.EMPTY, DUE, SMALL, 0, Map.of());
 
     taker.close();
-    taker.look();
+    taker.poll();
 
     assertThat(directory).isEmptyDirectory();
     assertThat(taker.announce()).isEmpty();
@@ -89,7 +89,7 @@ class SnapshotTakerTest {
     try (SnapshotTaker taker = taker("a", snapshots)) {
       LogPosition at = new LogPosition(1, 1);
       taker.applied(at, State.begunIn(Formats.NEWEST - 1), DUE, SMALL, 0, Map.of());
-      taker.look();
+      taker.poll();
 
       SnapshotDirectory.Content content = snapshots.content(snapshots.newest().orElseThrow());
       assertThat(content.header().formatVersion()).isEqualTo(Formats.NEWEST - 1);

@@ -14,22 +14,22 @@ class SilenceLogTest {
   private static final Set<String> OTHERS = Set.of("b", "c");
 
   @AutoClose private final LogLines log = LogLines.of(SilenceLog.class);
-  private final SilenceLog presence = new SilenceLog();
+  private final SilenceLog silenceLog = new SilenceLog();
 
-  private void look(Set<String> answering, int fromSecond, int toSecond) {
+  private void update(Set<String> answering, int fromSecond, int toSecond) {
     for (int second = fromSecond; second < toSecond; second++) {
-      presence.look(OTHERS, answering, Duration.ofSeconds(second).toNanos());
+      silenceLog.update(OTHERS, answering, Duration.ofSeconds(second).toNanos());
     }
   }
 
   @Test
   void eachChangeIsLoggedOnce() {
-    look(OTHERS, 0, 10);
-    look(Set.of("b"), 10, 14);
+    update(OTHERS, 0, 10);
+    update(Set.of("b"), 10, 14);
     assertThat(log.lines()).as("of a short silence").isEmpty();
 
-    look(Set.of("b"), 14, 40);
-    look(OTHERS, 40, 50);
+    update(Set.of("b"), 14, 40);
+    update(OTHERS, 40, 50);
 
     assertThat(log.lines())
         .containsExactly("c has not answered for 5 s", "c answers again, after 31 s");
@@ -37,9 +37,9 @@ class SilenceLogTest {
 
   @Test
   void ignoresRemovedMembers() {
-    look(Set.of("b"), 0, 3);
+    update(Set.of("b"), 0, 3);
     for (int second = 3; second < 20; second++) {
-      presence.look(Set.of("b"), Set.of("b"), Duration.ofSeconds(second).toNanos());
+      silenceLog.update(Set.of("b"), Set.of("b"), Duration.ofSeconds(second).toNanos());
     }
 
     assertThat(log.lines()).isEmpty();

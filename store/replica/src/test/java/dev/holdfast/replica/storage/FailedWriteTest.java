@@ -39,7 +39,7 @@ class FailedWriteTest {
           "raft-meta", (directory, n) -> directory.votes().write(new VoteFile.Vote(n, "n" + n)),
           "start", (directory, _) -> directory.countStart(),
           "members", (directory, n) -> directory.members().write(known(n)),
-          "acquaintances", (directory, n) -> directory.acquaintances().add(List.of("n" + n)),
+          "acquaintances", (directory, n) -> directory.knownPeers().add(List.of("n" + n)),
           "seen-members", FailedWriteTest::see);
 
   private static void see(NodeDirectory directory, int n) {
@@ -124,7 +124,7 @@ class FailedWriteTest {
     if (name.equals("removed")) {
       directory.markRemoved();
     } else {
-      directory.condemn("of a test");
+      directory.markOutOfService("of a test");
     }
   }
 

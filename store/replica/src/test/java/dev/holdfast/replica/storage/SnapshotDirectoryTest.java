@@ -33,7 +33,7 @@ class SnapshotDirectoryTest {
         new SnapshotHeader(
             1, cluster, new LogPosition(term, index), new TreeMap<>(Map.of("n1", "127.0.0.1:1"))),
         state,
-        WritePace.easy());
+        WritePace.throttled());
   }
 
   @Test

@@ -33,18 +33,18 @@ class WritePaceTest {
 
   @Test
   void anEasyPaceRestsTwiceAsLongAsItWorks() throws IOException {
-    ByteArrayOutputStream easy = new ByteArrayOutputStream();
+    ByteArrayOutputStream throttled = new ByteArrayOutputStream();
     ByteArrayOutputStream hurried = new ByteArrayOutputStream();
 
-    assertThat(write(WritePace.easy(), easy)).isGreaterThan(Duration.ofMillis(3 * PIECES));
+    assertThat(write(WritePace.throttled(), throttled)).isGreaterThan(Duration.ofMillis(3 * PIECES));
     write(WritePace.hurried(), hurried);
 
-    assertThat(easy.toByteArray()).isEqualTo(hurried.toByteArray()).hasSize(2 * PIECES);
+    assertThat(throttled.toByteArray()).isEqualTo(hurried.toByteArray()).hasSize(2 * PIECES);
   }
 
   @Test
   void aHurriedWriterDoesNotRest() throws IOException {
-    WritePace pace = WritePace.easy();
+    WritePace pace = WritePace.throttled();
     OutputStream out = pace.over(OutputStream.nullOutputStream());
     // A rest would end at once, with an exception.
     Thread.currentThread().interrupt();

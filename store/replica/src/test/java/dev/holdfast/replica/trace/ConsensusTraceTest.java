@@ -108,14 +108,14 @@ class ConsensusTraceTest {
 
   @Test
   void aFullFileStaysWithinItsLimitAndEndsWithTheReason() throws Exception {
-    try (ConsensusRecorder recorder = open(TraceOptions.MIN_OCTETS)) {
+    try (ConsensusRecorder recorder = open(TraceOptions.MIN_BYTES)) {
       for (int term = 4; term < 2_000; term++) {
         recorder.voted(term, "n2");
       }
     }
 
     assertThat(Files.size(directory.resolve("trace.consensus.jsonl")))
-        .isBetween(TraceOptions.MIN_OCTETS / 2, TraceOptions.MIN_OCTETS);
+        .isBetween(TraceOptions.MIN_BYTES / 2, TraceOptions.MIN_BYTES);
     assertThat(lines().getLast()).contains("\"reason\":\"full\"");
   }
 
@@ -127,7 +127,7 @@ class ConsensusTraceTest {
         ConsensusTrace.open(
             NODE,
             Optional.of(
-                new TraceOptions(directory.resolve("trace.jsonl"), TraceOptions.MIN_OCTETS)))) {
+                new TraceOptions(directory.resolve("trace.jsonl"), TraceOptions.MIN_BYTES)))) {
       assertThat(recorder.isOn()).isFalse();
     }
   }

@@ -39,7 +39,7 @@ class TraceRecorderTest {
   @Test
   void writesOneLineForEachCommand() throws Exception {
     Path file = directory.resolve("made/trace.jsonl");
-    record(new TraceOptions(file, TraceOptions.MIN_OCTETS), 3);
+    record(new TraceOptions(file, TraceOptions.MIN_BYTES), 3);
 
     List<String> lines = Files.readAllLines(file);
     assertThat(lines).hasSize(5);
@@ -54,18 +54,18 @@ class TraceRecorderTest {
     Path file = directory.resolve("trace.jsonl");
     for (int run = 0; run < 3; run++) {
       state = State.EMPTY;
-      record(new TraceOptions(file, TraceOptions.MIN_OCTETS), 1_000);
+      record(new TraceOptions(file, TraceOptions.MIN_BYTES), 1_000);
     }
 
     assertThat(Files.size(file))
-        .isBetween(TraceOptions.MIN_OCTETS / 2, TraceOptions.MIN_OCTETS);
+        .isBetween(TraceOptions.MIN_BYTES / 2, TraceOptions.MIN_BYTES);
     assertThat(Files.readAllLines(file).getLast()).contains("\"reason\":\"full\"");
   }
 
   @Test
   void removesAHalfWrittenLineAtTheNextStart() throws Exception {
     Path file = directory.resolve("trace.jsonl");
-    TraceOptions options = new TraceOptions(file, TraceOptions.MIN_OCTETS);
+    TraceOptions options = new TraceOptions(file, TraceOptions.MIN_BYTES);
     record(options, 2);
     Files.writeString(file, "{\"record\":\"eve", StandardOpenOption.APPEND);
     record(options, 1);
@@ -78,14 +78,14 @@ class TraceRecorderTest {
   @Test
   void aNodeRunsWithoutATraceItCannotWrite() {
     try (Recorder recorder =
-        TraceRecorder.open("n1", new TraceOptions(directory, TraceOptions.MIN_OCTETS))) {
+        TraceRecorder.open("n1", new TraceOptions(directory, TraceOptions.MIN_BYTES))) {
       assertThat(recorder).isSameAs(Recorder.OFF);
     }
   }
 
   @Test
   void aFullDiskEndsOnlyTheTrace() {
-    record(new TraceOptions(Path.of("/dev/full"), TraceOptions.MIN_OCTETS), 50);
+    record(new TraceOptions(Path.of("/dev/full"), TraceOptions.MIN_BYTES), 50);
 
     assertThat(state.lastGeneration()).isEqualTo(50);
   }
@@ -94,7 +94,7 @@ class TraceRecorderTest {
   void theStartRecordHoldsTheWholeState() throws Exception {
     Path file = directory.resolve("trace.jsonl");
     state = Story.withSomeOfEverything();
-    record(new TraceOptions(file, TraceOptions.MIN_OCTETS), 0);
+    record(new TraceOptions(file, TraceOptions.MIN_BYTES), 0);
 
     assertThat(Files.readAllLines(file).getFirst())
         .contains("\"zones\":[{", "\"plans\":[{", "\"overrides\":[{", "\"targets\":[{")
