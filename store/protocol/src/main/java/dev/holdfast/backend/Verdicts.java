@@ -1,7 +1,7 @@
 package dev.holdfast.backend;
 
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.CheckKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// What the store remembers about backends. Unlike a report, nothing here expires.
 ///
-/// @param byCheck the ballots of each check, by [HealthCheck#key]. A check has several only if its
+/// @param byCheck the ballots of each check, by [CheckKey]. A check has several only if its
 ///   callers may plan at different names
 /// @param voters by [Reporter#key]. Each caller of a ballot has at least one
 public record Verdicts(
@@ -40,14 +40,16 @@ public record Verdicts(
   }
 
   /// The other checks with ballots that differ from `check` only in interval, `rise` or `fall`, the
-  /// one with the latest news first.
+  /// most recently changed one first.
   public List<String> siblings(String check) {
-    String plain = HealthCheck.withoutSchedule(check);
-    String prefix = HealthCheck.beforeSchedule(check);
+    CheckKey key = CheckKey.parse(check);
+    String plain = key.withoutSchedule().text();
+    String prefix = key.siblingPrefix();
     return Stream.concat(
             Stream.of(plain).filter(byCheck::containsKey),
             byCheck.tailMap(prefix, true).keySet().stream().takeWhile(it -> it.startsWith(prefix)))
-        .filter(it -> !it.equals(check) && HealthCheck.withoutSchedule(it).equals(plain))
+        .filter(it -> !it.equals(check))
+        .filter(it -> CheckKey.parse(it).withoutSchedule().text().equals(plain))
         .distinct()
         .sorted(Comparator.comparingLong(it -> -ballots(it).getFirst().revision()))
         .toList();

@@ -1,6 +1,5 @@
 package dev.holdfast.wanted;
 
-import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
@@ -8,12 +7,10 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
-/// What is checked at a backend. Equal checks of several names are one.
+/// The health check of one backend. Names with equal checks share one probe and one health state.
 public record HealthCheck(Target target, Options options) {
 
   /// The backend, as the plan files give it.
@@ -132,10 +129,6 @@ public record HealthCheck(Target target, Options options) {
   /// The most characters of a [#key].
   public static final int MAX_KEY = 1_000;
 
-  private static final String CAPACITY_IN_KEY = ", capacity at port ";
-  private static final Pattern SCHEDULE_IN_KEY =
-      Pattern.compile(", (every \\d+ ms, )?rise \\d+, fall \\d+(?=$|" + CAPACITY_IN_KEY + ")");
-
   private static final int MAX_DAYS = 366;
   private static final int V4_OCTETS = 4;
 
@@ -160,7 +153,7 @@ public record HealthCheck(Target target, Options options) {
   }
 
   /// Leaves out options that seldom differ. With thousands of backends a planner calls this and
-  /// [#toString] so often that their time counts.
+  /// [#key] so often that their time counts.
   @Override
   public int hashCode() {
     return 31 * (31 * target.hashCode() + options.host().hashCode())
@@ -171,49 +164,11 @@ public record HealthCheck(Target target, Options options) {
   /// `HTTPS 192.0.2.1 port 443, www.example/_dns`. Different checks have different texts.
   @Override
   public String toString() {
-    return switch (target) {
-      case Target.Address(InetAddress address) -> text(address.getHostAddress());
-      case Target.Name(DomainName name) -> text(name.toString());
-      case Target.Lookup(DomainName name, RecordType type) -> "lookup of " + name + " " + type;
-    };
+    return CheckKey.of(this).text();
   }
 
-  private String text(String backend) {
-    String request =
-        switch (options.protocol()) {
-          case TCP, DNS -> "";
-          case HTTP, HTTPS -> ", " + options.host() + options.path();
-          case GRPC, GRPCS -> ", " + options.host() + ", service '" + options.path() + "'";
-        };
-    return options.protocol()
-        + " "
-        + backend
-        + " port "
-        + options.port()
-        + request
-        + (options.schedule().equals(Schedule.STANDARD) ? "" : ", " + options.schedule())
-        + options.capacity().map(source -> ", " + source).orElse("");
-  }
-
-  /// The text that stands for this check in reports. It is the same in all releases.
+  /// The text that identifies this check in reports. It is the same in all releases.
   public String key() {
-    String text = toString();
-    return text.length() <= MAX_KEY
-        ? text
-        : text.substring(0, MAX_KEY / 2)
-            + "... "
-            + Digest.ofContent(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  /// The [#key] of the same check with the standard schedule. Reports have only the keys of checks.
-  public static String withoutSchedule(String key) {
-    return key.contains(", fall ") ? SCHEDULE_IN_KEY.matcher(key).replaceFirst("") : key;
-  }
-
-  /// The text with which the keys of this check begin under all but the standard schedule.
-  public static String beforeSchedule(String key) {
-    String plain = withoutSchedule(key);
-    int capacity = plain.indexOf(CAPACITY_IN_KEY);
-    return (capacity < 0 ? plain : plain.substring(0, capacity)) + ", ";
+    return CheckKey.of(this).boundedText();
   }
 }

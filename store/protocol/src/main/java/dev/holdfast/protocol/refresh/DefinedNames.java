@@ -2,6 +2,7 @@ package dev.holdfast.protocol.refresh;
 
 import dev.holdfast.backend.Verdicts;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.wanted.CheckKey;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.HealthCheck;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ final class DefinedNames {
 
   private final Map<Definition, Group> byDefinition = new LinkedHashMap<>();
 
-  /// The keys of checks are long, so only their hashes are kept. A collision costs a needless look.
+  /// The keys of checks are long, so only their hashes are kept. A collision costs a needless check.
   private final Map<Integer, Set<Group>> byCheck = new HashMap<>();
 
   void add(DomainName owner, Definition definition) {
@@ -66,7 +67,7 @@ final class DefinedNames {
 
   /// Checks that differ only in their schedules can stand in for each other.
   private static int hash(String key) {
-    return HealthCheck.withoutSchedule(key).hashCode();
+    return CheckKey.parse(key).withoutSchedule().text().hashCode();
   }
 
   /// Whether a name has this check, or has it with another schedule and without a verdict.
