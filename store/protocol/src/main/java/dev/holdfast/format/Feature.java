@@ -141,7 +141,10 @@ public enum Feature {
   ROUTINE_WRITES(8),
 
   /// The end of signing waits for the TTL of the keys, after that of the DS.
-  SIGNING_OUTLASTS_TRUST(8);
+  SIGNING_OUTLASTS_TRUST(8),
+
+  /// The audit log says "1 name" instead of "1 endpoints", and gives times in whole seconds.
+  AUDIT_WORDING(9);
 
   private final int format;
 

@@ -5,6 +5,7 @@ import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.legacy.OldAuditTexts;
 import dev.holdfast.protocol.legacy.OldRefusalTexts;
 import dev.holdfast.protocol.legacy.Upgrade;
 import dev.holdfast.protocol.refresh.Refreshes;
@@ -145,6 +146,12 @@ public final class Protocol {
     return state.has(Feature.REFUSAL_CAUSES) ? outcome : OldRefusalTexts.inReply(outcome, state);
   }
 
+  private static List<String> subjects(Command command, State state) {
+    return state.has(Feature.AUDIT_WORDING)
+        ? Traits.of(command, state).subjects().get()
+        : OldAuditTexts.subjects(command, state);
+  }
+
   /// Adds a command and its outcome to the audit log, unless it is [Routine].
   ///
   /// @param after the state after the command, at its final revision
@@ -169,10 +176,10 @@ public final class Protocol {
             reason(after, request),
             command.getClass().getSimpleName(),
             retired.isEmpty()
-                ? Traits.of(request.command(), after).subjects().get()
+                ? subjects(request.command(), after)
                 : AuditEntry.few(retired, DomainName::toString),
             !(outcome instanceof Outcome.Refused),
-            outcome.summary(),
+            after.has(Feature.AUDIT_WORDING) ? outcome.summary() : OldAuditTexts.result(outcome),
             after.has(Feature.REFUSAL_CAUSES)
                 ? List.of()
                 : OldRefusalTexts.inAuditEntry(outcome, after),

@@ -11,6 +11,7 @@ import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Step;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Goal: every applied command is in the audit log with its result.
@@ -45,7 +47,7 @@ class AuditingTest {
                 "PutRecordSets",
                 List.of("api.example. A"),
                 true,
-                "1 endpoints written as generation 2",
+                "1 name written as generation 2",
                 List.of(),
                 Optional.of(new AuditEntry.Facts(List.of(), 0, true, 0, List.of()))));
   }
@@ -73,35 +75,35 @@ class AuditingTest {
   void logsTheSubjectsAndTheResultOfEachCommand() {
     long plan = store.plan("api.example.", only(a(1)));
     assertThat(last().command()).isEqualTo("SealPlan");
-    assertThat(last().result()).startsWith("sealed with 1 endpoints, digest ");
+    assertThat(last().result()).startsWith("sealed with 1 name, digest ");
     List<AuditEntry> planning = List.copyOf(store.state().audit().after(1));
     assertThat(summary(planning.get(0))).isEqualTo("OpenPlan []: plan 2 opened");
     assertThat(summary(planning.get(1)))
-        .isEqualTo("StageRecordSets [plan 2, chunk 0]: 1 endpoints staged in 1 chunks");
+        .isEqualTo("StageRecordSets [plan 2, chunk 0]: 1 name staged in 1 chunk");
     assertThat(planning.get(2).subjects()).containsExactly("plan 2");
     assertLogged(
         store.enact(plan, Command.Mode.ATOMIC),
-        "EnactPlan [plan 2, all its endpoints]: 1 endpoints enacted, 0 live already, 0 refused");
+        "EnactPlan [plan 2, all its names]: 1 name enacted, 0 already live, 0 refused");
     assertLogged(
         new Command.EnactPlan(
             plan,
             new Command.Scope.Named(List.of(owner("api.example."))),
             Command.Mode.INDEPENDENT,
             List.of()),
-        "EnactPlan [plan 2, 1 endpoints]: 0 endpoints enacted, 1 live already, 0 refused");
+        "EnactPlan [plan 2, 1 name]: 0 names enacted, 1 already live, 0 refused");
     store.apply(store.put("api.example.", a(2)));
     assertLogged(
         back(new Command.Selection.Endpoints(List.of(owner("api.example."))), true),
-        "RollBack [api.example.]: 1 endpoints rolled back as generation 4 and frozen");
+        "RollBack [api.example.]: 1 name rolled back as generation 4 and frozen");
     assertLogged(
         new Command.Unfreeze(new Command.Held.Endpoints(List.of(owner("api.example.")))),
         "Unfreeze [api.example.]: 1 unfrozen");
     assertLogged(
         back(new Command.Selection.Endpoints(List.of(owner("api.example."))), false),
-        "RollBack [api.example.]: 1 endpoints rolled back as generation 5");
+        "RollBack [api.example.]: 1 name rolled back as generation 5");
     assertLogged(
         back(new Command.Selection.LiveFrom(plan), false),
-        "RollBack [all that is live from plan 2]: refused");
+        "RollBack [all names live from plan 2]: refused");
     assertLogged(
         new Command.CleanUp(1, Duration.ZERO, Optional.empty()),
         "CleanUp [all but the newest 1]: 0 plans cleaned, 0 spared");
@@ -110,15 +112,15 @@ class AuditingTest {
         "ClaimEnactment [target bind, plan 2]: claimed until 2025-10-19T22:01:00Z");
     assertLogged(
         new Command.ReportEnactment("bind", plan, List.of(owner("api.example."))),
-        "ReportEnactment [target bind, plan 2, 1 endpoints]: 1 endpoints reported, 0 before, 0"
-            + " refused");
+        "ReportEnactment [target bind, plan 2, 1 name]: 1 name reported, 0 already reported,"
+            + " 0 refused");
     assertLogged(new Command.AbandonPlan(plan), "AbandonPlan [plan 2]: refused");
     assertLogged(new Command.ForgetTarget("bind"), "ForgetTarget [target bind]: forgotten");
     assertLogged(new Command.AbandonPlan(plan), "AbandonPlan [plan 2]: abandoned");
     assertLogged(
         new Command.ReportBackends(
             "planner-1", List.of(new Backend("web-1", "timeout", List.of()))),
-        "ReportBackends [planner planner-1]: 1 backends went up or down");
+        "ReportBackends [planner planner-1]: 1 backend went up or down");
     assertLogged(new Command.Freeze(new Command.Held.WholeStore()), "Freeze [the store]: 1 frozen");
     assertLogged(
         new Command.Unfreeze(new Command.Held.WholeStore()), "Unfreeze [the store]: 1 unfrozen");
@@ -137,14 +139,14 @@ class AuditingTest {
         "SetGuards [api.example.]: guards set");
     assertLogged(
         new Command.SetHistoryLimit(owner("example."), 3),
-        "SetHistoryLimit [zone example.]: 3 contents kept");
+        "SetHistoryLimit [zone example.]: history limit set to 3");
     assertLogged(
         new Command.GrantOverride(
             List.of("never-empty"), List.of(owner("api.example.")), Duration.ofHours(1), 1),
         "GrantOverride [api.example.]: override 1 granted");
     assertLogged(
         store.delete("api.example.", 1L),
-        "DeleteRecordSets [api.example.]: 1 record sets deleted as generation 6");
+        "DeleteRecordSets [api.example.]: 1 record set deleted as generation 6");
     assertLogged(new Command.RevokeOverride(1), "RevokeOverride [override 1]: override 1 revoked");
     assertLogged(
         new Command.DeleteZone(owner("example."), List.of()),
@@ -156,7 +158,52 @@ class AuditingTest {
     assertLogged(
         new Command.ImportZone(
             owner("example.net."), StoreFixture.SOA, Serial.FIRST, imported, List.of()),
-        "ImportZone [zone example.net., plan 8]: 1 endpoints imported");
+        "ImportZone [zone example.net., plan 8]: 1 name imported");
+  }
+
+  @Test
+  void format8KeepsItsWordingBecauseChecksumsCoverIt() {
+    store.format(8);
+    long plan = store.plan("api.example.", only(a(1)));
+    assertThat(last().result()).startsWith("sealed with 1 endpoints, digest ");
+    assertLogged(
+        store.enact(plan, Command.Mode.ATOMIC),
+        "EnactPlan [plan 2, all its endpoints]: 1 endpoints enacted, 0 live already, 0 refused");
+    assertLogged(
+        store.put("api.example.", a(2)),
+        "PutRecordSets [api.example. A]: 1 endpoints written as generation 3");
+    assertLogged(
+        back(new Command.Selection.LiveFrom(plan + 9), false),
+        "RollBack [all that is live from plan 11]: refused");
+    assertLogged(
+        new Command.SetHistoryLimit(owner("example."), 3),
+        "SetHistoryLimit [zone example.]: 3 contents kept");
+  }
+
+  @Test
+  void anEntryOfEitherWordingMatchesItsOutcome() {
+    store.apply(store.put("api.example.", a(1)));
+    assertThat(last().hasResultOf(new Outcome.RecordSetsPut(2, 1))).isTrue();
+    store.format(8);
+    store.apply(store.put("api.example.", a(2)));
+    assertThat(last().hasResultOf(new Outcome.RecordSetsPut(3, 1))).isTrue();
+    assertThat(last().hasResultOf(new Outcome.RecordSetsPut(2, 1))).isFalse();
+  }
+
+  @Test
+  void aResultGivesTimesInWholeSeconds() {
+    Instant end = Instant.parse("2025-10-19T22:01:00.123456789Z");
+
+    assertThat(
+            Stream.<Outcome>of(
+                    new Outcome.EnactmentClaimed("bind", 2, end),
+                    new Outcome.Drained(1, Optional.of(end), 0),
+                    new Outcome.TokenAdded("ci", Optional.of(end)))
+                .map(Outcome::summary))
+        .containsExactly(
+            "claimed until 2025-10-19T22:01:00Z",
+            "drain 1, until 2025-10-19T22:01:00Z",
+            "added, valid until 2025-10-19T22:01:00Z");
   }
 
   @Test

@@ -14,6 +14,7 @@
 /// | Guards count in simpler ways. | [OldWriteRules] | `WriteGuards` |
 /// | Cleanup keeps live plans. | [OldCleanUp] | `CleanUpTransitions` |
 /// | Refusals are stored as texts. | [OldRefusalTexts] | `Refusal` |
+/// | The audit log counts endpoints. | [OldAuditTexts] | `Outcome`, `Subjects` |
 ///
 /// [Upgrade] converts the state when a newer format begins.
 ///

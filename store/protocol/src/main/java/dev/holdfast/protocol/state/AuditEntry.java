@@ -3,6 +3,7 @@ package dev.holdfast.protocol.state;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
+import dev.holdfast.protocol.legacy.OldAuditTexts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,11 @@ public record AuditEntry(
       few.add("and %d more".formatted(all.size() - spelledOut));
     }
     return few;
+  }
+
+  /// Whether this entry has the result of `outcome`, in the wording of any format.
+  public boolean hasResultOf(Outcome outcome) {
+    return result.equals(outcome.summary()) || result.equals(OldAuditTexts.result(outcome));
   }
 
   /// Whether `refusal`, as a reply stores it, is among the refusals that this entry lists.

@@ -13,6 +13,7 @@ import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -44,45 +45,57 @@ public sealed interface Outcome {
     };
   }
 
-  /// What became of the command, in a few words.
+  /// The result in a few words, for people. The audit log stores this text and checksums cover it,
+  /// so a new wording needs a [Feature], and the old one moves to `OldAuditTexts`.
   default String summary() {
     return switch (this) {
       case PlanOpened opened -> "plan %d opened".formatted(opened.generation());
       case RecordSetsStaged staged ->
-          staged.endpoints() + " endpoints staged in " + staged.chunks() + " chunks";
+          counted(staged.endpoints(), "name") + " staged in " + counted(staged.chunks(), "chunk");
       case PlanSealed sealed ->
-          "sealed with " + sealed.endpoints() + " endpoints, digest " + sealed.digest();
+          "sealed with " + counted(sealed.endpoints(), "name") + ", digest " + sealed.digest();
       case PlanEnacted enacted ->
-          "%d endpoints enacted, %d live already, %d refused"
-              .formatted(enacted.enacted(), enacted.alreadyLive(), enacted.refused().size());
+          "%s enacted, %d already live, %d refused"
+              .formatted(
+                  counted(enacted.enacted(), "name"),
+                  enacted.alreadyLive(),
+                  enacted.refused().size());
       case RolledBack back ->
-          "%d endpoints rolled back as generation %d%s"
-              .formatted(back.endpoints(), back.generation(), back.frozen() ? " and frozen" : "");
+          counted(back.endpoints(), "name")
+              + " rolled back as generation "
+              + back.generation()
+              + (back.frozen() ? " and frozen" : "");
       case RecordSetsPut put ->
-          put.endpoints() + " endpoints written as generation " + put.generation();
+          counted(put.endpoints(), "name") + " written as generation " + put.generation();
       case RecordSetsDeleted deleted ->
-          deleted.recordSets() + " record sets deleted as generation " + deleted.generation();
+          counted(deleted.recordSets(), "record set")
+              + " deleted as generation "
+              + deleted.generation();
       case Transacted made ->
           (made.held() ? "all comparisons held; " : "not all comparisons held; ")
-              + made.endpoints()
-              + " endpoints written as generation "
+              + counted(made.endpoints(), "name")
+              + " written as generation "
               + made.generation();
       case CleanedUp cleaned ->
-          "%d plans cleaned, %d spared".formatted(cleaned.cleaned().size(), cleaned.spared().size())
+          "%s cleaned, %d spared"
+                  .formatted(counted(cleaned.cleaned().size(), "plan"), cleaned.spared().size())
               + (cleaned.forgotten() == 0
                   ? ""
-                  : ", %d deleted names forgotten".formatted(cleaned.forgotten()));
+                  : ", " + counted(cleaned.forgotten(), "deleted name") + " forgotten");
       case PlanAbandoned _ -> "abandoned";
-      case EnactmentClaimed claimed -> "claimed until " + claimed.expiresAt();
+      case EnactmentClaimed claimed -> "claimed until " + time(claimed.expiresAt());
       case EnactmentReported reported ->
-          "%d endpoints reported, %d before, %d refused"
+          "%s reported, %d already reported, %d refused"
               .formatted(
-                  reported.reported(), reported.alreadyReported(), reported.refused().size());
+                  counted(reported.reported(), "name"),
+                  reported.alreadyReported(),
+                  reported.refused().size());
       case TargetForgotten _ -> "forgotten";
-      case BackendsReported reported -> reported.changed() + " backends went up or down";
+      case BackendsReported reported ->
+          counted(reported.changed(), "backend") + " went up or down";
       case PlannerReported _ -> "reported";
       case OrphansReported it ->
-          "%d names retired as generation %d".formatted(it.retired().size(), it.generation());
+          counted(it.retired().size(), "name") + " retired as generation " + it.generation();
       case RetirementSet it ->
           it.terms().map(Retirement.Terms::text).orElse("no names are retired");
       case SourceJoined it -> "joined source " + it.source();
@@ -101,19 +114,19 @@ public sealed interface Outcome {
       case Drained drained ->
           "drain "
               + drained.drain()
-              + drained.until().map(end -> ", until " + end).orElse("")
+              + drained.until().map(end -> ", until " + time(end)).orElse("")
               + (drained.changed() == 0 ? "" : ", %d changed at once".formatted(drained.changed()));
       case Undrained _ -> "ended";
       case Refreshed refreshed -> refreshed.text();
-      case GivenBack given -> given.names().size() + " names given back";
+      case GivenBack given -> counted(given.names().size(), "name") + " given back";
       case RollOutPolicySet set -> set.policy().map(RollOutPolicySet::text).orElse("stages off");
       case RollOutMoved moved -> moved.text();
       case GuardsSet _ -> "guards set";
-      case HistoryLimitSet set -> "%d contents kept".formatted(set.contents());
+      case HistoryLimitSet set -> "history limit set to " + set.contents();
       case OverrideGranted granted -> "override %d granted".formatted(granted.override());
       case OverrideRevoked revoked -> "override %d revoked".formatted(revoked.override());
       case ZoneCreated created -> "created as generation " + created.generation();
-      case ZoneImported loaded -> loaded.endpoints() + " endpoints imported";
+      case ZoneImported loaded -> counted(loaded.endpoints(), "name") + " imported";
       case ZoneDeleted _ -> "deleted";
       case KeysChanged changed -> changed.step().isEmpty() ? "no step" : changed.step();
       case AccessEnabled _ -> "access enabled";
@@ -121,7 +134,7 @@ public sealed interface Outcome {
       case RoleGranted _ -> "granted";
       case RoleRevoked _ -> "revoked";
       case TokenAdded added ->
-          "added" + added.expiresAt().map(end -> ", valid until " + end).orElse("");
+          "added" + added.expiresAt().map(end -> ", valid until " + time(end)).orElse("");
       case TokenRevoked _ -> "revoked";
       case BackupReported _ -> "saved";
       case MembersNoted noted -> noted.result();
@@ -129,8 +142,12 @@ public sealed interface Outcome {
     };
   }
 
-  private static String counted(int number, String thing) {
+  private static String counted(long number, String thing) {
     return number + " " + thing + (number == 1 ? "" : "s");
+  }
+
+  private static Instant time(Instant exact) {
+    return exact.truncatedTo(ChronoUnit.SECONDS);
   }
 
   @Stored(1)
@@ -188,7 +205,7 @@ public sealed interface Outcome {
   @Stored(15)
   record EnactmentClaimed(String target, long generation, Instant expiresAt) implements Outcome {}
 
-  /// @param reported endpoints of which this was news
+  /// @param reported endpoints that were not reported before
   /// @param alreadyReported endpoints that were reported to hold the plan before
   /// @param refused the verdicts of the others
   @Stored(16)
@@ -327,15 +344,16 @@ public sealed interface Outcome {
       int notRestored)
       implements Outcome {
     private String text() {
-      return "roll-out %d ".formatted(rollOut)
+      String names = counted(endpoints, "name");
+      return "rollout %d ".formatted(rollOut)
           + switch (phase) {
             case RUNNING ->
-                "%s stage %d, %d endpoints changed"
-                    .formatted(hasPassed ? "goes on with" : "stays in", stage, endpoints);
-            case DONE -> "done, %d endpoints changed".formatted(endpoints);
+                "%s stage %d, %s changed"
+                    .formatted(hasPassed ? "goes on with" : "stays in", stage, names);
+            case DONE -> "done, %s changed".formatted(names);
             case ABORTED ->
-                "aborted in stage %d, %d endpoints restored as generation %d, %d not restored"
-                    .formatted(stage, endpoints, generation, notRestored);
+                "aborted in stage %d, %s restored as generation %d, %d not restored"
+                    .formatted(stage, names, generation, notRestored);
             case RESUMED -> "resumed";
           };
     }

@@ -26,7 +26,7 @@ final class Subjects {
     return switch (selection) {
       case Command.Selection.Endpoints(var endpoints) -> few(endpoints, DomainName::toString);
       case Command.Selection.LiveFrom(long generation) ->
-          about("all that is live from plan " + generation);
+          about("all names live from plan " + generation);
     };
   }
 
@@ -40,7 +40,7 @@ final class Subjects {
 
   static List<String> of(Command.EnactPlan enact) {
     return about(
-        plan(enact.generation()), enact.wantedOnly() ? "what is left of it" : scope(enact.scope()));
+        plan(enact.generation()), enact.wantedOnly() ? "its remaining names" : scope(enact.scope()));
   }
 
   static List<String> of(Command.DeleteRecordSets delete) {
@@ -58,7 +58,7 @@ final class Subjects {
     return about(
         "target " + report.target(),
         plan(report.generation()),
-        report.endpoints().size() + " endpoints");
+        names(report.endpoints().size()));
   }
 
   static List<String> of(Offer offer) {
@@ -96,8 +96,12 @@ final class Subjects {
 
   private static String scope(Command.Scope scope) {
     return switch (scope) {
-      case Command.Scope.All() -> "all its endpoints";
-      case Command.Scope.Named(var endpoints) -> endpoints.size() + " endpoints";
+      case Command.Scope.All() -> "all its names";
+      case Command.Scope.Named(var endpoints) -> names(endpoints.size());
     };
+  }
+
+  private static String names(int count) {
+    return count + (count == 1 ? " name" : " names");
   }
 }

@@ -44,8 +44,9 @@ import java.util.function.Supplier;
 /// @param priority the queue in which the command waits for the log
 /// @param admission whether the leader accepts it while disk space or memory is short
 /// @param work what it does to plans and endpoints
-/// @param roles what its caller needs, as `docs/tasks/access.md` describes it
-/// @param subjects what the audit log lists for it. These texts are stored, and must not change
+/// @param roles what its caller needs, as `docs/tasks/security.md` describes it
+/// @param subjects what the audit log lists for it. These texts are stored, so a new wording needs
+///   a [Feature]
 public record Traits(
     Priority priority,
     Admission admission,
