@@ -45,8 +45,53 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Moves heads by compare-and-set, when a plan is sealed or by OfferVersions. The same step marks
-/// the names that have left the files, so a deletion belongs to its version.
+/// Moves heads by compare-and-swap. A head is the version of a zone's plan files, usually a git
+/// commit, that the store has accepted last from one source. One instance handles one [Offer],
+/// which arrives with the seal of a plan ([#withPlan]) or without a plan ([#offerVersions]).
+///
+/// ## State
+///
+/// Each source has a [SourceZone] for each of its zones. It holds the [Head], the names that are in
+/// the files, and a mark for each name that has left them. The head also records which version each
+/// planner has, and in its [HeadProgress] how much of the version has been planned. The [Source]
+/// keeps the ancestors of its heads, so that the store recognises an old commit without git.
+///
+/// ## Rules
+///
+/// 1. An offer carries the revision at which its planner read the head. If the head has moved since
+///    then, the offer fails, because the planner has computed its differences against an older
+///    state.
+/// 2. The version must be the head, be newer, or have been chosen by people. [VersionOrder]
+///    decides.
+/// 3. A plan moves the heads of all its zones, or is refused. An offer without a plan is judged
+///    zone by zone, and a version that may not become the head is still recorded as the planner's
+///    copy.
+/// 4. The step that moves a head also marks the names that have left the files, and removes the
+///    marks of names that have returned. Retirement deletes only marked names, so each deletion
+///    belongs to a version.
+/// 5. If another write has overtaken the plan while it was open, the head is marked dirty. It does
+///    not count as fully applied until a planner has compared the whole zone again.
+///
+/// ## Example
+///
+/// Two planners follow one repository, as in the golden script `sources-commits.txt`:
+///
+/// | planner | offers | result | head |
+/// |---|---|---|---|
+/// | one | c2, with a wrong address | newer; its plan is sealed | c2 |
+/// | one | c3, which corrects it | newer; its plan is sealed | c3 |
+/// | two | c2, from a late clone | behind; its plan is refused | c3 |
+/// | one | c5, which reverts c4 | newer; there is nothing to plan | c5 |
+/// | two | c4 | behind; its plan is refused | c5 |
+///
+/// The fourth step shows why a version without edits must move the head too. Otherwise the head
+/// would still be c3, and c4 would pass as newer.
+///
+/// ## Why generations are not enough
+///
+/// The [Fence] orders plans by the time at which they were opened, and knows nothing of their
+/// files. In the third step, the late planner opens the newest plan from the oldest files. That
+/// plan would pass the fence, and bring the wrong address back. `Head.tla` specifies the rules.
 public final class HeadMoves {
 
   private final State state;

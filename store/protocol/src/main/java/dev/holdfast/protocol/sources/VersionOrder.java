@@ -21,8 +21,49 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Decides whether one version may become the head of its zone. Planners ask before they plan, and
-/// the store decides again in the write.
+/// Decides whether a planner's version of the plan files may become the head of its zone. Planners
+/// ask before they plan, and the store decides again in the write ([HeadMoves]). The class changes
+/// nothing.
+///
+/// ## State
+///
+/// The decision reads the [Head] with the digests of earlier heads, the ancestors and rejected
+/// commits that the [Source] remembers, and the version that each other planner has reported last.
+///
+/// ## Rules
+///
+/// The first rule that applies gives the [VersionComparison].
+///
+/// 1. A principal that may not plan all names of the head is `FORBIDDEN`.
+/// 2. An offer that was computed before the last move of the head gets `HEAD_MOVED`.
+/// 3. The head's own version is `AT_HEAD`.
+/// 4. A later version is `NEWER`. For commits, the store's own record of ancestors decides first,
+///    then the ancestry in the planner's clone, and then the commit times. Version numbers are
+///    compared as numbers. Files with neither are newer if their digest is not that of an earlier
+///    head, and their planner had the head or has no peer that had it.
+/// 5. Any other version is `CHOSEN` if an operator has accepted it, or if all reporting planners
+///    have left the head for it, as after a forced push.
+/// 6. If only some planners have left the head, the version is `CONTESTED`. After [#OUTVOTED_AFTER]
+///    it is `OUTVOTED`, and no longer passes when the other planners stop.
+/// 7. What remains is `BEHIND`, `DIVERGED` or `NOT_COMPARABLE`.
+///
+/// ## Example
+///
+/// The head is commit c5. The golden script `sources-commits.txt` then offers:
+///
+/// | version | the planner's clone shows | result |
+/// |---|---|---|
+/// | c4 | an ancestor of c5 | `BEHIND` |
+/// | c9 | another branch | `DIVERGED` |
+/// | c4 | nothing, because it is shallow | `BEHIND`, by the commit time |
+/// | c6 | nothing, because it is shallow | `NEWER`, by the commit time |
+///
+/// ## Why "newer" is not enough
+///
+/// A late planner and a deliberate return to old files both offer an old version. Accepting both
+/// would let one stale clone undo a correction, and refusing both would block the zone after each
+/// forced push. The difference is that a deliberate return reaches every planner, and these had the
+/// head before.
 public final class VersionOrder {
 
   /// Twice the time after which a planner counts as silent. A version that is contested for longer

@@ -33,9 +33,43 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Finds the values that one rollback rejects: where it undoes them, and where they are still to
-/// come. Without the second part, the repair of a first stage would let the gate pass, and the
-/// wrong value would reach all other names.
+/// Finds the values that one rollback rejects. A plan that brings a rejected value to its name is
+/// refused, until the rejection ends. This class only collects the [Rejections]; `RejectedValues`
+/// enforces and ends them in later writes.
+///
+/// ## State
+///
+/// A [Rejection] belongs to one record set of one name. It identifies the value, the plan that
+/// brought it, and the rollback.
+///
+/// ## Rules
+///
+/// 1. At each restored name, the undone value is rejected if a plan wrote it. No automation repeats
+///    a manual change, so the value of a put needs no rejection.
+/// 2. The rollback of a whole plan also rejects that plan's values at the names which it has not
+///    reached.
+/// 3. In a zone with a running rollout, an undone value is rejected at every name for which a
+///    sealed plan still has it waiting.
+/// 4. Rules 2 and 3 apply only at names at which the principal is an operator.
+/// 5. A name that has not been reached takes the rollback's generation, so that the plan stops
+///    waiting there. If the newest waiting plan is a correction, the name keeps its generation,
+///    because the correction would otherwise fail at the fence ([#restated]).
+///
+/// ## Example
+///
+/// In the golden script `undo-rollouts.txt`, plan 3 has wrong addresses for the names a, b, c and
+/// d. The canary stage of its rollout has changed only a. An operator then rolls plan 3 back:
+///
+/// | name | before | after | rejected by |
+/// |---|---|---|---|
+/// | a | the wrong address is live | restored as generation 4 | rule 1 |
+/// | b, c, d | the wrong address waits | same answer, generation 4 | rule 2 |
+///
+/// ## Why restoring is not enough
+///
+/// The wrong addresses are still in the plan files, so a planner would submit them again under a
+/// newer generation. And the repair of the canary would let the gate pass, so the rest of plan 3
+/// would reach all other names.
 final class Rejecting {
 
   private record Value(RecordType type, Wanted wanted) {

@@ -25,8 +25,52 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
-/// The events that reach the stored verdicts: a report, a change of roles, the end of a check's
-/// use, and the upgrade that begins them.
+/// Turns the health reports of planners into the stored health state of each backend. The code
+/// calls that state a verdict. One instance handles one event: a report, a change of roles, the end
+/// of a check's use, or the upgrade to [Feature#VERDICTS].
+///
+/// ## State
+///
+/// [Verdicts] has two tables, and nothing in them expires by the clock.
+///
+/// - Each health check has a [Ballot] with the last accepted [Vote] of each planner, and the
+///   resulting verdict. If principals may plan at different names, the check has one ballot for
+///   each group of them ([ReporterGroups]).
+/// - Each planner has a [ReporterSession], which records for how long that planner has been
+///   reporting while each of its peers was silent.
+///
+/// ## Rules
+///
+/// 1. A backend is down if more than half of the principals with a vote say so. A tie leaves it up,
+///    and a ballot without votes keeps its verdict.
+/// 2. A result that could change the verdict counts only if it comes from a full series of probes
+///    that began after the state which it contradicts ([Ballot#admits]).
+/// 3. A silent planner loses its vote only when a peer that votes in the same ballot has been
+///    reporting without it for [ReporterSession#SESSION_TIMEOUT]. Time in which nobody reports does
+///    not count, and a gap between two reports counts for at most 20 seconds.
+/// 4. A planner also loses its vote when it stops checking the backend, or loses its role.
+/// 5. A check whose interval, rise or fall was edited inherits the ballots of the earlier check.
+///
+/// ## Example
+///
+/// Planner `good` reaches 192.0.2.1, and planner `blind` does not. The golden script
+/// `verdicts-silence.txt` plays these steps:
+///
+/// | event | votes | verdict |
+/// |---|---|---|
+/// | Both report. | blind down, good up | up, by the tie |
+/// | Both stop for an hour, `blind` last. | blind down, good up | up |
+/// | `blind` returns, and reports alone. | blind down, good up | up |
+/// | Its time alone adds up to a minute. | blind down | down |
+/// | `good` wakes up, and sends an old result. | blind down | down |
+/// | `good` completes a new series of probes. | blind down, good up | up |
+///
+/// ## Why the reports alone are not enough
+///
+/// Reports expire after a minute. If only unexpired reports counted, the report of `blind` would be
+/// the last one left in the second step, and would take a healthy backend out of DNS. And once all
+/// reports had expired, as during a long election, the store would forget which backends are dead.
+/// `Verdicts.tla` specifies the rules.
 public final class Voting {
 
   /// Room for as many planners as may report, and for as many that they have replaced.

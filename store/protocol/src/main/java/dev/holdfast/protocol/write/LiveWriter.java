@@ -15,11 +15,47 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Makes contents live. A command passes its endpoints to [#write] one by one, and then calls
-/// [#conclude]. Lay these two methods beside `AcceptsLifting` and `EnactLifting` in `Store.tla`.
+/// Makes record sets live. Enactments, puts, deletions and rollbacks write through this class,
+/// which holds the fence. A command passes its names to [#write] one by one, and then calls
+/// [#conclude]. These two methods correspond to `AcceptsLifting` and `EnactLifting` in `Store.tla`.
 ///
-/// Each endpoint is checked against the live state of this step and written to a [Draft], which
-/// becomes the next state only if the command is accepted. So no check can be stale.
+/// ## State
+///
+/// An instance serves one command, under one generation. It checks each name against the unchanged
+/// [State] of this step, and collects the accepted writes in a [Draft]. The draft becomes the next
+/// state only if the command is accepted. The check and the write are thus one step, and no check
+/// can be stale.
+///
+/// ## Rules
+///
+/// Each name passes these checks, in this order:
+///
+/// 1. The name must be in a zone.
+/// 2. If the generation is already live there, nothing happens. This makes an enactment idempotent.
+/// 3. The generation must be above the live one ([Fence]).
+/// 4. No freeze may stop the write. A repair, such as a rollback, passes a freeze that stops only
+///    plans.
+/// 5. The contents must be valid, and not be rejected by a rollback.
+/// 6. The guards must pass, or be lifted by an override.
+///
+/// An atomic command changes all of its names or none, so the guards judge its names together in
+/// [#conclude]. An independent command skips the refused names. A guard that judges a whole zone
+/// can refuse either kind.
+///
+/// ## Example
+///
+/// In the golden script `late-enactor.txt`, two enactors write one name:
+///
+/// | step | live generation | result |
+/// |---|---|---|
+/// | Enactor A takes plan 2, and is delayed. | none | |
+/// | Enactor B enacts plan 3. | 3 | written |
+/// | Enactor A enacts plan 2. | 3 | refused by rule 3 |
+///
+/// ## Why the enactor cannot check for itself
+///
+/// Plan 2 was the newest when enactor A took it, so any check at that time would have passed.
+/// Without the fence in the write, A would replace the addresses of plan 3 with older ones.
 public final class LiveWriter {
 
   private final State state;

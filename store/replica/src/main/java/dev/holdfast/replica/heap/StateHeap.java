@@ -32,11 +32,51 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Octets of heap that a state takes, updated from one state to the next by the difference.
+/// Estimates how many bytes of heap a [State] retains. [HeapBudget] admits or refuses requests by
+/// this estimate.
 ///
-/// A plan and the endpoints it made live share names and record sets. Those count for the plan
-/// while it is kept, and for the endpoints afterwards. Definitions, pools and larger answers count
-/// once, however many names have them.
+/// ## State
+///
+/// An instance keeps the last state that it has measured, and running totals for it. [#moveTo]
+/// compares that state with the next one, adds what has appeared, and subtracts what has gone. The
+/// tables of two states share their unchanged parts, so the work is proportional to the change.
+/// [HeapSizes] has the size of each kind of object.
+///
+/// ## Rules
+///
+/// Each object must count once, although many parts of the state may refer to it.
+///
+/// - A plan shares its names and record sets with the endpoints that it has made live. They count
+///   for the plan while the store keeps its contents, and for those endpoints afterwards.
+/// - Routing policies, pools, unpacked record sets and larger answers are reference-counted by
+///   identity ([SharedObjects]).
+/// - Heads share their names with zones and plans. Only the names in excess of those count.
+/// - Small items, such as audit entries and tokens, count at a flat rate.
+/// - Heap that failovers may need later is reported separately, as reserved
+///   ([FailoverReservation]).
+///
+/// The total must not depend on the path: moving through many states gives the same result as
+/// measuring the last one with a new instance.
+///
+/// ## Example
+///
+/// A plan brings one new name. Let C be the size of that name with its packed record sets. The
+/// table leaves out the flat-rate items.
+///
+/// | step | change | C counts for |
+/// |---|---|---|
+/// | The name is staged. | C, and a slot in the plan | the plan |
+/// | The plan is enacted. | only the frame of the endpoint | the plan |
+/// | Cleanup deletes the plan's contents. | minus the slot | the endpoint |
+///
+/// The last step does not touch the endpoint, so the comparison of the zones cannot see it.
+/// [#leftToEndpoints] therefore adds C again after the plan has given it up.
+///
+/// ## Why the JVM's own figures are not enough
+///
+/// The used heap of a JVM includes garbage, and describes only that node. Every voter has to apply
+/// every committed entry, so one request that is too large would crash them all, and again at each
+/// restart. The leader must therefore know the size of the state before it accepts a request.
 public final class StateHeap {
 
   /// A name, a mark or the key of a commit, with its place in a list.
