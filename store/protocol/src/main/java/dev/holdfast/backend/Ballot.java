@@ -33,8 +33,8 @@ public record Ballot(List<String> callers, List<Vote> votes, Verdict verdict, lo
   }
 
   /// Whether `next` counts. A result that may change the verdict must come from a full series of
-  /// checks, which began after what it contradicts. So a planner that starts or wakes up brings no
-  /// news. Planners of earlier releases do not say when they have checked, and always count.
+  /// checks, which began after what it contradicts. So a planner that starts or wakes up changes
+  /// nothing. Planners of earlier releases do not say when they have checked, and always count.
   public boolean admits(Vote next, boolean isTentative) {
     Optional<Vote> own = voteOf(next.planner());
     if (own.isPresent()
@@ -79,7 +79,7 @@ public record Ballot(List<String> callers, List<Vote> votes, Verdict verdict, lo
         count.isDown() == verdict.isDown() ? verdict.since() : now);
   }
 
-  /// The standing votes, for the rule of the majority.
+  /// The current votes, for the rule of the majority.
   public Votes count() {
     SortedMap<String, CheckResult> results = new TreeMap<>();
     votes.forEach(it ->
@@ -89,7 +89,7 @@ public record Ballot(List<String> callers, List<Vote> votes, Verdict verdict, lo
     return new Votes(results);
   }
 
-  /// Whether none of the voters still reports `check`.
+  /// Whether none of its planners still reports `check`.
   public boolean isOld(String check, BackendReports reports, Instant now) {
     return votes.stream()
         .noneMatch(vote ->

@@ -48,7 +48,7 @@ public record ReporterSession(
     return new ReporterSession(now, List.of(), Optional.empty(), Liveness.since(now));
   }
 
-  /// This voter after one more report.
+  /// This session after one more report.
   public ReporterSession renewed(Instant now, SortedTable<String, ReporterSession> others) {
     Duration gap = Duration.between(heardAt, now);
     Duration counted = isSilent(now) ? Duration.ZERO : atMost(MAX_GAP, gap);

@@ -11,7 +11,7 @@ public record Drift(Cause cause, String detail) {
 
   /// The reasons for drift that only the planner knows.
   public enum Cause {
-    /// The name was changed by hand after the last change of its file entry or health.
+    /// The name was changed manually after the last change of its file entry or health.
     CHANGED_BY_HAND,
     /// A planner with newer files has planned the name.
     NEWER_FILES,

@@ -89,7 +89,7 @@ public record Endpoint(
     return past;
   }
 
-  /// The oldest entry goes first, but edits keep half of the room. Otherwise a flapping backend
+  /// The oldest entry goes first, but edits keep half of the entries. Otherwise a flapping backend
   /// would push out everything that a rollback could restore.
   private static int leastNeeded(List<Live> past, int limit) {
     int oldest = past.size() - 1;

@@ -7,7 +7,7 @@ import dev.holdfast.wanted.Wanted;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Whether the live contents of an endpoint are a planner's, or were changed by hand afterwards.
+/// Whether the live contents of an endpoint are a planner's, or were changed manually afterwards.
 /// Planners need no memory of their own to tell the two apart.
 public sealed interface Provenance {
 
@@ -32,10 +32,10 @@ public sealed interface Provenance {
     }
   }
 
-  /// The endpoint may have been changed by hand before format 6, and the store does not have what
+  /// The endpoint may have been changed manually before format 6, and the store does not have what
   /// the files wanted then. The first plan of a source ends the doubt; see [ManualChanges#settled].
   ///
-  /// @param types of the record sets that were certainly changed by hand, in ascending order
+  /// @param types of the record sets that were certainly changed manually, in ascending order
   record InDoubt(List<RecordType> types) implements Provenance {
 
     public InDoubt {
@@ -60,7 +60,7 @@ public sealed interface Provenance {
   ///
   /// @param planned what planners had last asked for when that happened. As long as they ask for
   ///   the same, the manual change is the later one
-  /// @param types of the record sets that were changed by hand, in ascending order
+  /// @param types of the record sets that were changed manually, in ascending order
   /// @param definition that planners had asked for with `planned`
   record ByHand(
       FilesVersion files, RecordSets planned, List<RecordType> types, Definition definition)

@@ -25,7 +25,7 @@ public record ReachableAddresses(List<Rdata> addresses, boolean outside, List<Pa
   /// What the clients of one variant reach. If they do not all reach the same, because of weights
   /// of a CNAME or of variants behind it, this is the least that any of them reaches.
   ///
-  /// @param clients empty for the catch-all
+  /// @param clients empty for the default rule
   public record Part(Optional<Clients> clients, ReachableAddresses least) {}
 
   /// Addresses outside the store cannot be counted, and pass every guard.

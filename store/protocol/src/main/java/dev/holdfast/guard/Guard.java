@@ -70,7 +70,7 @@ public interface Guard {
     @Stored(6)
     record TooManyChanged(int percent, int endpoints, int answering) implements Violation {}
 
-    /// The zone's budget has no room for `endpoints` more changes before `fitsAt`.
+    /// The zone's budget has no headroom for `endpoints` more changes before `fitsAt`.
     ///
     /// @param spent the changes within the window so far
     @Stored(10)
@@ -78,7 +78,7 @@ public interface Guard {
         int percent, Duration window, int endpoints, int spent, int answering, Instant fitsAt)
         implements Violation {}
 
-    /// The stage of the zone's rollout has no room for the change until its gate passes.
+    /// The stage of the zone's rollout has no headroom for the change until its gate passes.
     ///
     /// @param stage counted from 1
     /// @param changed the changes since the gate last passed

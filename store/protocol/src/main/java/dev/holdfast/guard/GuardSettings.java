@@ -89,7 +89,7 @@ public record GuardSettings(
   public void checkForEndpoint() {
     if (maxEndpointsChangedPercent.isPresent()) {
       throw new IllegalArgumentException(
-          "%s judges a zone's change as a whole; it cannot be set at an endpoint"
+          "%s judges a zone's change as a whole; it cannot be set for a single name"
               .formatted(MaxEndpointsChanged.RULE));
     }
   }

@@ -12,7 +12,7 @@ public record GeoLocation(String code) implements Comparable<GeoLocation> {
   public GeoLocation {
     if (!FORM.matcher(code).matches()) {
       throw new InvalidRecordException(
-          "'%s' is not a place; write a continent, a country or a province, as in EU, NA-US or NA-US-KY"
+          "'%s' is not a location; write a continent, a country or a province, as in EU, NA-US or NA-US-KY"
               .formatted(Excerpt.of(code)));
     }
     if (!CONTINENTS.contains(code.substring(0, 2))) {
@@ -36,7 +36,7 @@ public record GeoLocation(String code) implements Comparable<GeoLocation> {
     return code.length() < 7 ? "" : code.substring(6);
   }
 
-  /// Whether `other` is this place, or lies in it.
+  /// Whether `other` is this location, or lies in it.
   public boolean holds(GeoLocation other) {
     return other.code.equals(code) || other.code.startsWith(code + "-");
   }

@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 /// one value, drawn by weight; one without weights answers with the whole set.
 ///
 /// Such a set may also have variants, which give some clients other values. A client gets the first
-/// variant that has its subnet, or else the first that has its place, or else the set's own values:
-/// the catch-all. No variant is empty, so whether a name has a type never depends on the client.
-/// Variants have the numbers 1, 2, 3 and so on, and the catch-all has the number 0.
+/// variant that has its subnet, or else the first that has its location, or else the set's own values:
+/// the default rule. No variant is empty, so whether a name has a type never depends on the client.
+/// Variants have the numbers 1, 2, 3 and so on, and the default rule has the number 0.
 ///
 /// @param ttlSeconds how long a resolver may keep the set, 0 to [#MAX_TTL_SECONDS]
 /// @param weights one weight for each rdata, in the same order, each 0 to [#MAX_WEIGHT]; none at
@@ -38,7 +38,7 @@ public record RecordSet(
 
   public static final int MAX_VARIANTS = 100;
 
-  /// The most subnets and places of all variants together. A query is compared with each of them.
+  /// The most subnets and locations of all variants together. A query is compared with each of them.
   public static final int MAX_CONDITIONS = 1000;
 
   public RecordSet {
@@ -107,7 +107,7 @@ public record RecordSet(
     int conditions = variants.stream().mapToInt(variant -> variant.clients().size()).sum();
     if (conditions > MAX_CONDITIONS) {
       throw new InvalidRecordException(
-          "the variants of record set %s have %d subnets and places; they may have %d"
+          "the variants of record set %s have %d subnets and locations; they may have %d"
               .formatted(type, conditions, MAX_CONDITIONS));
     }
     return variants.stream()
@@ -174,7 +174,7 @@ public record RecordSet(
     return hasVariants() ? variants.stream().map(Variant::clients).toList() : List.of();
   }
 
-  /// The variant with this number as a set of its own; 0 is the catch-all.
+  /// The variant with this number as a set of its own; 0 is the default rule.
   public RecordSet variant(int number) {
     if (number == 0) {
       return hasVariants() ? new RecordSet(type, ttlSeconds, rdata, weights) : this;
@@ -184,12 +184,12 @@ public record RecordSet(
   }
 
   /// The variant of this set for the clients that have variant `number` among `others`. It is the
-  /// catch-all if this set has no variant for exactly them.
+  /// default rule if this set has no variant for exactly them.
   public RecordSet forClientsOf(List<Clients> others, int number) {
     return variant(number == 0 ? 0 : conditions().indexOf(others.get(number - 1)) + 1);
   }
 
-  /// The catch-all and the variants as sets of their own, by number.
+  /// The default rule and the variants as sets of their own, by number.
   public List<RecordSet> split() {
     return hasVariants()
         ? IntStream.rangeClosed(0, variants.size()).mapToObj(this::variant).toList()
@@ -255,7 +255,7 @@ public record RecordSet(
     return false;
   }
 
-  /// The values of the catch-all, and then those of each variant.
+  /// The values of the default rule, and then those of each variant.
   public List<Rdata> allValues() {
     List<Rdata> all = new ArrayList<>(rdata);
     variants.forEach(variant -> all.addAll(variant.rdata()));
@@ -310,7 +310,7 @@ public record RecordSet(
             .toList();
   }
 
-  /// How many of the catch-all's values some answer may hold: those of weight 0 are in none, unless
+  /// How many of the default rule's values some answer may hold: those of weight 0 are in none, unless
   /// all are.
   public int answerable() {
     int weighty = 0;
@@ -334,7 +334,7 @@ public record RecordSet(
   }
 
   /// The set for formats that have neither weights nor variants: the values that an answer of the
-  /// catch-all may hold. A CNAME gets the first of its targets with the greatest weight.
+  /// default rule may hold. A CNAME gets the first of its targets with the greatest weight.
   public RecordSet flattened() {
     if (!isWeighted()) {
       return variant(0);

@@ -1,6 +1,6 @@
 package dev.holdfast.source;
 
-/// How a planner's version of a zone stands to the head.
+/// How a planner's version of a zone compares with the head.
 public enum VersionComparison {
   AT_HEAD,
   NEWER,

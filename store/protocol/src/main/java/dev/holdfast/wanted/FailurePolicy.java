@@ -15,7 +15,7 @@ public record FailurePolicy(int minHealthyPercent, Action action) {
     FAIL_OPEN,
     /// The last answer stays.
     KEEP_LAST,
-    /// The next pool answers. If none has its least share, the record's own values do.
+    /// The next pool answers. If none has its least share, the default answer does.
     FALLBACK,
     /// Only healthy values answer. Without any, the record set is withdrawn.
     FAIL_CLOSED

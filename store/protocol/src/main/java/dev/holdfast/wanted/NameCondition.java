@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 ///   pending refresh can keep the name from having that answer
 public record NameCondition(
     Kind kind, List<Value> values, Obstacle obstacle, String guard, List<Choice> choices) {
-  /// The condition of a name whose only pools or ALIAS were replaced by hand.
+  /// The condition of a name whose only pools or ALIAS were replaced manually.
   public static final NameCondition STATIC =
       new NameCondition(Kind.STATIC, List.of(), Obstacle.NONE, "", List.of());
 
@@ -128,7 +128,7 @@ public record NameCondition(
         choices);
   }
 
-  /// This condition at a name of which some record set was made static by hand.
+  /// This condition at a name of which some record set was made static manually.
   public NameCondition partlyStatic() {
     return new NameCondition(worse(kind, Kind.STATIC), values, obstacle, guard, choices);
   }

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /// A record set whose values come from pools, as health and drains allow.
 ///
-/// @param lastResort the record's own values, with its type and TTL
-/// @param pools those of the catch-all, each followed by its fallback
+/// @param lastResort the default answer, with its type and TTL
+/// @param pools those of the default rule, each followed by its fallback
 /// @param rules one for each variant
 /// @param check how the members with the status `OBEY` are checked
 public record PooledSet(
@@ -78,12 +78,12 @@ public record PooledSet(
     return rules.isEmpty() ? List.of() : rules.stream().map(Rule::clients).toList();
   }
 
-  /// The pools of one variant in the order of preference; 0 is the catch-all.
+  /// The pools of one variant in the order of preference; 0 is the default rule.
   public List<Pool> poolsOf(int variant) {
     return variant == 0 ? pools : rules.get(variant - 1).pools();
   }
 
-  /// The pools of the catch-all and of all rules, each once.
+  /// The pools of the default rule and of all rules, each once.
   public List<Pool> allPools() {
     return rules.isEmpty()
         ? pools

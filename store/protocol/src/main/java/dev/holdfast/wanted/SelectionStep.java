@@ -29,7 +29,7 @@ public enum SelectionStep {
   /// With `fail-closed`, the record set is withdrawn. One with rules cannot be, and answers with
   /// whatever is healthy.
   FAIL_CLOSED,
-  /// With `fallback`, or `fail-closed` with rules, the record's own values answer.
+  /// With `fallback`, or `fail-closed` with rules, the record gives its default answer.
   OWN_VALUES,
   /// A whole pool answers, dead members included.
   FAIL_OPEN;

@@ -9,7 +9,7 @@ import dev.holdfast.record.InvalidRecordException;
 /// @param ttlSeconds TTL of the SOA record itself
 /// @param primary name of the primary name server (MNAME)
 /// @param mailbox mailbox of the person responsible, as a name (RNAME)
-/// @param refreshSeconds how often a secondary asks for news
+/// @param refreshSeconds how often a secondary checks for changes
 /// @param retrySeconds how soon it asks again after a failure
 /// @param expireSeconds after how long without contact it stops answering
 /// @param minimumSeconds greatest TTL of a negative answer (RFC 2308)

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// The store records whether an endpoint was changed by hand, and what planners had asked for.
+/// The store records whether an endpoint was changed manually, and what planners had asked for.
 class ProvenancesTest {
 
   private static final String WWW = "www.example.";

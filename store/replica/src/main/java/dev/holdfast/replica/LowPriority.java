@@ -55,7 +55,7 @@ public final class LowPriority {
         }
       }
     } catch (IOException unsupported) {
-      LOG.debug("The collector keeps its priority", unsupported);
+      LOG.debug("The garbage collector keeps its priority", unsupported);
     }
   }
 

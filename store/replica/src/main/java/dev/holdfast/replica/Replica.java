@@ -42,7 +42,7 @@ public interface Replica extends AutoCloseable {
   /// Completes with the applied state as soon as this node has applied log index `index`.
   CompletableFuture<Applied> awaitApplied(long index);
 
-  /// This node's current place in the cluster.
+  /// This node's current role in the cluster.
   ReplicaStatus standing();
 
   /// The members of the cluster, and how to change them.
@@ -54,7 +54,7 @@ public interface Replica extends AutoCloseable {
   /// How many snapshots this node has taken, and how many have failed.
   SnapshotCounts snapshots();
 
-  /// The result of the last check: whether all members' copies are equal and whether there is room.
+  /// The result of the last check: whether all members' replicas are equal and whether there is headroom.
   ConsistencyCheck checkup();
 
   /// The reason if this node's heap limits what the cluster accepts.

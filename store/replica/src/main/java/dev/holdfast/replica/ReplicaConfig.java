@@ -226,11 +226,11 @@ public record ReplicaConfig(
 
   /// @param snapshotChanges a snapshot is taken after so many requests, which a restart carries out
   ///   again,
-  /// @param snapshotBytes or after so many octets of them
+  /// @param snapshotBytes or after so many bytes of them
   /// @param snapshots how many snapshots are kept
-  /// @param logBytes octets of the log that are kept for followers that lag, though a snapshot
+  /// @param logBytes bytes of the log that are kept for followers that lag, though a snapshot
   ///   holds them
-  /// @param segmentBytes octets of one file of the log
+  /// @param segmentBytes bytes of one file of the log
   /// @param freeBytes free space below which a node refuses to start
   public record Retention(
       long snapshotChanges,
@@ -244,10 +244,10 @@ public record ReplicaConfig(
         new Retention(100_000, 256L << 20, 3, 64L << 20, 8L << 20, 1L << 30);
   }
 
-  /// @param compareEvery how often the copies of all members are compared, and free room is checked
+  /// @param compareEvery how often the replicas of all members are compared, and headroom is checked
   /// @param recountEvery how often the checksum of the whole state is computed again
-  /// @param freeSpaceAlarm octets free below which changes that add to the store are refused
-  /// @param stateQuota octets of state above which changes that add to it are refused
+  /// @param freeSpaceAlarm bytes free below which changes that add to the store are refused
+  /// @param stateQuota bytes of state above which changes that add to it are refused
   public record Safeguards(
       Duration compareEvery, Duration recountEvery, long freeSpaceAlarm, long stateQuota) {
 

@@ -6,7 +6,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 
-/// A node's place in the cluster, as far as it knows.
+/// A node's role in the cluster, as far as it knows.
 ///
 /// @param leader id of the leader, where one is known
 /// @param sinceLeader time since this node last had contact with a leader; at a leader, with a

@@ -102,7 +102,7 @@ class AlarmTest {
 
     assertRefused(
         Story.stage(plan, 1, 400, 401, 1),
-        "size of the store (state-quota): the limit is 20000 octets");
+        "size of the store (state-quota): the limit is 20000 bytes");
 
     failOver();
 

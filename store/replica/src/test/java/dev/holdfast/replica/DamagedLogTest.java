@@ -148,7 +148,7 @@ class DamagedLogTest {
       flip(at);
       int where = at;
       assertThatThrownBy(() -> Replicas.start(at(directory.resolve("n1"))).close())
-          .as("octet %d of %d", where, end)
+          .as("byte %d of %d", where, end)
           .isInstanceOf(StorageException.class)
           .hasMessageContaining("see 'A node that lost its data' in docs/tasks/operating.md");
     }
@@ -199,7 +199,7 @@ class DamagedLogTest {
     return end;
   }
 
-  /// Where the last entry begins: each is its length as a varint, itself, and four octets of
+  /// Where the last entry begins: each is its length as a varint, itself, and four bytes of
   /// checksum.
   private static int lastEntryAt(byte[] octets, int end) {
     int last = 8;

@@ -117,7 +117,7 @@ class DivergenceTest {
     assertThatThrownBy(() -> cluster.submit(Story.put(Story.endpoint(3), 3)))
         .rootCause()
         .isInstanceOf(AlarmException.class)
-        .hasMessageContaining("copies of the store that differ (state-differs)")
+        .hasMessageContaining("diverged replicas (state-differs)")
         .hasMessageContaining("no majority of the members agrees");
 
     cluster.start(third);
@@ -143,7 +143,7 @@ class DivergenceTest {
     LogEntryEditor.replace(cluster.directory(node), value, other);
   }
 
-  /// The octets inside a value, by reflection: it has no accessor for them.
+  /// The bytes inside a value, by reflection: it has no accessor for them.
   private static byte[] octetsOf(RecordSets contents) throws ReflectiveOperationException {
     Field octets = RecordSets.class.getDeclaredField("packed");
     octets.setAccessible(true);

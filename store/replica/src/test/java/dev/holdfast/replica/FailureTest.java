@@ -259,7 +259,7 @@ class FailureTest {
     assertThatThrownBy(() -> cluster.start("n1"))
         .isInstanceOf(StorageException.class)
         .hasMessageMatching(
-            "the Raft log .*log_0-\\d+ is damaged at octet \\d+: entry \\d+ is broken or missing;"
+            "the Raft log .*log_0-\\d+ is damaged at byte \\d+: entry \\d+ is broken or missing;"
                 + " .*");
   }
 
@@ -327,7 +327,7 @@ class FailureTest {
 
     assertThatThrownBy(() -> Replicas.start(full))
         .isInstanceOf(StorageException.class)
-        .hasMessageContaining("octets free and a node needs " + Long.MAX_VALUE);
+        .hasMessageContaining("bytes free and a node needs " + Long.MAX_VALUE);
   }
 
   private void awaitHalt(String reason) {

@@ -265,7 +265,7 @@ class FormatTest {
     return state;
   }
 
-  /// The state in the snapshot file: the octets between the header, which begins at octet 16, and
+  /// The state in the snapshot file: the bytes between the header, which begins at byte 16, and
   /// the digest.
   private byte[] snapshotStream() throws IOException {
     byte[] file = Files.readAllBytes(kept.snapshot());

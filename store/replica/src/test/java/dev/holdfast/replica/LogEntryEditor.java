@@ -38,7 +38,7 @@ final class LogEntryEditor {
     throw new AssertionError("the log does not hold what is to be changed");
   }
 
-  /// Each entry is its length as a varint, itself, and four octets of checksum.
+  /// Each entry is its length as a varint, itself, and four bytes of checksum.
   private static void seal(byte[] octets, int changed) {
     for (int begin = 8; ; ) {
       int at = begin;

@@ -143,7 +143,7 @@ class LostAcknowledgementTest {
       }
     }
 
-    /// A connection that has lost octets ends when the next ones could pass.
+    /// A connection that has lost bytes ends when the next ones could pass.
     private void pass(Socket from, Socket to, boolean isReply) {
       byte[] octets = new byte[8192];
       boolean hasGap = false;

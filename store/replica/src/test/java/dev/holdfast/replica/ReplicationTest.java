@@ -175,7 +175,7 @@ class ReplicationTest {
         .cause()
         .isInstanceOf(RequestTooLargeException.class)
         .hasMessageMatching(
-            "the request has \\d{7} octets in the log, and at most 1052672 are allowed; send it in"
+            "the request has \\d{7} bytes in the log, and at most 1052672 are allowed; send it in"
                 + " smaller pieces");
   }
 

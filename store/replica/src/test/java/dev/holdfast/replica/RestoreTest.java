@@ -172,7 +172,7 @@ class RestoreTest {
     seed.plant(config("n1"));
     assertThatThrownBy(() -> seed.plant(config("n1")))
         .isInstanceOf(StorageException.class)
-        .hasMessageContaining("holds something already, and nothing is ever written over");
+        .hasMessageContaining("is not empty, and is never overwritten");
     ReplicaConfig same = ReplicaConfig.of("test", "n2", peers, directory.resolve("n2"));
     assertThatThrownBy(() -> seed.plant(same))
         .isInstanceOf(IllegalArgumentException.class)

@@ -67,7 +67,7 @@ public final class GuardTransitions {
       changed = changed.with(BudgetUsage.NONE);
     }
     if (after.historyLimit() == 0 && zone.settings().historyLimit() > 0) {
-      // Whoever switches the history off wants no rollbacks, and often needs the room at once.
+      // Whoever switches the history off wants no rollbacks, and often needs the memory at once.
       changed = DeletedNames.all(state, changed);
     }
     return Transition.of(state.with(state.zones().with(changed)), outcome);

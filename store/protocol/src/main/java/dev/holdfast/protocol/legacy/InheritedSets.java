@@ -68,7 +68,7 @@ public final class InheritedSets {
       Map<Rdata, Integer> own =
           answer.isPresent() ? weights(answer.get().variant(variant)) : weights;
       List<Pools.Pool> stored = pools.of(type, variant);
-      // The last one holds the record's own values, and is a pool only if there is no other.
+      // The last one holds the default answer, and is a pool only if there is no other.
       chains.add(
           stored.stream()
               .limit(Math.max(1, stored.size() - 1))

@@ -181,7 +181,7 @@ public final class LiveDefinition {
             model
                 .map(it -> InheritedSets.checkedLike(unchecked, it))
                 .filter(it -> passes(name, it)))
-        // Without a check, a record set that has failed closed would answer with its own values.
+        // Without a check, a record set that has failed closed would give its default answer.
         .or(() -> answer.map(_ -> unchecked));
   }
 

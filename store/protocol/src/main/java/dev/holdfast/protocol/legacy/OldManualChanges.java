@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the names that may have been changed by hand before format 6, which stored no marks.
+/// Finds the names that may have been changed manually before format 6, which stored no marks.
 ///
 /// [#withStoredMarks] needs the planner's version in a name's history, and its plan. The store
 /// forgets both, and a planner would then undo the change. Such a name is marked as

@@ -79,7 +79,7 @@ public final class OldPlanners {
         && it.plan().stated().isEmpty();
   }
 
-  /// Whether the name may have pools of which the store has never heard.
+  /// Whether the name may have pools of which the store has no record.
   private static boolean isFromBeforePools(NameState name) {
     return name.pools().isEmpty()
         && name.definition().isEmpty()

@@ -29,7 +29,7 @@ public record Pools(List<Pool> inOrder) {
   /// The octets of a pool beside its values, and of a value beside its own.
   private static final int OVERHEAD_OCTETS = 8;
 
-  /// @param variant the number of the variant that may publish the values; 0 for the catch-all
+  /// @param variant the number of the variant that may publish the values; 0 for the default rule
   public record Pool(RecordType type, int ttlSeconds, List<Rdata> values, int variant) {
 
     public Pool {

@@ -80,7 +80,7 @@ final class PlanQuota {
     return plan.isIdle(state.clock(), Limits.IDLE_PLAN);
   }
 
-  /// Makes room for one more sealed plan.
+  /// Frees a slot for one more sealed plan.
   ///
   /// @return whether one more plan fits
   boolean forSealedPlan() {

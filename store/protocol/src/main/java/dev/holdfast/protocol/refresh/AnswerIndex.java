@@ -198,7 +198,7 @@ public final class AnswerIndex {
     return zone.map(Zone::endpoints).orElseGet(SortedTable::empty);
   }
 
-  /// The names of each check that has news.
+  /// The names of each check whose result has changed.
   private List<List<DomainName>> ofReports(State before) {
     Set<String> checks = CheckChanges.touched(before, state);
     unused.addCandidates(checks);

@@ -759,7 +759,7 @@ public sealed interface Command {
       public Endpoints {
         endpoints = endpoints.stream().distinct().toList();
         if (endpoints.isEmpty()) {
-          throw new IllegalArgumentException("a freeze names at least 1 endpoint");
+          throw new IllegalArgumentException("a freeze needs at least 1 name");
         }
       }
     }

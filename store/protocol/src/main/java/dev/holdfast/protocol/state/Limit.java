@@ -90,7 +90,7 @@ public enum Limit {
   /// Backends in the report of one planner, which it sends in parts.
   CHECKS(Rule.TOO_MANY_CHECKS, 250_000, "health checks of one planner", Remedy.DIVIDE_ZONES),
 
-  /// Planners that report their zones and drift. A silent one makes room for a new one.
+  /// Planners that report their zones and drift. A silent one is evicted for a new one.
   REPORTING_PLANNERS(
       Rule.TOO_MANY_PLANNER_REPORTS, 256, "planners that report drift", Remedy.FORGET_PLANNER),
 

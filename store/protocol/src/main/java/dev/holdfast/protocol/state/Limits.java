@@ -111,7 +111,7 @@ public final class Limits {
   static void checkOverride(
       List<String> rules, List<DomainName> endpoints, Duration validFor, int uses) {
     if (rules.isEmpty() || endpoints.isEmpty() || uses < 1) {
-      throw new IllegalArgumentException("an override needs rules, endpoints and at least 1 use");
+      throw new IllegalArgumentException("an override needs rules, names and at least 1 use");
     }
     if (!validFor.equals(WITHOUT_END)) {
       checkValidity("an override", validFor);

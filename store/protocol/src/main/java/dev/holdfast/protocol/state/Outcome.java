@@ -265,7 +265,7 @@ public sealed interface Outcome {
     }
   }
 
-  /// @param names those that had been changed by hand
+  /// @param names those that had been changed manually
   @Stored(39)
   @Since(Feature.DEFINITIONS)
   record GivenBack(List<DomainName> names) implements Outcome {}

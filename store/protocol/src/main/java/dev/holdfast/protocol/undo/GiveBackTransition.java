@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// GiveBack: a person lets plans change what was changed by hand or rolled back. No record changes
+/// GiveBack: a person lets plans change what was changed manually or rolled back. No record changes
 /// in this step.
 public final class GiveBackTransition {
 

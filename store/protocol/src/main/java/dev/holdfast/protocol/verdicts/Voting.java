@@ -73,7 +73,7 @@ import java.util.function.UnaryOperator;
 /// `Verdicts.tla` specifies the rules.
 public final class Voting {
 
-  /// Room for as many planners as may report, and for as many that they have replaced.
+  /// Enough for as many planners as may report, and for as many that they have replaced.
   public static final long MAX_REPORTERS = 2 * Limit.PLANNERS.usual();
 
   /// @param turned how many verdicts have gone up or down because votes were lost

@@ -100,7 +100,7 @@ final class DeadAnswers {
         .anyMatch(this::works);
   }
 
-  /// The parts of `set` whose clients get the catch-all after the edit. They include the clients of
+  /// The parts of `set` whose clients get the default rule after the edit. They include the clients of
   /// a rule that the edit removes.
   private static Stream<RecordSet> outside(List<Clients> conditions, RecordSet set) {
     return IntStream.rangeClosed(0, set.variants().size())

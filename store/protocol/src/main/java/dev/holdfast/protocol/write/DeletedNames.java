@@ -147,7 +147,7 @@ public final class DeletedNames {
     return generation > 0 ? generation : endpoint.live().generation();
   }
 
-  /// A name that has failed closed has pools. A name that was deleted by hand against the files is
+  /// A name that has failed closed has pools. A name that was deleted manually against the files is
   /// in a planner's drift, and the planner would create it again if it were forgotten.
   private boolean isNeeded(Zone zone, DomainName owner, Endpoint endpoint) {
     long generation = endpoint.live().generation();

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /// 1. The name must be in a zone.
 /// 2. If the generation is already live there, nothing happens. This makes an enactment idempotent.
 /// 3. The generation must be above the live one ([Fence]).
-/// 4. No freeze may stop the write. A repair, such as a rollback, passes a freeze that stops only
+/// 4. No freeze may stop the write. A rollback or a direct write passes a freeze that stops only
 ///    plans.
 /// 5. The contents must be valid, and not be rejected by a rollback.
 /// 6. The guards must pass, or be lifted by an override.

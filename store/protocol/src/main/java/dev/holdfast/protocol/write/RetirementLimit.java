@@ -38,7 +38,7 @@ final class RetirementLimit {
     this.writer = writer;
   }
 
-  /// Returns the refusals that no permission lifts. A deletion by hand that no guard refuses, such
+  /// Returns the refusals that no permission lifts. A manual deletion that no guard refuses, such
   /// as that of a TXT record, takes nothing from the budget.
   ///
   /// @param broken what the guards on endpoints have refused

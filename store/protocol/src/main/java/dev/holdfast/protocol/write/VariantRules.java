@@ -15,7 +15,7 @@ final class VariantRules {
   /// Returns the reason why the name may not get `next`, if there is one.
   ///
   /// A client that is older than variants, a zone file and a DNS update all describe a record set
-  /// by its catch-all alone. Writing that back would send every client to the catch-all, so it
+  /// by its default rule alone. Writing that back would send every client to the default rule, so it
   /// needs an override.
   static Optional<Refusal> refusal(
       State state, Writer writer, NameState name, RecordSets next, OverrideUse overrides) {

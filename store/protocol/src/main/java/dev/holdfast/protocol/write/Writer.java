@@ -135,7 +135,7 @@ public sealed interface Writer {
     }
   }
 
-  /// Whether the changes are marked as made by hand, so that planners leave them in force.
+  /// Whether the changes are marked as made manually, so that planners leave them in force.
   enum ByHand {
     /// The record sets that change are marked.
     YES,

@@ -129,7 +129,7 @@ public final class DurableIndex implements AutoCloseable {
     }
     try {
       if (!writer.join(CLOSE_WAIT)) {
-        LOG.warn("The index of the last applied log entry was still being synced at the end");
+        LOG.warn("The index of the last applied log entry was still being synced at shutdown");
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

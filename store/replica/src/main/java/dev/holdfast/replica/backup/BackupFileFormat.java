@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/// The form of a backup file: sixteen octets that name it, the manifest, the state as a stream of
+/// The form of a backup file: sixteen bytes that name it, the manifest, the state as a stream of
 /// records (see [dev.holdfast.replica.codec.StateWriter]), the state's hash, and the SHA-256 of
 /// everything before it.
 ///
@@ -22,7 +22,7 @@ final class BackupFileFormat {
 
   static final byte[] MAGIC = "holdfast-backup\n".getBytes(StandardCharsets.US_ASCII);
 
-  /// Octets behind the state: its hash and the digest of the file.
+  /// Bytes behind the state: its hash and the digest of the file.
   static final int TRAILER_BYTES = 2 * Digest.OCTETS;
 
   static final int MAX_MANIFEST_BYTES = 1 << 16;

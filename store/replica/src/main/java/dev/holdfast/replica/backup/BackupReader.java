@@ -126,7 +126,7 @@ public final class BackupReader {
     try (InputStream in = open()) {
       if (!Arrays.equals(in.readNBytes(BackupFileFormat.MAGIC.length), BackupFileFormat.MAGIC)) {
         throw InvalidBackupException.of(
-            file, "is no backup: it does not begin as one; name a file of 'holdfast backup save'");
+            file, "is no backup: it has no backup header; use a file that 'holdfast backup save' has written");
       }
     }
   }
@@ -136,7 +136,7 @@ public final class BackupReader {
     long left = bytes - Digest.OCTETS;
     if (left < BackupFileFormat.MAGIC.length + BackupFileFormat.TRAILER_BYTES - Digest.OCTETS) {
       throw InvalidBackupException.damaged(
-          file, "it ends after %d octets, within its manifest".formatted(bytes));
+          file, "it ends after %d bytes, within its manifest".formatted(bytes));
     }
     MessageDigest sha = Digest.sha256();
     try (InputStream in = open()) {
@@ -154,7 +154,7 @@ public final class BackupReader {
       if (!found.equals(expected)) {
         throw InvalidBackupException.damaged(
             file,
-            "the digest of its %d octets is %s where it ends in %s, so it was cut short or changed"
+            "the digest of its %d bytes is %s where it ends in %s, so it was cut short or changed"
                 .formatted(bytes - Digest.OCTETS, found, expected));
       }
       return found;

@@ -25,7 +25,7 @@ public final class Codec {
     CODECS.get(value.getClass()).writeFields(value, out);
   }
 
-  /// @param what the octets are, for the exception
+  /// @param what the bytes are, for the exception
   /// @throws CodecException if they hold no such record
   public static <T> T decode(String what, Class<T> type, ByteString bytes) {
     return Decoding.of(

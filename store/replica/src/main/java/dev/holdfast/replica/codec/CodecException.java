@@ -1,6 +1,6 @@
 package dev.holdfast.replica.codec;
 
-/// Stored octets are damaged or unknown. The message is a sentence for an operator.
+/// Stored bytes are damaged or unknown. The message is a sentence for an operator.
 public final class CodecException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.DateTimeException;
 
 /// Runs a decoder and turns all its exceptions into a [CodecException]. Values of the protocol
-/// throw other exceptions for invalid input; in stored octets that is damage.
+/// throw other exceptions for invalid input; in stored bytes that is damage.
 final class Decoding {
 
   private Decoding() {}

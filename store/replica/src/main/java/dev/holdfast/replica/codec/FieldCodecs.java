@@ -43,7 +43,7 @@ final class FieldCodecs {
 
   record Seconds(long value) {}
 
-  /// Numbers that always take 4 or 8 octets.
+  /// Numbers that always take 4 or 8 bytes.
   record Fixed32(int value) {}
 
   record Fixed64(long value) {}

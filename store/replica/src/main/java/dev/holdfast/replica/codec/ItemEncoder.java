@@ -15,11 +15,11 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The octets of one item at a time, written by hand into the same room over and over: a node forms
+/// The bytes of one item at a time, written by hand into the same room over and over: a node forms
 /// some ten items for each write, only to hash them. For one thread.
 ///
 /// A part of variable length begins with its length, so that different items never have equal
-/// octets. Only [StateSum] uses this form; it is never read back.
+/// bytes. Only [StateSum] uses this form; it is never read back.
 final class ItemEncoder {
 
   private static final int FIRST_BYTES = 1024;

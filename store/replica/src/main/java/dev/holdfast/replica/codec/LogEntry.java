@@ -57,13 +57,13 @@ public record LogEntry(int formatVersion, Instant stamp, List<Request> requests)
     return Codec.encode(new Stored(version(requests), stamp, bytes)).toByteArray();
   }
 
-  /// @throws CodecException if the octets are no entry, or one of a version not known here
+  /// @throws CodecException if the bytes are no entry, or one of a version not known here
   public static LogEntry decode(ByteBuffer bytes) {
     return decode(bytes, Formats.NEWEST);
   }
 
   /// @param newest the newest version to read
-  /// @throws CodecException if the octets are no entry, or one of a newer version
+  /// @throws CodecException if the bytes are no entry, or one of a newer version
   public static LogEntry decode(ByteBuffer bytes, int newest) {
     Stored stored =
         Codec.decode("a log entry", Stored.class, UnsafeByteOperations.unsafeWrap(bytes));

@@ -111,7 +111,7 @@ public final class PreviousFormat {
         in.zone(), lives, in.removals(), in.files(), byHand, in.pools(), in.doubt(), in.charges());
   }
 
-  /// `contents` with only the catch-all of each set, and with one target for a CNAME.
+  /// `contents` with only the default rule of each set, and with one target for a CNAME.
   private static RecordSets plain(RecordSets contents) {
     return RecordSets.of(
         contents.asList().stream()

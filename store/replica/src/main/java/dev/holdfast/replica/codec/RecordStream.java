@@ -27,14 +27,14 @@ final class RecordStream {
     }
     length = CodedInputStream.readRawVarint32(first, in);
     if (length < 0) {
-      throw new CodecException("a record of a state has a length of %d octets".formatted(length));
+      throw new CodecException("a record of a state has a length of %d bytes".formatted(length));
     }
-    // The length may be damaged; readNBytes allocates no more than there are octets.
+    // The length may be damaged; readNBytes allocates no more than there are bytes.
     bytes = length <= buffer.length ? buffer : in.readNBytes(length);
     int read = bytes == buffer ? in.readNBytes(buffer, 0, length) : bytes.length;
     if (read < length) {
       throw new CodecException(
-          "a state ends after %d octets of a record that has %d".formatted(read, length));
+          "a state ends after %d bytes of a record that has %d".formatted(read, length));
     }
     return true;
   }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
-/// The forms of single numbers, texts and octets.
+/// The forms of single numbers, texts and bytes.
 final class Scalar {
 
   static final FieldCodec TEXT =

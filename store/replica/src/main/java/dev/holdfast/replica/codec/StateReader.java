@@ -31,7 +31,7 @@ public final class StateReader {
 
   /// The same.
   ///
-  /// @param heap called repeatedly with the octets of heap that the state takes so far; an
+  /// @param heap called repeatedly with the bytes of heap that the state takes so far; an
   ///   exception from it ends the reading
   public static State read(InputStream in, LongConsumer heap) {
     return Decoding.of("a state", () -> new StateReader(heap).readAll(in));

@@ -66,7 +66,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// A state is stored as a stream of these, in the form that [FieldCodecs] gives them. Equal states give
-/// equal streams, octet for octet: maps are written in the order of their keys, and what is shared
+/// equal streams, byte for byte: maps are written in the order of their keys, and what is shared
 /// is found by value.
 ///
 /// The order is: one [Totals], the zones by name, the deleted zones by name, the guards of
@@ -204,7 +204,7 @@ sealed interface StateRecord {
           plan.stated());
     }
 
-    /// The plan with these endpoints, of which it takes so many octets.
+    /// The plan with these endpoints, of which it takes so many bytes.
     Plan plan(
         SortedTable<DomainName, RecordSets> endpoints,
         SortedTable<DomainName, Pools> pools,
@@ -246,7 +246,7 @@ sealed interface StateRecord {
 
   /// @param lives what is live first, then the history, newest first
   /// @param files absent where the provenance is unknown
-  /// @param byHand of an endpoint that was changed by hand
+  /// @param byHand of an endpoint that was changed manually
   record InZone(
       DomainName zone,
       List<LiveAt> lives,

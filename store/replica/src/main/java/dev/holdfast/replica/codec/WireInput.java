@@ -2,5 +2,5 @@ package dev.holdfast.replica.codec;
 
 import com.google.protobuf.CodedInputStream;
 
-/// Octets in the form of Protobuf, with the changes that they refer to.
+/// Bytes in the form of Protobuf, with the changes that they refer to.
 record WireInput(CodedInputStream octets, Changes changes) {}

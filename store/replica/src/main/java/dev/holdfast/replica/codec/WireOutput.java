@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 
-/// Octets in the form of Protobuf. A message within another is written at once, and its length put
+/// Bytes in the form of Protobuf. A message within another is written at once, and its length put
 /// before it afterwards.
 final class WireOutput {
 
@@ -21,7 +21,7 @@ final class WireOutput {
   private byte[] bytes = new byte[FIRST_BYTES];
   private int length;
 
-  /// The values that [#shared] has written lately, and their octets. Most outputs never need them.
+  /// The values that [#shared] has written lately, and their bytes. Most outputs never need them.
   private Object[] recent = NO_VALUES;
 
   private byte[][] recentBytes = NO_BYTES;
@@ -60,7 +60,7 @@ final class WireOutput {
     bytes[length++] = (byte) rest;
   }
 
-  /// Writes the lowest octets of `value`, the last first.
+  /// Writes the lowest bytes of `value`, the last first.
   void fixed(long value, int octetCount) {
     need(octetCount);
     for (int i = 0; i < octetCount; i++) {
@@ -73,7 +73,7 @@ final class WireOutput {
     append(value);
   }
 
-  /// Writes an immutable value that contains no change, or copies its octets if the same object was
+  /// Writes an immutable value that contains no change, or copies its bytes if the same object was
   /// written lately. A definition occurs in each version of a name, and often at its neighbours
   /// too.
   void shared(Object value, FieldCodec codec) {

@@ -5,6 +5,6 @@
 /// has them; [dev.holdfast.replica.codec.StateRecord] describes the others. Nothing here depends on
 /// Raft or files.
 ///
-/// Invariants: every value the protocol can make reads back equal; equal states have equal octets;
-/// octets that are no value give a [dev.holdfast.replica.codec.CodecException] and nothing else.
+/// Invariants: every value the protocol can make reads back equal; equal states have equal bytes;
+/// bytes that are no value give a [dev.holdfast.replica.codec.CodecException] and nothing else.
 package dev.holdfast.replica.codec;

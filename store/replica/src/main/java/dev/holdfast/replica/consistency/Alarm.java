@@ -1,12 +1,12 @@
 package dev.holdfast.replica.consistency;
 
-/// A reason to refuse changes that need more room. Failover, deletions, rollback, freezes, reads
+/// A reason to refuse changes that need more disk space or memory. Failover, deletions, rollback, freezes, reads
 /// and DNS go on: see [AlarmGate].
 ///
 /// @param node whose alarm it is; one voter's alarm counts for the whole cluster, because each must
 ///   hold what is in the log
-/// @param limit octets, or for [Kind#STATE_DIFFERS] the log index at which copies differ
-/// @param figure octets, or for [Kind#STATE_DIFFERS] how many members reported a sum
+/// @param limit bytes, or for [Kind#STATE_DIFFERS] the log index at which copies differ
+/// @param figure bytes, or for [Kind#STATE_DIFFERS] how many members reported a sum
 public record Alarm(String node, Kind kind, long limit, long figure) {
 
   /// The kind of alarm, with the rule that refuses changes.
@@ -34,7 +34,7 @@ public record Alarm(String node, Kind kind, long limit, long figure) {
           case DISK_SPACE -> "free disk space of node " + node;
           case MEMORY -> "memory of node " + node;
           case STATE_SIZE -> "size of the store";
-          case STATE_DIFFERS -> "copies of the store that differ";
+          case STATE_DIFFERS -> "diverged replicas";
         };
     return "%s (%s)".formatted(what, kind.rule);
   }
@@ -51,19 +51,19 @@ public record Alarm(String node, Kind kind, long limit, long figure) {
   /// The figure, and the next step.
   public String figureText() {
     return switch (kind) {
-      case DISK_SPACE -> "%s; make room on its disk".formatted(sizeText(figure));
-      case MEMORY -> "%s; clean up, or give it more with -Xmx".formatted(sizeText(figure));
+      case DISK_SPACE -> "%s; free some disk space".formatted(sizeText(figure));
+      case MEMORY -> "%s; run a cleanup, or raise its heap with -Xmx".formatted(sizeText(figure));
       case STATE_SIZE ->
-          "%s; clean up, plans that were left open too, delete, or raise replication.state_quota"
+          "%s; clean up old and open plans, delete names, or raise replication.state_quota"
               .formatted(sizeText(figure));
       case STATE_DIFFERS ->
-          "%d at log index %d, and no majority of the members agrees; bring back those that are silent"
+          "%d at log index %d, and no majority of the members agrees; restart the unreachable members"
               .formatted(figure, limit);
     };
   }
 
   private static String sizeText(long bytes) {
-    return bytes < 10 << 20 ? "%d octets".formatted(bytes) : "%d MiB".formatted(bytes >> 20);
+    return bytes < 10 << 20 ? "%d bytes".formatted(bytes) : "%d MiB".formatted(bytes >> 20);
   }
 
   /// A sentence for people.

@@ -28,8 +28,8 @@ public final class LocalAlarms {
   private final GcSchedule heap = new GcSchedule();
   private volatile List<Alarm> now = List.of();
 
-  /// @param freeSpaceAlarm octets free below which the alarm is raised
-  /// @param stateQuota octets of state above which it is
+  /// @param freeSpaceAlarm bytes free below which the alarm is raised
+  /// @param stateQuota bytes of state above which it is
   public LocalAlarms(String node, long freeSpaceAlarm, long stateQuota) {
     this.node = node;
     this.freeSpaceAlarm = freeSpaceAlarm;
@@ -75,7 +75,7 @@ public final class LocalAlarms {
             alarm);
       }
     } else if (raised.remove(alarm.kind()) != null) {
-      LOG.info("The alarm {} of this node is over", alarm.kind().rule());
+      LOG.info("The alarm {} of this node has cleared", alarm.kind().rule());
     }
   }
 

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The octets of heap that are set aside for the failovers of a name. The edit that brings a
-/// definition, or that enlarges the target of an ALIAS, needs this room, so a refresh needs none.
+/// The bytes of heap that are set aside for the failovers of a name. The edit that brings a
+/// definition, or that enlarges the target of an ALIAS, needs this reservation, so a refresh needs none.
 ///
 /// Names mostly share their answers, but each is charged for its own, because a drain, a guard or a
 /// static record can make any of them differ. For one thread.
@@ -56,7 +56,7 @@ final class FailoverReservation {
     this.largest = new LargestAnswers(zones, edits);
   }
 
-  /// The room of all names.
+  /// The reservation of all names.
   static long of(Zones zones) {
     FailoverReservation reservation = new FailoverReservation(zones);
     long bytes = 0;
@@ -72,7 +72,7 @@ final class FailoverReservation {
     return bytes;
   }
 
-  /// How the room differs between two states with the same zones.
+  /// How the reservation differs between two states with the same zones.
   static long difference(Zones before, Zones after, Collection<DomainName> edited) {
     FailoverReservation then = new FailoverReservation(before);
     FailoverReservation now = new FailoverReservation(after);
@@ -83,7 +83,7 @@ final class FailoverReservation {
         .sum();
   }
 
-  /// The most that `edits` add to the room, with the first answers of their definitions.
+  /// The most that `edits` add to the reservation, with the first answers of their definitions.
   static long growth(Zones zones, Edits edits) {
     if (edits.names().isEmpty()) {
       return 0;

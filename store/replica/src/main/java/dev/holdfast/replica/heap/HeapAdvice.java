@@ -12,8 +12,8 @@ public final class HeapAdvice {
   private HeapAdvice() {}
 
   /// @param what needs it
-  /// @param needed octets
-  /// @param heap the maximum heap, in octets
+  /// @param needed bytes
+  /// @param heap the maximum heap, in bytes
   public static String text(String what, long needed, long heap) {
     return "%s needs about %d MiB of heap, and this node has %d MiB; start it with -Xmx%dm (HOLDFAST_JAVA_OPTIONS)"
         .formatted(what, needed / MIB, heap / MIB, enoughFor(needed) / MIB);

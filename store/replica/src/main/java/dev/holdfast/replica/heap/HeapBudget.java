@@ -58,7 +58,7 @@ public final class HeapBudget {
   private boolean isKnown;
   private long measuredNanos;
 
-  /// The octets reserved for requests that were admitted and have not been applied yet.
+  /// The bytes reserved for requests that were admitted and have not been applied yet.
   private long inFlight;
 
   /// The chunks of plans among those requests.
@@ -67,7 +67,7 @@ public final class HeapBudget {
   /// Ids of those requests.
   private final Set<String> ids = new HashSet<>();
 
-  /// The octets reserved for all requests that have been applied.
+  /// The bytes reserved for all requests that have been applied.
   private long applied;
 
   /// The part of `applied` that the last measurement includes.
@@ -81,7 +81,7 @@ public final class HeapBudget {
     this.state = state;
   }
 
-  /// @param maxHeaps octets by member, as each last reported
+  /// @param maxHeaps bytes by member, as each last reported
   public synchronized void members(Map<String, Long> maxHeaps) {
     heaps = Map.copyOf(maxHeaps);
     smallest = heaps.entrySet().stream().min(Map.Entry.comparingByValue());
@@ -89,7 +89,7 @@ public final class HeapBudget {
 
   /// Measures the state.
   ///
-  /// @return its octets of heap, with the room for failovers
+  /// @return its bytes of heap, with the failover reservation
   public long look() {
     long includes = applied();
     // Without the lock: after large changes this takes a second, and every request would wait.
@@ -155,7 +155,7 @@ public final class HeapBudget {
     return heap >= ALIKE * largest
         ? Optional.empty()
         : Optional.of(
-            "its heap of %d MiB bounds what the cluster takes, and another member has %d MiB; start all with the same -Xmx"
+            "its heap of %d MiB limits the size of the store, although another member has %d MiB; start all members with the same -Xmx"
                 .formatted(heap >> 20, largest >> 20));
   }
 
@@ -303,7 +303,7 @@ public final class HeapBudget {
     /// @param id of the request, if it has one
     record Taken(long bytes, Optional<String> id) implements Room {}
 
-    /// @param knownChecks the part of a report of backends that needs no room
+    /// @param knownChecks the part of a report of backends that needs no heap
     record Lacking(HeapShortage shortage, Optional<Command.ReportBackends> knownChecks)
         implements Room {}
   }

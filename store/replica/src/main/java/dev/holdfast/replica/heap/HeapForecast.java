@@ -22,7 +22,7 @@ public final class HeapForecast {
   private final long maxHeap;
   private int staged;
 
-  /// @param maxHeap the largest size of this node's heap, in octets
+  /// @param maxHeap the largest size of this node's heap, in bytes
   public HeapForecast(long maxHeap) {
     this.maxHeap = maxHeap;
   }
@@ -42,7 +42,7 @@ public final class HeapForecast {
     HeapNeed need = HeapNeed.of(command, 0, state);
     if (need.endpoints() >= MANY) {
       judge(
-          "Making %d endpoints live".formatted(need.endpoints()),
+          "Making %d names live".formatted(need.endpoints()),
           state,
           need.endpoints() * HeapSizes.NEW_ENDPOINT,
           need.now());
@@ -51,8 +51,8 @@ public final class HeapForecast {
 
   /// Measures the state only if memory could run out, so that entries do not usually wait for that.
   ///
-  /// @param added octets that are needed permanently
-  /// @param meanwhile octets that may be needed in addition while the command is applied
+  /// @param added bytes that are needed permanently
+  /// @param meanwhile bytes that may be needed in addition while the command is applied
   private void judge(String what, State state, long added, long meanwhile) {
     if (used() + added + meanwhile <= SAFE_HEAP_SHARE * maxHeap) {
       return;
@@ -66,7 +66,7 @@ public final class HeapForecast {
     }
   }
 
-  /// Octets of the state and everything else, garbage included.
+  /// Bytes of the state and everything else, garbage included.
   private static long used() {
     Runtime runtime = Runtime.getRuntime();
     return runtime.totalMemory() - runtime.freeMemory();

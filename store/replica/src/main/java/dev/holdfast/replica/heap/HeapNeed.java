@@ -10,7 +10,7 @@ import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import java.util.List;
 
-/// Octets of heap that a command needs at every node beside the state, at most.
+/// Bytes of heap that a command needs at every node beside the state, at most.
 ///
 /// @param now until it has been applied, and for what it leaves in the state
 /// @param later for making live what it stages: a plan that could not go live must not be staged
@@ -33,7 +33,7 @@ record HeapNeed(long now, long later, int endpoints) {
   /// A name that enters a head, with its places in the lists by which it is sorted into its zone.
   private static final long IN_HEAD = HeapSizes.SLOT + 24;
 
-  /// For each octet of a request that brings its record sets along.
+  /// For each byte of a request that brings its record sets along.
   private static final int PER_OCTET = 8;
 
   private static final int PER_REQUEST = 2 * HeapSizes.ITEM;
@@ -65,7 +65,7 @@ record HeapNeed(long now, long later, int endpoints) {
     };
   }
 
-  /// This need with more room for failovers, which a sealed plan takes only when it goes live.
+  /// This need with a larger failover reservation, which a sealed plan takes only when it goes live.
   HeapNeed plus(Command command, long reservation) {
     return command instanceof Command.SealPlan
         ? new HeapNeed(now, later + reservation, endpoints)

@@ -15,16 +15,16 @@ public record HeapShortage(String node, long heap, long limit, long needed, bool
 
   public String limitText() {
     return "%d MiB of its heap of %d MiB".formatted(limit >> 20, heap >> 20)
-        + (isOfReports ? " for the health reports of one caller" : "");
+        + (isOfReports ? " for the health reports of one principal" : "");
   }
 
   /// The figure, and the next step.
   public String figureText() {
     if (isOfReports) {
-      return "%d MiB with this report; run fewer planners or checks, or give the node more with -Xmx"
+      return "%d MiB with this report; run fewer planners or checks, or raise the heap with -Xmx"
           .formatted(needed >> 20);
     }
-    return "%d MiB with this request, what it stages live, and the room for failovers; send fewer endpoints, delete, clean up plans that were left open too, or give the node more with -Xmx"
+    return "%d MiB including this request, its plan once live, and the failover reservation; send fewer names, delete names, clean up old and open plans, or raise the heap with -Xmx"
         .formatted(needed >> 20);
   }
 

@@ -20,7 +20,7 @@ import dev.holdfast.wanted.PooledSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Octets of heap that values take in a JVM with compact object headers, as the launcher starts it.
+/// Bytes of heap that values take in a JVM with compact object headers, as the launcher starts it.
 final class HeapSizes {
 
   /// A key and its value in a table, with their share of its nodes.
@@ -111,7 +111,7 @@ final class HeapSizes {
     return bytes;
   }
 
-  /// The catch-all or one variant of such a record set.
+  /// The default rule or one variant of such a record set.
   static long selected(int values, boolean isWeighted) {
     return RECORD_SET
         + list(values)
@@ -224,7 +224,7 @@ final class HeapSizes {
     return Math.max(0, STRING + array(Limits.PROBLEM) - of(problem));
   }
 
-  /// A character takes one octet if all of the text is Latin-1, and otherwise two.
+  /// A character takes one byte if all of the text is Latin-1, and otherwise two.
   private static long of(String text) {
     int width = text.chars().allMatch(it -> it <= 0xff) ? 1 : 2;
     return text.isEmpty() ? 0 : STRING + array((long) width * text.length());

@@ -28,7 +28,7 @@ final class LargestAnswers {
 
   /// The most that a record set can hold.
   ///
-  /// @param parts the catch-all and the variants
+  /// @param parts the default rule and the variants
   /// @param width the values in one part
   /// @param values the different values that may occur in any part
   record Bound(int parts, int width, int values, boolean isWeighted) {

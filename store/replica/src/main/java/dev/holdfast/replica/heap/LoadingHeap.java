@@ -9,7 +9,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Definition;
 import java.util.List;
 
-/// Counts the octets of heap of a state while it is read, so that a node can name the heap it needs
+/// Counts the bytes of heap of a state while it is read, so that a node can name the heap it needs
 /// before it runs out.
 public final class LoadingHeap {
 

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Divides a report of backends into the results of known checks, which are always admitted, and
-/// those that need room.
+/// those that need heap.
 ///
-/// @param known the report without the results that need room
+/// @param known the report without the results that need heap
 /// @param bytes the most that the whole report adds to the planner's stored one
 record ReportQuota(Command.ReportBackends known, boolean needsHeap, long bytes) {
 
-  /// The pools and addresses of a known check may grow to this many octets without needing room.
+  /// The pools and addresses of a known check may grow to this many bytes without needing room.
   private static final long USUAL_DETAILS = 4_096;
 
   /// A check with a verdict is known to this many planners, so planners can restart in a full

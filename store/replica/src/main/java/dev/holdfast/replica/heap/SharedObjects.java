@@ -4,7 +4,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/// Counts the octets of objects once, however many users each has.
+/// Counts the bytes of objects once, however many users each has.
 final class SharedObjects {
 
   /// An entry of the table below, which takes heap too.

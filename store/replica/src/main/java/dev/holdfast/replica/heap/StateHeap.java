@@ -111,9 +111,9 @@ public final class StateHeap {
   /// The results in each planner's report, with their longest problems.
   private final Map<String, Long> reports = new HashMap<>();
 
-  /// @param used octets that the state takes
-  /// @param reserved octets that failovers may add to that
-  /// @param reports octets of both that belong to each planner's report
+  /// @param used bytes that the state takes
+  /// @param reserved bytes that failovers may add to that
+  /// @param reports bytes of both that belong to each planner's report
   record Measure(long used, long reserved, Map<String, Long> reports) {
     static final Measure NONE = new Measure(0, 0, Map.of());
   }
@@ -379,7 +379,7 @@ public final class StateHeap {
 
   /// Counts the endpoint as one more or one less user of what it shares.
   ///
-  /// @return the octets that are its own
+  /// @return the bytes that are its own
   private long endpoint(DomainName owner, Endpoint endpoint, int sign, SharedWithPlan shared) {
     use(endpoint.pools(), sign);
     long bytes = HeapSizes.frame(endpoint);
@@ -407,7 +407,7 @@ public final class StateHeap {
     return HeapSizes.of(owner) + HeapSizes.shell(live.contents());
   }
 
-  /// The octets of a name in a plan.
+  /// The bytes of a name in a plan.
   static long planned(DomainName owner, RecordSets contents) {
     return HeapSizes.SLOT + HeapSizes.of(owner) + HeapSizes.of(contents);
   }

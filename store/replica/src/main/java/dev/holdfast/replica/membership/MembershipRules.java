@@ -99,9 +99,9 @@ public final class MembershipRules {
             refused(
                 "no-successor",
                 "cluster",
-                "1 other voter heard of within %d ms".formatted(health.lately().toMillis()),
+                "1 other voter responding within %d ms".formatted(health.lately().toMillis()),
                 "0",
-                "no other voter was heard of within %d ms, so nobody can take the lead"
+                "no other voter has responded within %d ms, so leadership cannot be transferred"
                     .formatted(health.lately().toMillis())));
   }
 
@@ -120,7 +120,7 @@ public final class MembershipRules {
           "cluster",
           "configuration %d".formatted(expected),
           "configuration %d".formatted(now.version()),
-          "the members have changed: this was meant for configuration %d, and it is %d now; look at it again"
+          "the members have changed: this was meant for configuration %d, and it is %d now; check 'holdfast cluster status'"
               .formatted(expected, now.version()));
     }
   }
@@ -155,7 +155,7 @@ public final class MembershipRules {
           id,
           "an id that no member ever had",
           id,
-          "%s was a member and was removed; an id does not come back, so give the new member another one"
+          "%s was a member and was removed; ids cannot be reused, so give the new member another one"
               .formatted(id));
     }
     if (now.member(id).isPresent()) {
@@ -209,13 +209,13 @@ public final class MembershipRules {
               .of(id)
               .filter(Progress::heard)
               .map(it -> "%d ms ago".formatted(it.sinceHeard().toMillis()))
-              .orElse("before the lead changed");
+              .orElse("before the leader changed");
       throw refused(
           "not-heard-of",
           id,
-          "heard of within %d ms".formatted(health.lately().toMillis()),
+          "a response within %d ms".formatted(health.lately().toMillis()),
           since,
-          "%s cannot %s: it was last heard of %s, and within %d ms is asked for; see whether it runs"
+          "%s cannot %s: it last responded %s, and must have responded within %d ms; check that it is running"
               .formatted(id, purpose, since, health.lately().toMillis()));
     }
     health
@@ -244,11 +244,10 @@ public final class MembershipRules {
       throw refused(
           "would-lose-quorum",
           "cluster",
-          "%d of %d voters heard of within %d ms"
+          "%d of %d voters responding within %d ms"
               .formatted(needed, voters.size(), health.lately().toMillis()),
           Integer.toString(well.size()),
-          ("%s would lose the quorum: of the voters then, %s, %d have to be there and %d were heard"
-                  + " of within %d ms (%s); bring back or replace the others first")
+          ("%s would lose the quorum: of the resulting voters, %s, %d must be reachable and %d responded within %d ms (%s); bring back or replace the others first")
               .formatted(
                   what,
                   String.join(", ", voters),

@@ -24,7 +24,7 @@ final class NodeComponents implements AutoCloseable {
       try {
         toClose.pop().close();
       } catch (Exception e) {
-        LOG.warn("A part of the node did not close cleanly", e);
+        LOG.warn("A component of the node did not close cleanly", e);
       }
     }
   }

@@ -158,7 +158,7 @@ public final class RatisReplica implements Replica {
     if (encoded.size() > ProposalQueue.MAX_REQUEST_BYTES) {
       return CompletableFuture.failedFuture(
           new RequestTooLargeException(
-              "the request has %d octets in the log, and at most %d are allowed; send it in smaller pieces"
+              "the request has %d bytes in the log, and at most %d are allowed; send it in smaller pieces"
                   .formatted(encoded.size(), ProposalQueue.MAX_REQUEST_BYTES)));
     }
     Optional<Alarm> alarm = alarmAgainst(request, encoded);

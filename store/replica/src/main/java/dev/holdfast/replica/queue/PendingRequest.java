@@ -72,7 +72,7 @@ public final class PendingRequest {
   /// Fails this request, because its entry has failed without a reply.
   void failed(boolean mayHaveBeenAppended, Throwable cause) {
     if (mayHaveBeenAppended) {
-      unknown("this node lost the lead before the cluster had answered");
+      unknown("this node lost leadership before the cluster had answered");
     } else {
       notDone(RaftFailures.sentence(cause));
     }
@@ -87,7 +87,7 @@ public final class PendingRequest {
   private void unknown(String why) {
     fail(
         new OutcomeUnknownException(
-            "the request may have been carried out or not: %s; repeat it with the same request id, or look"
+            "the request may have been carried out or not: %s; retry it with the same request id, or look up its outcome"
                 .formatted(why)));
   }
 

@@ -203,12 +203,12 @@ public final class ProposalQueue {
       return waiting.element();
     }
 
-    /// @return whether there was room
+    /// @return whether there was space
     boolean add(PendingRequest request) {
       if (bytes + request.size() > limitBytes) {
         request.fail(
             new OverloadedException(
-                "%d octets of requests wait for the log and at most %d may; try again shortly"
+                "%d bytes of requests wait for the log and at most %d may; try again shortly"
                     .formatted(bytes, limitBytes)));
         return false;
       }

@@ -150,7 +150,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     long free = Files.getFileStore(directory.raft()).getUsableSpace();
     if (free < config.retention().freeBytes()) {
       throw new StorageException(
-          "the disk of %s has %d octets free and a node needs %d to start; make room"
+          "the disk of %s has %d bytes free and a node needs %d to start; free some disk space"
               .formatted(directory.raft(), free, config.retention().freeBytes()));
     }
   }

@@ -53,7 +53,7 @@ public final class FreshRaft {
       }
     } else if (!files(directory).isEmpty()) {
       throw new StorageException(
-          "data directory %s holds something already, and nothing is ever written over; name another, or move it away"
+          "data directory %s is not empty, and is never overwritten; choose another directory, or move this one away"
               .formatted(directory));
     }
     Path part = directory.resolve(PART);

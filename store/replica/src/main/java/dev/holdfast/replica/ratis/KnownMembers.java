@@ -41,7 +41,7 @@ public final class KnownMembers {
           StandardCopyOption.REPLACE_EXISTING);
       directory.syncRaft();
       LOG.warn(
-          "Raft's own file of the members, {}, is older than what this node knew; it was put aside",
+          "Raft's membership file {} is older than the membership that this node knew; it was moved aside",
           rafts);
     }
     return known

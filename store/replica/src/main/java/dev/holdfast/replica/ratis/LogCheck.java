@@ -202,7 +202,7 @@ public final class LogCheck {
       channel.truncate(at);
     }
     LOG.warn(
-        "The last write of the Raft log was interrupted at octet {} of {}. The entries from {} on"
+        "The last write of the Raft log was interrupted at byte {} of {}. The entries from {} on"
             + " had not been acknowledged, and were cut off. The file as it was is kept as {}",
         at,
         segment.file(),
@@ -212,7 +212,7 @@ public final class LogCheck {
 
   private static StorageException damaged(LogSegments.Segment segment, int at, String how) {
     return new StorageException(
-        "the Raft log %s is damaged at octet %d: %s%s".formatted(segment.file(), at, how, REJOIN));
+        "the Raft log %s is damaged at byte %d: %s%s".formatted(segment.file(), at, how, REJOIN));
   }
 
   /// The entries that the log on disk holds, from `first` on, without a gap.

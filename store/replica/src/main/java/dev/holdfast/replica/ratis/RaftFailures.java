@@ -20,10 +20,10 @@ public final class RaftFailures {
           "this node does not lead, %s does".formatted(e.getSuggestedLeader().getId());
       case NotLeaderException _ -> "this node does not lead, and it knows of no leader";
       case LeaderNotReadyException _ -> "this node was elected just now and is still catching up";
-      case LeaderSteppingDownException _ -> "this node is handing over the lead";
+      case LeaderSteppingDownException _ -> "this node is transferring leadership";
       case ServerNotReadyException _ -> "this node is starting or stopping";
-      case ResourceUnavailableException _ -> "too many entries are under way";
-      default -> "the log did not take the entry (%s)".formatted(failure);
+      case ResourceUnavailableException _ -> "too many log entries are in flight";
+      default -> "the log did not accept the entry (%s)".formatted(failure);
     };
   }
 }

@@ -167,7 +167,7 @@ public final class RatisMembers implements Members {
     return transfer(Optional.empty(), config.timing().submit())
         .thenApply(successor -> {
           throw new NotLeaderException(
-              "%s led, and has handed the lead to %s, which can remove it"
+              "%s was the leader, and has transferred leadership to %s, which can remove it"
                   .formatted(config.node(), successor));
         });
   }
@@ -216,7 +216,7 @@ public final class RatisMembers implements Members {
         "cluster",
         "1 change at a time",
         "1, and 1 more",
-        "another change of the members is under way; see 'cluster status', and try again when it is"
+        "another membership change is in progress; see 'cluster status', and try again when it is"
             + " done");
   }
 
@@ -306,8 +306,7 @@ public final class RatisMembers implements Members {
               newcomers,
               "an answer within %d ms".formatted(config.timing().newcomer().toMillis()),
               "none",
-              ("%s did not answer at its Raft address for %d ms, and nothing was changed; see that"
-                      + " it runs with 'join: true', belongs to this cluster, and can be reached")
+              ("%s did not answer at its Raft address for %d ms, and nothing was changed; check that it runs with 'join: true', belongs to this cluster, and can be reached")
                   .formatted(newcomers, config.timing().newcomer().toMillis()));
       default ->
           new OutcomeUnknownException(
@@ -325,7 +324,7 @@ public final class RatisMembers implements Members {
         return CompletableFuture.completedFuture(config.node());
       }
       String next = new MembershipRules(now, health()).successor(successor);
-      LOG.info("Handing the lead to {}", next);
+      LOG.info("Transferring leadership to {}", next);
       return server
           .transferLeadershipAsync(
               new TransferLeadershipRequest(
@@ -338,7 +337,7 @@ public final class RatisMembers implements Members {
           .thenApplyAsync(reply -> took(next, timeout, reply), completions);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(
-          new NotLeaderException("the lead was not handed over: " + RaftFailures.sentence(e)));
+          new NotLeaderException("leadership was not transferred: " + RaftFailures.sentence(e)));
     } catch (RuntimeException refused) {
       return CompletableFuture.failedFuture(refused);
     }
@@ -358,7 +357,7 @@ public final class RatisMembers implements Members {
               .formatted(next, timeout.toMillis()));
     }
     throw new NotLeaderException(
-        "the lead was not handed over: " + RaftFailures.sentence(reply.getException()));
+        "leadership was not transferred: " + RaftFailures.sentence(reply.getException()));
   }
 
   /// Checks that a new member's port answers, before the members change. Raft would wait for the

@@ -78,7 +78,7 @@ public record Recovery(
           log.last());
     } catch (IOException e) {
       throw new StorageException(
-          "the Raft log in %s, which a snapshot has made needless, cannot be deleted: %s"
+          "the Raft log in %s, which a snapshot has made obsolete, cannot be deleted: %s"
               .formatted(directory.raftCurrent(), e),
           e);
     }

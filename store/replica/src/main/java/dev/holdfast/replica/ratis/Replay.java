@@ -47,14 +47,14 @@ public final class Replay {
         return;
       } catch (TimeoutException _) {
         LOG.info(
-            "Applying again what was applied before: log index {} of {}",
+            "Replaying the Raft log: log index {} of {}",
             publication.applied().index(),
             mark.index());
       } catch (ExecutionException stopped) {
-        throw new CompletionException("stopped while it applied its log again", stopped.getCause());
+        throw new CompletionException("stopped while it replayed its log", stopped.getCause());
       } catch (InterruptedException stopped) {
         Thread.currentThread().interrupt();
-        throw new CompletionException("interrupted while it applied its log again", stopped);
+        throw new CompletionException("interrupted while it replayed its log", stopped);
       }
     }
   }

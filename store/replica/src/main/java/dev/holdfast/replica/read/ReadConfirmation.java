@@ -89,7 +89,7 @@ final class ReadConfirmation {
                 "%s knows of term %d, and this node led in term %d"
                     .formatted(voter, term, claim.term()));
           } else if (!self.leads()) {
-            lost("it leads no more");
+            lost("it is no longer the leader");
           } else if (!confirmed.isDone()) {
             pause.execute(() -> ask(voter));
           }

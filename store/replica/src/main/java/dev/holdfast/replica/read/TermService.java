@@ -44,7 +44,7 @@ public final class TermService {
       caller.onError(
           Status.FAILED_PRECONDITION
               .withDescription(
-                  "this node is of cluster '%s', the caller of '%s'"
+                  "this node belongs to cluster '%s', and the requesting node to '%s'"
                       .formatted(cluster, request.getCluster()))
               .asException());
       return;

@@ -23,7 +23,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gets a snapshot from another node. It counts only when every octet is here, the digest is right,
+/// Gets a snapshot from another node. It counts only when every byte is here, the digest is right,
 /// and file and name are synchronised.
 public final class SnapshotFetcher {
 
@@ -101,7 +101,7 @@ public final class SnapshotFetcher {
         piece = call(channel, next(at, file.position()));
         if (piece.getData().isEmpty()) {
           throw new IOException(
-              "the snapshot at %s of %s ends after %d of %d octets"
+              "the snapshot at %s of %s ends after %d of %d bytes"
                   .formatted(at, address, file.position(), first.getSize()));
         }
         write(file, piece);
@@ -109,7 +109,7 @@ public final class SnapshotFetcher {
       file.force(true);
     }
     Snapshot snapshot = directory.adopt(part, at);
-    LOG.info("Fetched the snapshot at {} from {}, {} octets", at, address, first.getSize());
+    LOG.info("Fetched the snapshot at {} from {}, {} bytes", at, address, first.getSize());
     return snapshot;
   }
 

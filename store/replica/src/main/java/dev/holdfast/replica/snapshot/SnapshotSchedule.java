@@ -4,7 +4,7 @@ import dev.holdfast.replica.ReplicaConfig;
 import java.time.Duration;
 
 /// Decides when the next snapshot is due: when a restart would take too long to apply again what
-/// came after the last one. It counts requests, their octets, and the CPU time of applying
+/// came after the last one. It counts requests, their bytes, and the CPU time of applying
 /// them, because one small request may make a million names live. Time spent waiting for a
 /// CPU does not count: a restart does not repeat it.
 ///

@@ -25,7 +25,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 /// port to protect. The caller pulls, so a slow one costs nothing here.
 public final class SnapshotService {
 
-  /// Octets of a piece.
+  /// Bytes of a piece.
   private static final int PIECE_BYTES = 1 << 20;
 
   static final String NAME = "holdfast.replica.Snapshots";
@@ -76,7 +76,7 @@ public final class SnapshotService {
     if (!callers.equals(cluster)) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
-              "this node is of cluster '%s', the caller of '%s'".formatted(cluster, callers))
+              "this node belongs to cluster '%s', and the requesting node to '%s'".formatted(cluster, callers))
           .asRuntimeException();
     }
   }

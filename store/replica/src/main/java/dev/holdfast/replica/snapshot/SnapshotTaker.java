@@ -197,7 +197,7 @@ public final class SnapshotTaker implements AutoCloseable {
     writer.shutdown();
     try {
       if (!writer.awaitTermination(CLOSE_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("A snapshot was still being written at the end; it is left unfinished");
+        LOG.warn("A snapshot was still being written at shutdown; it is left unfinished");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

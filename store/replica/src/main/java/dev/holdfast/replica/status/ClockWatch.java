@@ -79,10 +79,10 @@ public final class ClockWatch implements AutoCloseable {
           .transfer(Optional.of(successor), electionMax)
           .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
           .join();
-      LOG.warn("Node {} handed the lead to {}, because its clock is off", node, successor);
+      LOG.warn("Node {} transferred leadership to {}, because its clock is off", node, successor);
     } catch (RuntimeException refused) {
       LOG.info(
-          "{} did not take the lead from node {}, whose clock is off: {}",
+          "{} did not take over leadership from node {}, whose clock is off: {}",
           successor,
           node,
           RaftFailures.sentence(refused));

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Regularly compares the copies of all members, and checks this node's room.
+/// Regularly compares the replicas of all members, and checks this node's headroom.
 ///
 /// The members are asked for their checksum at the index that this node had reached in the round
 /// before, so that they have reached it too. A checksum depends on every entry up to its index, so
@@ -72,7 +72,7 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
   private final LongSupplier freeOctets;
   private final Map<String, LastStatus> lastStatuses = new HashMap<>();
   private final ScheduledExecutorService rounds;
-  private final RepeatedWork round = new RepeatedWork("comparing the copies", this::round);
+  private final RepeatedWork round = new RepeatedWork("checking consistency", this::round);
   private Optional<Long> disputed = Optional.empty();
   private int ledRounds;
   private boolean heapWarned;
@@ -240,7 +240,7 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
     comparedIndex = index;
     if (!differing.containsAll(others.others())) {
       LOG.error(
-          "The copy of {} differs from the majority's at log index {}; that node should take itself"
+          "The replica of {} has diverged from the majority at log index {}; that node should take itself"
               + " out of service",
           others.others(),
           index);
@@ -288,7 +288,7 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
     if (disputed.isEmpty()) {
       disputed = Optional.of(index);
       LOG.error(
-          "Copies of the store differ at log index {}; the checksum is computed again", index);
+          "Replicas have diverged at log index {}; the checksum is computed again", index);
       sums.recount();
     }
   }

@@ -57,7 +57,7 @@ public final class MemberStatusService {
   }
 
   /// @param clock this node's wall clock
-  /// @param maxHeap octets of heap that this node can have
+  /// @param maxHeap bytes of heap that this node can have
   public static ServerServiceDefinition of(
       ReplicaConfig config,
       StateSums sums,
@@ -78,7 +78,7 @@ public final class MemberStatusService {
       caller.onError(
           Status.FAILED_PRECONDITION
               .withDescription(
-                  "this node is of cluster '%s', the caller of '%s'"
+                  "this node belongs to cluster '%s', and the requesting node to '%s'"
                       .formatted(config.cluster(), request.getCluster()))
               .asException());
       return;

@@ -50,7 +50,7 @@ public final class FileSync {
       write(part, target, content);
       publish(part, target);
     } catch (IOException | RuntimeException e) {
-      // On a full disk the unfinished file may hold the room that the node needs.
+      // On a full disk the unfinished file may hold the space that the node needs.
       Files.deleteIfExists(part);
       throw e;
     }

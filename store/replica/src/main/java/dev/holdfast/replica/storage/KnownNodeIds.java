@@ -24,7 +24,7 @@ public final class KnownNodeIds {
   public static KnownNodeIds read(Path file) throws IOException {
     TreeSet<String> ids = new TreeSet<>();
     if (Files.exists(file)) {
-      // Invalid octets, after a fault of the disk, become ids that no node has.
+      // Invalid bytes, after a fault of the disk, become ids that no node has.
       new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().forEach(ids::add);
     }
     return new KnownNodeIds(file, ids);

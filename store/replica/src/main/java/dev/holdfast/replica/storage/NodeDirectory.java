@@ -126,7 +126,7 @@ public final class NodeDirectory implements AutoCloseable {
   private void requireMember() {
     if (Files.exists(removedNote())) {
       throw new StorageException(
-          ("node '%s' was removed from cluster '%s', and its id does not come back; to have this"
+          ("node '%s' was removed from cluster '%s', and its id cannot be reused; to have this"
                   + " machine in the cluster again, give it a new id and an empty data directory, and add"
                   + " it as a new member")
               .formatted(membership.node(), membership.cluster()));

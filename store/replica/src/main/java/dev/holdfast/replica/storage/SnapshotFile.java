@@ -25,7 +25,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.TreeMap;
 
-/// The form of a snapshot file: sixteen octets that name it, the header, the state as a stream of
+/// The form of a snapshot file: sixteen bytes that name it, the header, the state as a stream of
 /// records, and the SHA-256 of everything before it. Written and read in one pass, whatever its
 /// size.
 final class SnapshotFile {
@@ -63,7 +63,7 @@ final class SnapshotFile {
     try (InputStream in = open(file)) {
       long left = Files.size(file) - Digest.OCTETS;
       if (left < MAGIC.length) {
-        throw damaged(file, "it has only %d octets".formatted(left + Digest.OCTETS));
+        throw damaged(file, "it has only %d bytes".formatted(left + Digest.OCTETS));
       }
       MessageDigest sha = Digest.sha256();
       byte[] buffer = new byte[BUFFER_BYTES];
@@ -85,7 +85,7 @@ final class SnapshotFile {
 
   /// The state in a file that has been verified.
   ///
-  /// @param maxHeap octets of heap there can be
+  /// @param maxHeap bytes of heap there can be
   /// @throws StorageException if the state does not fit into it
   static State state(Path file, long maxHeap) {
     try (FileInputStream bytes = new FileInputStream(file.toFile());

@@ -295,7 +295,7 @@ final class CommandJson {
     }
   }
 
-  /// The plans that had to make room.
+  /// The plans that were evicted.
   private void cleanedBeside() throws IOException {
     if (events.stream().anyMatch(CommandJson::isCleaned)) {
       cleaned();

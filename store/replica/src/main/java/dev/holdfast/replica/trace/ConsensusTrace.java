@@ -276,7 +276,7 @@ public final class ConsensusTrace implements ConsensusRecorder {
       file.write(line);
     } else {
       file.writeEnd(JsonLine.of("end", json -> json.name("reason").value("full")));
-      end("it may hold %d octets; move it away to record again".formatted(options.maxOctets()));
+      end("it may hold %d bytes; move it away to record again".formatted(options.maxOctets()));
     }
   }
 

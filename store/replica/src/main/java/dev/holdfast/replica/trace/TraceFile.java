@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// The file of a trace: whole lines, and never more octets than allowed. A line that a killed node
+/// The file of a trace: whole lines, and never more bytes than allowed. A line that a killed node
 /// left half written is taken away when the next run opens the file.
 final class TraceFile implements AutoCloseable {
 
@@ -42,7 +42,7 @@ final class TraceFile implements AutoCloseable {
     }
   }
 
-  /// Octets up to the end of the last whole line.
+  /// Bytes up to the end of the last whole line.
   private static long wholeLines(Path file) throws IOException {
     try (RandomAccessFile reader = new RandomAccessFile(file.toFile(), "r")) {
       for (long end = reader.length(); end > 0; end--) {
@@ -55,7 +55,7 @@ final class TraceFile implements AutoCloseable {
     }
   }
 
-  /// Whether another line of so many octets fits, and an end after it.
+  /// Whether another line of so many bytes fits, and an end after it.
   boolean hasRoomFor(long more) {
     return bytes + more + MAX_END <= maxOctets;
   }

@@ -13,7 +13,7 @@ public record TraceOptions(Path file, long maxOctets) {
   public TraceOptions {
     if (maxOctets < MIN_BYTES) {
       throw new IllegalArgumentException(
-          "a trace of at most %d octets holds nothing; allow %d or more"
+          "a trace of at most %d bytes holds nothing; allow %d or more"
               .formatted(maxOctets, MIN_BYTES));
     }
   }

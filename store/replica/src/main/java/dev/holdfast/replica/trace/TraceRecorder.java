@@ -179,7 +179,7 @@ public final class TraceRecorder implements Recorder {
     file.writeEnd(JsonLine.end("full", events));
     over = true;
     LOG.warn(
-        "Recording to {} has ended: it may hold {} octets. Move the file away to record again after"
+        "Recording to {} has ended: it may hold {} bytes. Move the file away to record again after"
             + " the next start",
         options.file(),
         options.maxOctets());

@@ -94,7 +94,7 @@ class BackupTest {
     byte[] other = new byte[5_000];
     new Random(3).nextBytes(other);
 
-    assertRefused(other, "is no backup", "name a file of 'holdfast backup save'");
+    assertRefused(other, "is no backup", "use a file that 'holdfast backup save' has written");
     assertRefused(new byte[0], "is no backup");
   }
 

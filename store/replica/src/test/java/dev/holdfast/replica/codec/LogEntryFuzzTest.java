@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Goal: any octets decode to an entry or fail with a [CodecException]. An entry survives a round
+/// Goal: any bytes decode to an entry or fail with a [CodecException]. An entry survives a round
 /// trip, every node can apply it, and the resulting state can be stored.
 @Tag("thorough")
 class LogEntryFuzzTest {

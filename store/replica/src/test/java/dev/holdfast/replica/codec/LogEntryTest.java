@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("thorough")
 class LogEntryTest {
 
-  /// The most octets that an entry may need for itself, and may add to each of its requests.
+  /// The most bytes that an entry may need for itself, and may add to each of its requests.
   private static final int ENVELOPE_OCTETS = 64;
 
   private static final Instant STAMP = Instant.parse("2026-01-02T03:04:05.678901234Z");

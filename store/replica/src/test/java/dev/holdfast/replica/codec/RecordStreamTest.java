@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Reads records of any size one after the other, and allocates no memory for octets that are not
+/// Reads records of any size one after the other, and allocates no memory for bytes that are not
 /// there.
 class RecordStreamTest {
 
@@ -47,7 +47,7 @@ class RecordStreamTest {
     assertThatThrownBy(
             () -> new RecordStream(new ByteArrayInputStream(twoGibibytesLessOne)).advance())
         .isInstanceOf(CodecException.class)
-        .hasMessage("a state ends after 3 octets of a record that has 2147483647");
+        .hasMessage("a state ends after 3 bytes of a record that has 2147483647");
     byte[] negative = {-1, -1, -1, -1, 15, 1, 2, 3};
     assertThatThrownBy(() -> new RecordStream(new ByteArrayInputStream(negative)).advance())
         .isInstanceOf(CodecException.class);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Goal: any octets decode to a state or fail with a [CodecException]. A state survives a round
+/// Goal: any bytes decode to a state or fail with a [CodecException]. A state survives a round
 /// trip with the same hash.
 class StateFuzzTest {
 

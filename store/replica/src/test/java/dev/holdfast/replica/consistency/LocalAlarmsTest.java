@@ -32,7 +32,7 @@ class LocalAlarmsTest {
     assertThat(alarms.now().getFirst())
         .hasToString(
             "free disk space of node n1 (free-space-alarm): the limit is 100 MiB at least, this is"
-                + " 99 MiB; make room on its disk");
+                + " 99 MiB; free some disk space");
 
     alarms.update(109 * MIB, FREE, 0);
     assertThat(alarms.now()).hasSize(1);

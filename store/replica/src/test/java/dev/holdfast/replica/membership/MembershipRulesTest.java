@@ -162,9 +162,9 @@ class MembershipRulesTest {
     assertRefused(
         () -> rules(THREE, "n2", "n3").steps(new MembershipChange.Promote("n4"), Optional.empty()),
         "not-heard-of",
-        "heard of within 1000 ms",
+        "a response within 1000 ms",
         "9000 ms ago",
-        "see whether it runs");
+        "check that it is running");
   }
 
   @Test
@@ -172,7 +172,7 @@ class MembershipRulesTest {
     assertRefused(
         () -> rules(THREE, "n2").steps(new MembershipChange.Remove("n2"), Optional.empty()),
         "would-lose-quorum",
-        "2 of 2 voters heard of within 1000 ms",
+        "2 of 2 voters responding within 1000 ms",
         "1",
         "removing n2 would lose the quorum");
     assertThat(rules(THREE, "n2").steps(new MembershipChange.Remove("n3"), Optional.empty()))
@@ -185,7 +185,7 @@ class MembershipRulesTest {
     assertRefused(
         () -> rules(five, "n4").steps(new MembershipChange.Promote("n4"), Optional.empty()),
         "would-lose-quorum",
-        "4 of 6 voters heard of within 1000 ms",
+        "4 of 6 voters responding within 1000 ms",
         "2",
         "the vote of n4 would lose the quorum");
     assertRefused(
@@ -248,9 +248,9 @@ class MembershipRulesTest {
     assertRefused(
         () -> rules(now).successor(Optional.empty()),
         "no-successor",
-        "1 other voter heard of within 1000 ms",
+        "1 other voter responding within 1000 ms",
         "0",
-        "nobody can take the lead");
+        "leadership cannot be transferred");
   }
 
   @Test

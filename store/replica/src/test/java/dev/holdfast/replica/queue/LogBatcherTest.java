@@ -145,7 +145,7 @@ class LogBatcherTest {
         .cause()
         .isInstanceOf(OverloadedException.class)
         .hasMessageMatching(
-            "\\d+ octets of requests wait for the log and at most 67108864 may; try again shortly");
+            "\\d+ bytes of requests wait for the log and at most 67108864 may; try again shortly");
   }
 
   @Test

@@ -36,7 +36,7 @@ class LogSegmentFuzzTest {
 
   @TempDir Path directory;
 
-  /// The first octet of an input is the last entry that the node has applied.
+  /// The first byte of an input is the last entry that the node has applied.
   static Stream<byte[]> segments() {
     byte[] three = segment(3);
     return Stream.of(

@@ -63,7 +63,7 @@ class RaftPortFilterTest {
 
     assertThatThrownBy(() -> fetch(request))
         .isInstanceOf(StatusRuntimeException.class)
-        .hasMessageContaining("this node is of cluster 'test', the caller of 'another'");
+        .hasMessageContaining("this node belongs to cluster 'test', and the requesting node to 'another'");
   }
 
   @Test
@@ -79,7 +79,7 @@ class RaftPortFilterTest {
   void refusesTheTermToAnotherCluster() {
     assertThatThrownBy(() -> term("another"))
         .isInstanceOf(StatusRuntimeException.class)
-        .hasMessageContaining("this node is of cluster 'test', the caller of 'another'");
+        .hasMessageContaining("this node belongs to cluster 'test', and the requesting node to 'another'");
   }
 
   @Test

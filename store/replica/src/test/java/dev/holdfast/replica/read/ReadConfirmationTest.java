@@ -148,7 +148,7 @@ class ReadConfirmationTest {
     self.leads = false;
     question("n2").completeExceptionally(new IOException("connection refused"));
 
-    assertLost(round, "it leads no more");
+    assertLost(round, "it is no longer the leader");
   }
 
   @Test

@@ -156,7 +156,7 @@ class NodeDirectoryTest {
     assertThatThrownBy(this::open)
         .isInstanceOf(StorageException.class)
         .hasMessageContaining(
-            "node 'n1' was removed from cluster 'c', and its id does not come back");
+            "node 'n1' was removed from cluster 'c', and its id cannot be reused");
   }
 
   @Test

@@ -48,7 +48,7 @@ class SnapshotFuzzTest {
     return new SnapshotHeader(1, "c", AT, new TreeMap<>(Map.of("n1", "127.0.0.1:1")));
   }
 
-  /// The octets of a file with this content, without the digest.
+  /// The bytes of a file with this content, without the digest.
   private static byte[] written(Path directory, SnapshotDirectory.Content content) throws IOException {
     Path file = directory.resolve("written");
     SnapshotFile.write(file, content.header(), content.state(), WritePace.hurried());

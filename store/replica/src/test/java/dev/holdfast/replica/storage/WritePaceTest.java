@@ -10,7 +10,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// An easy pace pauses between writes, and writes the same octets.
+/// An easy pace pauses between writes, and writes the same bytes.
 class WritePaceTest {
 
   private static final int PIECES = 40;
