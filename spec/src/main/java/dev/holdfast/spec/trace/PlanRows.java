@@ -151,7 +151,7 @@ final class PlanRows {
         event.after().numbers("cleaned").stream()
             .collect(Collectors.partitioningBy(plan -> isIdle(plan, expired)));
     if (!all.get(true).isEmpty()) {
-      cleanAsLogged(event, all.get(true), List.of(), "idle plans cleaned to make room");
+      cleanAsLogged(event, all.get(true), List.of(), "idle plans evicted at a limit");
     }
     List<Long> cleaned = all.get(false);
     Set<String> existing =
@@ -195,7 +195,7 @@ final class PlanRows {
   private void makeRoom(Event event) {
     if (event.after().has("cleaned")) {
       List<Long> cleaned = event.after().numbers("cleaned");
-      cleanAsLogged(event, cleaned, List.of(), "plans cleaned to make room for another");
+      cleanAsLogged(event, cleaned, List.of(), "plans evicted for another plan");
       cleaned.forEach(known.plans::remove);
     }
   }

@@ -48,12 +48,11 @@ public record TraceReport(List<SectionReport> sections) {
     StringBuilder text = new StringBuilder();
     for (SectionReport section : sections) {
       text.append(
-          ("The section from log index %d has %d events about %d endpoints, %d of them distinct."
-                  + " It ends %s.%n")
+          "The section from log index %d has %s about %s, %d of them distinct. It ends %s.%n"
               .formatted(
                   section.index(),
-                  section.events(),
-                  section.endpoints(),
+                  counted(section.events(), "event"),
+                  counted(section.endpoints(), "name"),
                   section.classes(),
                   section.ending()));
     }
@@ -66,7 +65,13 @@ public record TraceReport(List<SectionReport> sections) {
     text.append(
         unexplained()
             .map(event -> "%n%s".formatted(event.text()))
-            .orElseGet(() -> "%nThe specification explains all %d events.%n".formatted(events())));
+            .orElseGet(() ->
+                "%nThe specification explains all %s.%n"
+                    .formatted(events() == 1 ? "of it, 1 event" : events() + " events")));
     return text.toString();
+  }
+
+  private static String counted(long count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
   }
 }

@@ -27,14 +27,15 @@ public record ConsensusReport(
 
   /// For a terminal.
   public String text() {
-    StringBuilder text = new StringBuilder("%d nodes recorded%n".formatted(nodes));
+    StringBuilder text =
+        new StringBuilder("%d %s recorded%n".formatted(nodes, nodes == 1 ? "node" : "nodes"));
     records.forEach((kind, count) -> text.append("%8d %s%n".formatted(count, kind)));
     return text.append(
             unexplained
                 .map(record -> "%n%s".formatted(record.text()))
                 .orElseGet(() ->
-                    "%nThe specification explains all of them together, in %d steps.%n"
-                        .formatted(steps)))
+                    "%nThe specification explains all of them together, in %d %s.%n"
+                        .formatted(steps, steps == 1 ? "step" : "steps")))
         .toString();
   }
 }
