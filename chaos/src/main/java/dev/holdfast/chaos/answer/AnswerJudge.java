@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /// follower may lag behind the leader, but no node may return to an older plan.
 public final class AnswerJudge {
 
-  private final Map<Place, Long> newest = new HashMap<>();
+  private final Map<QueryKey, Long> newest = new HashMap<>();
   private final SortedMap<String, Long> byNode = new TreeMap<>();
   private long answers;
   private long empty;
@@ -18,7 +18,7 @@ public final class AnswerJudge {
   private long unexpected;
   private long timeouts;
 
-  private record Place(String node, String name) {}
+  private record QueryKey(String node, String name) {}
 
   public AnswerJudge() {}
 
@@ -56,13 +56,13 @@ public final class AnswerJudge {
   }
 
   private boolean weighOrder(Observation observation, long generation) {
-    Place place = new Place(observation.node(), observation.question().name());
-    long before = newest.getOrDefault(place, 0L);
+    QueryKey queryKey = new QueryKey(observation.node(), observation.question().name());
+    long before = newest.getOrDefault(queryKey, 0L);
     if (generation < before) {
       backward++;
       return false;
     }
-    newest.put(place, generation);
+    newest.put(queryKey, generation);
     return true;
   }
 

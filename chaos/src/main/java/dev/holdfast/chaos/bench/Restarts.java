@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /// a cluster of its own.
 public final class Restarts {
 
-  private static final int VALUE_OCTETS = 256;
-  private static final Duration LOOK = Duration.ofSeconds(5);
+  private static final int VALUE_BYTES = 256;
+  private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
 
   /// A node counts as idle when it uses less than a tenth of a CPU.
   private static final int SHARE_AT_REST = 10;
@@ -77,7 +77,7 @@ public final class Restarts {
 
   private static int fill(Cluster cluster, int recordSets) {
     try (HoldfastTarget target = new HoldfastTarget(List.of(cluster.client("restarts")))) {
-      target.prepare(new Values(VALUE_OCTETS), recordSets);
+      target.prepare(new Values(VALUE_BYTES), recordSets);
       return recordSets;
     }
   }
@@ -87,7 +87,7 @@ public final class Restarts {
     List<Duration> before;
     List<Duration> now = cpuTime(nodes);
     do {
-      Thread.sleep(LOOK);
+      Thread.sleep(SAMPLE_INTERVAL);
       before = now;
       now = cpuTime(nodes);
     } while (!areAtRest(before, now));
@@ -97,7 +97,7 @@ public final class Restarts {
   private static boolean areAtRest(List<Duration> before, List<Duration> now) {
     return IntStream.range(0, now.size())
         .allMatch(
-            i -> now.get(i).minus(before.get(i)).compareTo(LOOK.dividedBy(SHARE_AT_REST)) < 0);
+            i -> now.get(i).minus(before.get(i)).compareTo(SAMPLE_INTERVAL.dividedBy(SHARE_AT_REST)) < 0);
   }
 
   private static int stop(List<NodeProcess> nodes) {

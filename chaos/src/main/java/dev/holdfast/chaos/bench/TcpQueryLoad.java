@@ -15,12 +15,12 @@ import org.HdrHistogram.Histogram;
 /// number at first, and then as many as responses have come.
 final class TcpQueryLoad {
 
-  private static final int BUFFER_OCTETS = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 16;
   private static final int TIMEOUT_MILLIS = 10_000;
 
   private final byte[][] queries;
-  private final ByteBuffer out = ByteBuffer.allocate(BUFFER_OCTETS);
-  private final byte[] in = new byte[BUFFER_OCTETS];
+  private final ByteBuffer out = ByteBuffer.allocate(BUFFER_BYTES);
+  private final byte[] in = new byte[BUFFER_BYTES];
   private int read;
   private int next;
   private long answered;

@@ -29,10 +29,10 @@ public final class Cluster implements AutoCloseable {
   /// The caller that checks the nodes' state.
   public static final String OPERATOR = "operator";
 
-  private static final Duration LOOK_EVERY = Duration.ofMillis(25);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
 
   private final ClusterOptions options;
-  private final NodeHosts ground;
+  private final NodeHosts nodeHosts;
   private final TemporaryDirectory directory;
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
   private final List<AgentProcess> agents = new ArrayList<>();
@@ -43,9 +43,9 @@ public final class Cluster implements AutoCloseable {
   private int restorations;
   private boolean closed;
 
-  private Cluster(ClusterOptions options, NodeHosts ground) throws IOException {
+  private Cluster(ClusterOptions options, NodeHosts nodeHosts) throws IOException {
     this.options = options;
-    this.ground = ground;
+    this.nodeHosts = nodeHosts;
     this.directory = TemporaryDirectory.create("holdfast-" + options.name() + "-");
     this.certificates =
         options.isProtected()
@@ -65,11 +65,11 @@ public final class Cluster implements AutoCloseable {
     return start(options, NodeHosts.LOOPBACK);
   }
 
-  /// Starts a cluster whose nodes have the addresses of `ground`.
-  public static Cluster start(ClusterOptions options, NodeHosts ground)
+  /// Starts a cluster whose nodes have the addresses of `nodeHosts`.
+  public static Cluster start(ClusterOptions options, NodeHosts nodeHosts)
       throws InterruptedException {
     try {
-      Cluster cluster = new Cluster(options, ground);
+      Cluster cluster = new Cluster(options, nodeHosts);
       try {
         cluster.open();
         return cluster;
@@ -83,7 +83,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   private void open() throws IOException, InterruptedException {
-    options.nodes().forEach(id -> members.put(id, NodePorts.free(ground.host(id))));
+    options.nodes().forEach(id -> members.put(id, NodePorts.free(nodeHosts.host(id))));
     members.forEach((id, ports) -> nodes.add(process(id, ports)));
     for (NodeProcess node : nodes) {
       node.writeConfig(members, NodeFile.Start.INITIALISE, options);
@@ -98,14 +98,14 @@ public final class Cluster implements AutoCloseable {
 
   private NodeProcess process(String id, NodePorts ports) {
     return new NodeProcess(
-        id, directory.path().resolve(id), ports, options, ground, http, certificates);
+        id, directory.path().resolve(id), ports, options, nodeHosts, http, certificates);
   }
 
   /// Starts a node that waits to be added as a member, and adds it to [#nodes]. The other nodes'
   /// configuration does not name it.
   public NodeProcess join(String id) throws IOException {
     Map<String, NodePorts> known = new LinkedHashMap<>(members);
-    known.put(id, NodePorts.free(ground.host(id)));
+    known.put(id, NodePorts.free(nodeHosts.host(id)));
     NodeProcess node = process(id, known.get(id));
     node.writeConfig(known, NodeFile.Start.JOIN, options);
     nodes.add(node);
@@ -184,7 +184,7 @@ public final class Cluster implements AutoCloseable {
               "node %s is not ready after %d s%n%s"
                   .formatted(node.id(), options.timeout().toSeconds(), tails()));
         }
-        Thread.sleep(LOOK_EVERY);
+        Thread.sleep(POLL_INTERVAL);
       }
     }
   }

@@ -41,14 +41,14 @@ public final class NodeProcess {
       Path directory,
       NodePorts ports,
       ClusterOptions options,
-      NodeHosts ground,
+      NodeHosts nodeHosts,
       HttpClient http,
       Optional<ClusterCertificates> certificates) {
     this.id = id;
     this.directory = directory;
     this.ports = ports;
     this.command =
-        ground.at(
+        nodeHosts.at(
             id,
             NodeCommand.of(
                 directory.resolve("node.yaml"),

@@ -28,10 +28,10 @@ final class CommitAnswers implements AutoCloseable {
 
   private static final int MAX_BREACHES = 20;
 
-  private record Place(String node, Question question) {}
+  private record QueryKey(String node, Question question) {}
 
   private final AnswerJudge judge = new AnswerJudge();
-  private final Map<Place, Answer> latest = new HashMap<>();
+  private final Map<QueryKey, Answer> latest = new HashMap<>();
   private final List<String> breaches = new ArrayList<>();
   private final Observer observer;
 
@@ -48,21 +48,21 @@ final class CommitAnswers implements AutoCloseable {
     return new Question(label + "." + PlanRepository.ZONE, Question.Family.A);
   }
 
-  void welcome(NodeProcess node) {
+  void addNode(NodeProcess node) {
     observer.begin(new Target(node.id(), node.dnsAddress(), Target.Transport.UDP));
   }
 
   /// The answers of a node count from its first addresses on, because the first commit has to go
   /// live before.
   private synchronized void check(Observation seen) {
-    Place place = new Place(seen.node(), seen.question());
+    QueryKey queryKey = new QueryKey(seen.node(), seen.question());
     Answer answer = seen.answer();
     if (answer instanceof Answer.Silence
         || answer.equals(NOT_YET)
-        || !(answer instanceof Answer.Addresses || latest.containsKey(place))) {
+        || !(answer instanceof Answer.Addresses || latest.containsKey(queryKey))) {
       return;
     }
-    Answer before = latest.put(place, answer);
+    Answer before = latest.put(queryKey, answer);
     if (!judge.weigh(seen) && !answer.equals(before) && breaches.size() < MAX_BREACHES) {
       breaches.add(
           String.format(
@@ -92,7 +92,7 @@ final class CommitAnswers implements AutoCloseable {
       for (String label : PlanRepository.LABELS) {
         Answer wanted = new Answer.Addresses(PlanRepository.lastChange(label, commit));
         Answer given =
-            latest.getOrDefault(new Place(node.id(), question(label)), new Answer.Silence());
+            latest.getOrDefault(new QueryKey(node.id(), question(label)), new Answer.Silence());
         if (!given.equals(wanted)) {
           differences.add(
               "%s still answers %s with %s instead of %s"

@@ -85,13 +85,13 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
     for (Delay delay : Delay.values()) {
       startPlanner(delay, "git-planner-" + (planners.size() + 1), 1);
     }
-    cluster.nodes().forEach(this::welcome);
+    cluster.nodes().forEach(this::addNode);
     requireLive(1);
     committer.start();
   }
 
-  public void welcome(NodeProcess node) {
-    answers.welcome(node);
+  public void addNode(NodeProcess node) {
+    answers.addNode(node);
   }
 
   private synchronized void startPlanner(Delay delay, String name, int commit)
@@ -124,7 +124,7 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
   }
 
   @Override
-  public synchronized ActiveFault delay(Delay delay, RandomGenerator chance) throws Exception {
+  public synchronized ActiveFault delay(Delay delay, RandomGenerator random) throws Exception {
     HeldPlanner planner = planners.get(delay);
     delayed.add(delay);
     int outdated =
@@ -132,7 +132,7 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
           case PAUSED -> holdWithOwnCommit(planner, planner.beforeCall());
           case BEFORE_SEAL -> holdPlan(planner);
           case OLD_CLONE -> {
-            int commit = 1 + chance.nextInt(Math.max(1, repository.newest() / 2));
+            int commit = 1 + random.nextInt(Math.max(1, repository.newest() / 2));
             planner.stop();
             startPlanner(delay, planner.name(), commit);
             yield commit;

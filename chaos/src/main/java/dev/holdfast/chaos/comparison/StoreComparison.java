@@ -37,7 +37,7 @@ public final class StoreComparison {
 
   private static final int KEYS = 10_000;
   private static final int MANY_KEYS = 100_000;
-  private static final int VALUE_OCTETS = 256;
+  private static final int VALUE_BYTES = 256;
   private static final int IN_FLIGHT = 256;
   private static final Duration FIRST = Duration.ofSeconds(15);
   private static final Duration UNCOUNTED = Duration.ofSeconds(1);
@@ -121,7 +121,7 @@ public final class StoreComparison {
   private static double firstWrites(ComparedStore started) throws InterruptedException {
     try (started;
         Target target = started.connect()) {
-      target.prepare(new Values(VALUE_OCTETS), 1);
+      target.prepare(new Values(VALUE_BYTES), 1);
       return load(target, Work.WRITE, IN_FLIGHT, Duration.ZERO, FIRST).perSecond();
     }
   }
@@ -147,7 +147,7 @@ public final class StoreComparison {
 
   private void warmUp(ComparedStore each) throws InterruptedException {
     try (Target target = each.connect()) {
-      target.prepare(new Values(VALUE_OCTETS), KEYS);
+      target.prepare(new Values(VALUE_BYTES), KEYS);
       load(target, Work.WRITE, IN_FLIGHT, UNCOUNTED, options.warmUp());
       load(target, Work.READ, IN_FLIGHT, UNCOUNTED, options.warmUp().dividedBy(4));
       load(target, Work.LOCAL_READ, IN_FLIGHT, UNCOUNTED, options.warmUp().dividedBy(4));
@@ -212,7 +212,7 @@ public final class StoreComparison {
   private void memory(ComparedStore theirs, ComparedStore ours) throws InterruptedException {
     for (ComparedStore each : List.of(theirs, ours)) {
       try (Target target = each.connect()) {
-        target.prepare(new Values(VALUE_OCTETS), MANY_KEYS);
+        target.prepare(new Values(VALUE_BYTES), MANY_KEYS);
       }
     }
     both(

@@ -33,7 +33,7 @@ public record AppliedIndexFile(Path path) {
     return Files.readAllBytes(path);
   }
 
-  void write(byte[] octets) throws IOException {
-    Files.write(path, octets);
+  void write(byte[] bytes) throws IOException {
+    Files.write(path, bytes);
   }
 }

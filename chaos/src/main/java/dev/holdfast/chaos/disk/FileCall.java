@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /// because data written while it runs is not covered by it.
 ///
 /// @param content what was written, or the part that strace prints
-/// @param octets how many were written
-record FileCall(What what, byte[] content, long octets) {
+/// @param bytes how many were written
+record FileCall(What what, byte[] content, long bytes) {
 
   enum What {
     WRITE,
@@ -58,7 +58,7 @@ record FileCall(What what, byte[] content, long octets) {
         Begun call = underWay.remove(thread);
         long returned = Long.parseLong(result.group("result"));
         if (call != null && call.path().equals(file) && returned >= 0) {
-          calls.add(new FileCall(call.what(), octets(call.text()), returned));
+          calls.add(new FileCall(call.what(), bytes(call.text()), returned));
         }
       }
     }
@@ -74,7 +74,7 @@ record FileCall(What what, byte[] content, long octets) {
   }
 
   /// Decodes a string of strace's, which prints unprintable octets as one to three octal digits.
-  private static byte[] octets(String text) {
+  private static byte[] bytes(String text) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     byte[] shown = text.getBytes(StandardCharsets.ISO_8859_1);
     for (int at = 0; at < shown.length; ) {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /// The Raft log file that a node writes to, and the effect of a power cut on it.
 public record LogFile(Path path) {
 
-  private static final int HEADER_OCTETS = 8;
-  private static final int SECTOR_OCTETS = 512;
+  private static final int HEADER_BYTES = 8;
+  private static final int SECTOR_BYTES = 512;
 
   private static final Pattern FILE =
       Pattern.compile("log_(inprogress_(?<open>\\d+)|(?<closed>\\d+)-\\d+)");
@@ -62,7 +62,7 @@ public record LogFile(Path path) {
     long pending = 0;
     for (FileCall call : calls) {
       switch (call.what()) {
-        case WRITE -> pending += call.octets();
+        case WRITE -> pending += call.bytes();
         case SYNC_BEGUN -> {}
         case SYNC -> pending = 0;
       }
@@ -73,11 +73,11 @@ public record LogFile(Path path) {
   /// The offset after the last entry; zeros follow. An entry is its length as a varint, its data,
   /// and four octets of checksum.
   public int end() throws IOException {
-    byte[] octets = Files.readAllBytes(path);
-    int end = HEADER_OCTETS;
-    while (end < octets.length && octets[end] != 0) {
+    byte[] bytes = Files.readAllBytes(path);
+    int end = HEADER_BYTES;
+    while (end < bytes.length && bytes[end] != 0) {
       CodedInputStream in =
-          CodedInputStream.newInstance(octets, end, Math.min(5, octets.length - end));
+          CodedInputStream.newInstance(bytes, end, Math.min(5, bytes.length - end));
       int length = in.readRawVarint32();
       end += in.getTotalBytesRead() + length + Integer.BYTES;
     }
@@ -85,29 +85,29 @@ public record LogFile(Path path) {
   }
 
   /// Removes the last octets, as if the disk had never received them.
-  public void lose(long octets) throws IOException {
+  public void lose(long bytes) throws IOException {
     int end = end();
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
-      channel.write(ByteBuffer.allocate((int) octets), end - octets);
+      channel.write(ByteBuffer.allocate((int) bytes), end - bytes);
     }
   }
 
   /// Removes a random selection of the sectors of the last octets, and at least one. A disk may
   /// store the sectors of a write in any order until its sync returns.
   ///
-  /// @param octets more than 0
+  /// @param bytes more than 0
   /// @return the number of octets that were removed
-  public long loseSectors(long octets, RandomGenerator chance) throws IOException {
+  public long loseSectors(long bytes, RandomGenerator random) throws IOException {
     int end = end();
     List<Long> starts = new ArrayList<>();
-    for (long from = end - octets; from < end; from = nextSector(from)) {
+    for (long from = end - bytes; from < end; from = nextSector(from)) {
       starts.add(from);
     }
     long lost = 0;
-    int certain = chance.nextInt(starts.size());
+    int certain = random.nextInt(starts.size());
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
       for (int i = 0; i < starts.size(); i++) {
-        if (i == certain || chance.nextBoolean()) {
+        if (i == certain || random.nextBoolean()) {
           long from = starts.get(i);
           int length = (int) (Math.min(nextSector(from), end) - from);
           lost += channel.write(ByteBuffer.allocate(length), from);
@@ -118,7 +118,7 @@ public record LogFile(Path path) {
   }
 
   private static long nextSector(long offset) {
-    return (offset / SECTOR_OCTETS + 1) * SECTOR_OCTETS;
+    return (offset / SECTOR_BYTES + 1) * SECTOR_BYTES;
   }
 
   /// The file with the index up to which the node has synced its log.

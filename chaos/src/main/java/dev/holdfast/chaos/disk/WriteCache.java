@@ -82,17 +82,17 @@ public final class WriteCache implements AutoCloseable {
   ///
   /// @return octets of the log that were removed
   public long lose() throws IOException {
-    long octets = cutPower();
-    if (octets > 0) {
-      log.lose(octets);
+    long bytes = cutPower();
+    if (bytes > 0) {
+      log.lose(bytes);
     }
-    return octets;
+    return bytes;
   }
 
   /// Like [#lose()], but the disk keeps a random selection of the log's unsynced sectors.
-  public long lose(RandomGenerator chance) throws IOException {
-    long octets = cutPower();
-    return octets > 0 ? log.loseSectors(octets, chance) : 0;
+  public long lose(RandomGenerator random) throws IOException {
+    long bytes = cutPower();
+    return bytes > 0 ? log.loseSectors(bytes, random) : 0;
   }
 
   /// Takes the two marks back, and returns the unsynced octets of the log. If the node has begun a

@@ -16,7 +16,7 @@ public final class EtcdCluster implements AutoCloseable {
 
   private static final int MEMBERS = 3;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final TemporaryDirectory directory;
   private final List<EtcdServer> servers = new ArrayList<>();
@@ -66,7 +66,7 @@ public final class EtcdCluster implements AutoCloseable {
       if (leader.isPresent()) {
         return leader.get();
       }
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
     throw new ClusterException(
         "no etcd server leads after %d s; their logs are in %s"
@@ -78,7 +78,7 @@ public final class EtcdCluster implements AutoCloseable {
     awaitLeader();
     for (EtcdServer server : servers) {
       while (!server.answers()) {
-        Thread.sleep(LOOK_EVERY);
+        Thread.sleep(POLL_INTERVAL);
       }
     }
   }

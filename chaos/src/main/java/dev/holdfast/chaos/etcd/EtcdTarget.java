@@ -102,14 +102,14 @@ public final class EtcdTarget implements Target {
   }
 
   private static PutRequest put(int key, String value) {
-    return PutRequest.newBuilder().setKey(key(key)).setValue(octets(value)).build();
+    return PutRequest.newBuilder().setKey(key(key)).setValue(bytes(value)).build();
   }
 
   private static ByteString key(int key) {
-    return octets("k%07d.load.example.".formatted(key));
+    return bytes("k%07d.load.example.".formatted(key));
   }
 
-  private static ByteString octets(String text) {
+  private static ByteString bytes(String text) {
     return ByteString.copyFrom(text, StandardCharsets.US_ASCII);
   }
 

@@ -22,7 +22,7 @@ public record Capabilities(Map<Need, String> missing) {
     missing = Map.copyOf(missing);
   }
 
-  public static Capabilities look() {
+  public static Capabilities detect() {
     Optional<String> obstacle = OwnNamespaces.obstacle();
     Capabilities within = inside();
     if (obstacle.isEmpty()) {
@@ -48,11 +48,11 @@ public record Capabilities(Map<Need, String> missing) {
     if (!OwnNamespaces.isInstalled("named")) {
       missing.put(Need.BIND, "'named' is missing (Debian: bind9)");
     }
-    lookForTools(missing);
+    detectTools(missing);
     return new Capabilities(missing);
   }
 
-  private static void lookForTools(Map<Need, String> missing) {
+  private static void detectTools(Map<Need, String> missing) {
     if (!OwnNamespaces.isInstalled("strace")) {
       missing.put(Need.STRACE, "'strace' is missing (Debian: strace)");
     } else if (!tracesOthers()) {

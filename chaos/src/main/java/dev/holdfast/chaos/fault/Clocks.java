@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 ///
 /// @param directory holds those files
 /// @param library is preloaded and replaces the system's clock functions
-public record Clocks(NodeHosts ground, Path directory, Path library) implements NodeHosts {
+public record Clocks(NodeHosts nodeHosts, Path directory, Path library) implements NodeHosts {
 
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /// The libfaketime without locks, if installed: it takes a thirtieth of the other one's time. A
   /// clock that is read while it is set is part of the fault.
@@ -33,14 +33,14 @@ public record Clocks(NodeHosts ground, Path directory, Path library) implements 
     }
   }
 
-  /// The clocks of nodes on `ground`, if libfaketime is installed.
-  public static Optional<Clocks> over(NodeHosts ground, Path directory) {
-    return installed().map(library -> new Clocks(ground, directory, library));
+  /// The clocks of nodes on `nodeHosts`, if libfaketime is installed.
+  public static Optional<Clocks> over(NodeHosts nodeHosts, Path directory) {
+    return installed().map(library -> new Clocks(nodeHosts, directory, library));
   }
 
   @Override
   public String host(String node) {
-    return ground.host(node);
+    return nodeHosts.host(node);
   }
 
   @Override
@@ -54,7 +54,7 @@ public record Clocks(NodeHosts ground, Path directory, Path library) implements 
                 "env",
                 "LD_PRELOAD=" + library,
                 "FAKETIME_TIMESTAMP_FILE=" + file(node),
-                "FAKETIME_CACHE_DURATION=" + LOOK_EVERY.toSeconds(),
+                "FAKETIME_CACHE_DURATION=" + POLL_INTERVAL.toSeconds(),
                 // Timed waits use the monotonic clock, which stays unchanged: with the fix that
                 // libfaketime has for older C libraries, a JVM's waits return at once, in a busy
                 // loop.
@@ -62,7 +62,7 @@ public record Clocks(NodeHosts ground, Path directory, Path library) implements 
                 "FAKETIME_FORCE_MONOTONIC_FIX=0",
                 "FAKETIME_DISABLE_SHM=1"));
     timed.addAll(command);
-    return ground.at(node, timed);
+    return nodeHosts.at(node, timed);
   }
 
   /// @param ahead of the right time; negative for behind

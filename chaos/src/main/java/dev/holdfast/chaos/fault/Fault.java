@@ -26,7 +26,7 @@ public interface Fault {
 
   /// Injects the fault.
   ///
-  /// @param chance decides what the schedule leaves open
+  /// @param random decides what the schedule leaves open
   /// @return empty if no node is left that it can affect
-  Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception;
+  Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception;
 }

@@ -23,7 +23,7 @@ public interface FaultContext {
   GitPlanners planners();
 
   /// The DNS server beside the cluster, if the run has one.
-  ProviderDns outside();
+  ProviderDns provider();
 
   Optional<NodeProcess> leader();
 
@@ -36,11 +36,11 @@ public interface FaultContext {
   void awaitCurrent(NodeProcess node) throws InterruptedException;
 
   /// Reserves nodes for a fault; empty if another fault has reserved one of them.
-  List<NodeProcess> grasp(NodeSelection victims, RandomGenerator chance);
+  List<NodeProcess> reserve(NodeSelection victims, RandomGenerator random);
 
   /// Releases reserved nodes.
   void letGo(List<NodeProcess> nodes);
 
   /// Adds a node that joined to the targets of all clients.
-  void welcome(NodeProcess node);
+  void addNode(NodeProcess node);
 }

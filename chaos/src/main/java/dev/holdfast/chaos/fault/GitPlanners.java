@@ -18,5 +18,5 @@ public interface GitPlanners {
 
   /// Delays one planner, while the others make newer commits live. At the end of the fault, the
   /// planner works with its outdated files for a while.
-  ActiveFault delay(Delay delay, RandomGenerator chance) throws Exception;
+  ActiveFault delay(Delay delay, RandomGenerator random) throws Exception;
 }

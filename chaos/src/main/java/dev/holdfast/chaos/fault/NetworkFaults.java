@@ -16,21 +16,21 @@ public final class NetworkFaults {
 
   /// The nodes for a partition; empty if it needs a leader and there is none.
   public static List<NodeProcess> choose(
-      FaultContext world, NodeSelection victims, RandomGenerator chance) {
+      FaultContext faultContext, NodeSelection victims, RandomGenerator random) {
     if (victims == NodeSelection.LEADER) {
-      return world.leader().stream().toList();
+      return faultContext.leader().stream().toList();
     }
-    List<NodeProcess> nodes = shuffled(world, chance);
+    List<NodeProcess> nodes = shuffled(faultContext, random);
     return nodes.subList(0, victims.count(nodes.size()));
   }
 
-  public static List<NodeProcess> shuffled(FaultContext world, RandomGenerator chance) {
-    List<NodeProcess> nodes = new ArrayList<>(world.cluster().nodes());
-    Collections.shuffle(nodes, new Random(chance.nextLong()));
+  public static List<NodeProcess> shuffled(FaultContext faultContext, RandomGenerator random) {
+    List<NodeProcess> nodes = new ArrayList<>(faultContext.cluster().nodes());
+    Collections.shuffle(nodes, new Random(random.nextLong()));
     return nodes;
   }
 
-  public static ActiveFault injury(String where, List<Network.Obstacle> obstacles) {
+  public static ActiveFault activeFault(String where, List<Network.Obstacle> obstacles) {
     return new ActiveFault(where, () -> obstacles.forEach(Network.Obstacle::close));
   }
 }

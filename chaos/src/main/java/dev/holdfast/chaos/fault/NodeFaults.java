@@ -9,14 +9,14 @@ import java.util.stream.Collectors;
 /// Shared code of faults that change nodes. Their nodes stay reserved until the fault is undone.
 public interface NodeFaults {
 
-  interface Deed {
+  interface NodeAction {
     void on(NodeProcess node) throws Exception;
   }
 
   static Optional<ActiveFault> each(
-      FaultContext world, NodeSelection victims, RandomGenerator chance, Deed harm, Deed cure)
+      FaultContext faultContext, NodeSelection victims, RandomGenerator random, NodeAction harm, NodeAction undo)
       throws Exception {
-    List<NodeProcess> nodes = world.grasp(victims, chance);
+    List<NodeProcess> nodes = faultContext.reserve(victims, random);
     if (nodes.isEmpty()) {
       return Optional.empty();
     }
@@ -29,43 +29,43 @@ public interface NodeFaults {
             () -> {
               try {
                 for (NodeProcess node : nodes) {
-                  cure.on(node);
+                  undo.on(node);
                 }
               } finally {
-                world.letGo(nodes);
+                faultContext.letGo(nodes);
               }
             }));
   }
 
-  interface Wound {
+  interface Injection {
     /// @return empty if the fault is not possible at this node now
     Optional<ActiveFault> to(NodeProcess node) throws Exception;
   }
 
   /// Applies a fault to one node, and releases the node after the fault was undone or was not
   /// possible.
-  static Optional<ActiveFault> one(FaultContext world, RandomGenerator chance, Wound wound)
+  static Optional<ActiveFault> one(FaultContext faultContext, RandomGenerator random, Injection injection)
       throws Exception {
-    List<NodeProcess> nodes = world.grasp(NodeSelection.ONE, chance);
+    List<NodeProcess> nodes = faultContext.reserve(NodeSelection.ONE, random);
     if (nodes.isEmpty()) {
       return Optional.empty();
     }
-    Optional<ActiveFault> injury = Optional.empty();
+    Optional<ActiveFault> activeFault = Optional.empty();
     try {
-      injury = wound.to(nodes.getFirst());
+      activeFault = injection.to(nodes.getFirst());
     } finally {
-      if (injury.isEmpty()) {
-        world.letGo(nodes);
+      if (activeFault.isEmpty()) {
+        faultContext.letGo(nodes);
       }
     }
-    return injury.map(it ->
+    return activeFault.map(it ->
         new ActiveFault(
             it.where(),
             () -> {
               try {
-                it.cure().heal();
+                it.undo().heal();
               } finally {
-                world.letGo(nodes);
+                faultContext.letGo(nodes);
               }
             }));
   }

@@ -8,7 +8,7 @@ public interface ProviderDns {
   int ENACTORS = 3;
 
   /// Reserves the server for a fault; false if another fault keeps it.
-  boolean grasp() throws InterruptedException;
+  boolean reserve() throws InterruptedException;
 
   /// Waits until the server has a newer plan at every name, and releases it.
   ///

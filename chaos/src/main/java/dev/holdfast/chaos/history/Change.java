@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.history;
 
+import com.google.gson.annotations.SerializedName;
 import java.util.List;
 
 /// One attempt of a call that changes the store.
@@ -11,7 +12,7 @@ public record Change(
     String session,
     String call,
     String request,
-    List<RequestedChange> wishes,
+    @SerializedName("wishes") List<RequestedChange> requestedChanges,
     Span span,
     Outcome outcome)
     implements Entry {
@@ -19,6 +20,6 @@ public record Change(
   @Override
   public String toString() {
     return "%s %s: %s %s, asked for %s -> %s"
-        .formatted(span, session, call, request, wishes, outcome);
+        .formatted(span, session, call, request, requestedChanges, outcome);
   }
 }

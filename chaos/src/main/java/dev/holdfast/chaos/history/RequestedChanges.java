@@ -25,22 +25,22 @@ final class RequestedChanges {
   static List<RequestedChange> of(Message request) {
     return switch (request) {
       case PutRecordSetsRequest put -> {
-        List<RequestedChange> wishes = expectations(put.getPreconditionsList());
+        List<RequestedChange> requestedChanges = expectations(put.getPreconditionsList());
         put.getRecordSetsList()
             .forEach(set ->
-                wishes.add(
+                requestedChanges.add(
                     new RequestedChange.Put(
                         Messages.name(set.getName()), set.getType(), Messages.set(set))));
-        yield wishes;
+        yield requestedChanges;
       }
       case DeleteRecordSetsRequest delete -> {
-        List<RequestedChange> wishes = expectations(delete.getPreconditionsList());
+        List<RequestedChange> requestedChanges = expectations(delete.getPreconditionsList());
         delete
             .getKeysList()
             .forEach(key ->
-                wishes.add(
+                requestedChanges.add(
                     new RequestedChange.Delete(Messages.name(key.getName()), key.getType())));
-        yield wishes;
+        yield requestedChanges;
       }
       case EnactPlanRequest enact ->
           List.of(
@@ -78,14 +78,14 @@ final class RequestedChanges {
   }
 
   private static List<RequestedChange> expectations(List<Precondition> preconditions) {
-    List<RequestedChange> wishes = new ArrayList<>();
+    List<RequestedChange> requestedChanges = new ArrayList<>();
     for (Precondition precondition : preconditions) {
       String name = Messages.name(precondition.getName());
-      wishes.add(
+      requestedChanges.add(
           precondition.hasPresent()
               ? new RequestedChange.ExpectPresent(name, precondition.getPresent())
               : new RequestedChange.ExpectGeneration(name, precondition.getGeneration()));
     }
-    return wishes;
+    return requestedChanges;
   }
 }

@@ -102,6 +102,6 @@ public final class IncidentRun {
         recovery.attempts(),
         recovery.rejected(),
         recovery.isImpossible() && last.containsValue(new Answer.Empty()),
-        AnswerJudge.judge(log.of(List.of(LegacySide.OUTSIDE))).emptyAnswers());
+        AnswerJudge.judge(log.of(List.of(LegacySide.PROVIDER))).emptyAnswers());
   }
 }

@@ -38,9 +38,9 @@ public final class IncidentSchedule {
   private static final int RECOVERY_PLANS = 3;
 
   /// Questions to each server after each plan, and after each step.
-  private static final int GLANCE = 12;
+  private static final int QUERIES_PER_PLAN = 12;
 
-  private static final int LOOK = 50;
+  private static final int QUERIES_PER_STEP = 50;
 
   private static final Observer.Pace PACE =
       new Observer.Pace(Duration.ofMillis(4), Duration.ofSeconds(1));
@@ -52,7 +52,7 @@ public final class IncidentSchedule {
 
   /// A step on one side; returns its lines of the timeline.
   @FunctionalInterface
-  private interface Scene<T> {
+  private interface SideStep<T> {
     T play(Side side) throws Exception;
   }
 
@@ -86,7 +86,7 @@ public final class IncidentSchedule {
     List<Long> first = onAll(Side::advance);
     List<Long> last = first;
     for (int plan = 1; plan < NEWER_PLANS; plan++) {
-      log.awaitMore(nodes(), GLANCE);
+      log.awaitMore(nodes(), QUERIES_PER_PLAN);
       last = onAll(Side::advance);
     }
     List<List<Line>> advanced = new ArrayList<>();
@@ -103,7 +103,7 @@ public final class IncidentSchedule {
   private void print(List<List<Line>> columns, AnswerLog log)
       throws InterruptedException, TimeoutException {
     Duration at = stopwatch.elapsed();
-    log.awaitMore(nodes(), LOOK);
+    log.awaitMore(nodes(), QUERIES_PER_STEP);
     List<List<Line>> withDig = new ArrayList<>();
     for (int i = 0; i < sides.size(); i++) {
       List<Line> lines = new ArrayList<>(columns.get(i));
@@ -129,9 +129,9 @@ public final class IncidentSchedule {
     return side.targets().stream().map(Target::node).toList();
   }
 
-  private <T> List<T> onAll(Scene<T> scene) throws InterruptedException {
+  private <T> List<T> onAll(SideStep<T> sideStep) throws InterruptedException {
     List<Callable<T>> tasks = new ArrayList<>();
-    sides.forEach(side -> tasks.add(() -> scene.play(side)));
+    sides.forEach(side -> tasks.add(() -> sideStep.play(side)));
     try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
       List<T> results = new ArrayList<>();
       for (Future<T> future : executor.invokeAll(tasks)) {

@@ -57,28 +57,28 @@ public final class HistoryText {
   }
 
   /// The changes that a command requests, in the form in which a history records them.
-  static List<RequestedChange> wishes(Command command) {
+  static List<RequestedChange> requestedChanges(Command command) {
     return switch (command) {
       case Command.PutRecordSets put -> {
-        List<RequestedChange> wishes = expectations(put.expectations());
+        List<RequestedChange> requestedChanges = expectations(put.expectations());
         put.puts()
             .forEach(one ->
-                wishes.add(
+                requestedChanges.add(
                     new RequestedChange.Put(
                         one.owner().toString(),
                         TypeText.print(one.recordSet().type()),
                         set(one.recordSet()))));
-        yield wishes;
+        yield requestedChanges;
       }
       case Command.DeleteRecordSets delete -> {
-        List<RequestedChange> wishes = expectations(delete.expectations());
+        List<RequestedChange> requestedChanges = expectations(delete.expectations());
         delete
             .deletions()
             .forEach(one ->
-                wishes.add(
+                requestedChanges.add(
                     new RequestedChange.Delete(
                         one.owner().toString(), one.type().map(HistoryText::type).orElse(""))));
-        yield wishes;
+        yield requestedChanges;
       }
       case Command.EnactPlan enact ->
           List.of(
@@ -98,10 +98,10 @@ public final class HistoryText {
   }
 
   private static List<RequestedChange> expectations(List<Command.Expectation> expectations) {
-    List<RequestedChange> wishes = new ArrayList<>();
+    List<RequestedChange> requestedChanges = new ArrayList<>();
     for (Command.Expectation expectation : expectations) {
       String name = expectation.owner().toString();
-      wishes.add(
+      requestedChanges.add(
           switch (expectation.precondition()) {
             case Command.Precondition.Absent() -> new RequestedChange.ExpectPresent(name, false);
             case Command.Precondition.Present() -> new RequestedChange.ExpectPresent(name, true);
@@ -109,6 +109,6 @@ public final class HistoryText {
                 new RequestedChange.ExpectGeneration(name, generation);
           });
     }
-    return wishes;
+    return requestedChanges;
   }
 }

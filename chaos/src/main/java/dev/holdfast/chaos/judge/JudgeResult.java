@@ -7,10 +7,10 @@ import java.util.SortedMap;
 ///
 /// @param judge its name
 /// @param counts of what it checked, by name
-/// @param findings the first of them; empty if all was right
+/// @param violations the first of them; empty if all was right
 /// @param found how many there were
 public record JudgeResult(
-    String judge, SortedMap<String, Long> counts, List<RuleViolation> findings, long found) {
+    String judge, SortedMap<String, Long> counts, List<RuleViolation> violations, long found) {
 
   public boolean held() {
     return found == 0;
@@ -28,7 +28,7 @@ public record JudgeResult(
             held()
                 ? "%s: held %s".formatted(judge, counts)
                 : "%s: %d findings %s".formatted(judge, found, counts));
-    findings.forEach(finding -> text.append(System.lineSeparator()).append("  ").append(finding));
+    violations.forEach(violation -> text.append(System.lineSeparator()).append("  ").append(violation));
     return text.toString();
   }
 }

@@ -13,7 +13,7 @@ public final class JudgeResultBuilder {
   private static final int LISTED = 10;
 
   private final SortedMap<String, Long> counts = new TreeMap<>();
-  private final List<RuleViolation> findings = new ArrayList<>();
+  private final List<RuleViolation> violations = new ArrayList<>();
   private long found;
 
   public void count(String name) {
@@ -27,12 +27,12 @@ public final class JudgeResultBuilder {
   /// @param window the operations that show it
   public void found(String rule, String what, Object... window) {
     found++;
-    if (findings.size() < LISTED) {
-      findings.add(new RuleViolation(rule, what, Stream.of(window).map(Object::toString).toList()));
+    if (violations.size() < LISTED) {
+      violations.add(new RuleViolation(rule, what, Stream.of(window).map(Object::toString).toList()));
     }
   }
 
-  public JudgeResult verdict(String judge) {
-    return new JudgeResult(judge, counts, List.copyOf(findings), found);
+  public JudgeResult judgeResult(String judge) {
+    return new JudgeResult(judge, counts, List.copyOf(violations), found);
   }
 }

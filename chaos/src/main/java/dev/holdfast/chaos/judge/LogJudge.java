@@ -39,19 +39,19 @@ public final class LogJudge implements Replay.Audience {
   /// The counts of what was compared with the log.
   public static final List<String> COMPARED = List.of(ACKNOWLEDGED, LINEARIZABLE_READS, COMMANDS);
 
-  private final JudgeResultBuilder sheet = new JudgeResultBuilder();
+  private final JudgeResultBuilder resultBuilder = new JudgeResultBuilder();
   private final Map<Position, List<Change>> answered = new HashMap<>();
   private final Map<Long, List<Read>> reads = new HashMap<>();
-  private final Map<String, Position> places = new HashMap<>();
+  private final Map<String, Position> positions = new HashMap<>();
 
   private LogJudge() {}
 
   public static JudgeResult judge(History history, CommittedLog log) {
-    return new LogJudge().verdict(history, log);
+    return new LogJudge().judgeResult(history, log);
   }
 
-  private JudgeResult verdict(History history, CommittedLog log) {
-    log.disagreements().forEach(it -> sheet.found(it.rule(), it.what(), it.window().toArray()));
+  private JudgeResult judgeResult(History history, CommittedLog log) {
+    log.disagreements().forEach(it -> resultBuilder.found(it.rule(), it.what(), it.window().toArray()));
     List<Change> changes = history.all(Change.class);
     List<Read> allReads = history.all(Read.class);
     changes.forEach(this::expect);
@@ -60,55 +60,55 @@ public final class LogJudge implements Replay.Audience {
     answered.values().forEach(left -> left.forEach(this::notInTheLog));
     reads.values().forEach(left -> left.forEach(this::notInTheLog));
     settle(changes);
-    RealTimeOrder.judge(changes, allReads, sheet);
-    sheet.count("log entries", log.entries().size());
-    return sheet.verdict(NAME);
+    RealTimeOrder.judge(changes, allReads, resultBuilder);
+    resultBuilder.count("log entries", log.entries().size());
+    return resultBuilder.judgeResult(NAME);
   }
 
   private void expect(Change change) {
     switch (change.outcome()) {
       case Outcome.Acknowledged reported -> {
-        sheet.count(ACKNOWLEDGED);
+        resultBuilder.count(ACKNOWLEDGED);
         if (reported.at().isKnown()) {
           answered.computeIfAbsent(reported.at(), _ -> new ArrayList<>()).add(change);
         } else {
-          sheet.count("acknowledged without the log");
+          resultBuilder.count("acknowledged without the log");
         }
       }
       case Outcome.Refused reported -> {
-        sheet.count("changes refused");
+        resultBuilder.count("changes refused");
         if (reported.at().isKnown()) {
           answered.computeIfAbsent(reported.at(), _ -> new ArrayList<>()).add(change);
         } else {
-          sheet.count("refused without the log");
+          resultBuilder.count("refused without the log");
         }
       }
-      case Outcome.Unknown _ -> sheet.count("changes of unknown outcome");
-      case Outcome.TurnedAway _ -> sheet.count("changes turned away");
+      case Outcome.Unknown _ -> resultBuilder.count("changes of unknown outcome");
+      case Outcome.TurnedAway _ -> resultBuilder.count("changes turned away");
     }
   }
 
   private void expect(Read read) {
     if (read.result() instanceof Read.View view) {
-      sheet.count(
+      resultBuilder.count(
           read.consistency() == Read.Consistency.LOCAL ? "local reads" : LINEARIZABLE_READS);
       reads.computeIfAbsent(view.index(), _ -> new ArrayList<>()).add(read);
       if (view.revision() < read.minRevision()) {
-        sheet.found(
+        resultBuilder.found(
             MIN_REVISION,
             "revision %d was asked for and %d was read"
                 .formatted(read.minRevision(), view.revision()),
             read);
       }
     } else {
-      sheet.count("reads without an answer");
+      resultBuilder.count("reads without an answer");
     }
   }
 
   @Override
   public void carriedOut(Position at, Request request, State before, Step step) {
-    sheet.count(COMMANDS);
-    request.key().ifPresent(key -> places.putIfAbsent(key.id(), at));
+    resultBuilder.count(COMMANDS);
+    request.key().ifPresent(key -> positions.putIfAbsent(key.id(), at));
     List<Change> reported = answered.remove(at);
     if (reported != null) {
       reported.forEach(change -> compare(change, at, request, step));
@@ -116,20 +116,20 @@ public final class LogJudge implements Replay.Audience {
   }
 
   private void compare(Change change, Position at, Request request, Step step) {
-    Response owed = Response.of(request, step.reply());
+    Response expectedResponse = Response.of(request, step.reply());
     Response given = Response.of(change);
-    owed.differenceTo(given)
+    expectedResponse.differenceTo(given)
         .ifPresent(difference ->
-            sheet.found(
+            resultBuilder.found(
                 RESPONSE,
                 "at log position %s the protocol says %s".formatted(at, difference),
                 change,
                 "log position %s: %s of %s %s -> %s"
                     .formatted(
                         at,
-                        owed.call(),
+                        expectedResponse.call(),
                         request.caller(),
-                        owed.request(),
+                        expectedResponse.request(),
                         step.reply().outcome())));
   }
 
@@ -143,7 +143,7 @@ public final class LogJudge implements Replay.Audience {
 
   private void compare(Read read, Read.View view, State state) {
     if (view.revision() != state.revision()) {
-      sheet.found(
+      resultBuilder.found(
           READ,
           "after log index %d the revision is %d, and the read says %d"
               .formatted(view.index(), state.revision(), view.revision()),
@@ -151,20 +151,20 @@ public final class LogJudge implements Replay.Audience {
       return;
     }
     for (Endpoint reported : view.endpoints()) {
-      Endpoint owed = HistoryText.read(state, reported.name());
-      if (!owed.equals(reported)) {
-        sheet.found(READ, "revision %d holds %s".formatted(state.revision(), owed), read);
+      Endpoint expectedResponse = HistoryText.read(state, reported.name());
+      if (!expectedResponse.equals(reported)) {
+        resultBuilder.found(READ, "revision %d holds %s".formatted(state.revision(), expectedResponse), read);
         return;
       }
     }
   }
 
   private void notInTheLog(Change change) {
-    sheet.found(DURABLE, "the log of the majority has no command where this was decided", change);
+    resultBuilder.found(DURABLE, "the log of the majority has no command where this was decided", change);
   }
 
   private void notInTheLog(Read read) {
-    sheet.found(DURABLE, "the log of the majority does not reach where this was read", read);
+    resultBuilder.found(DURABLE, "the log of the majority does not reach where this was read", read);
   }
 
   /// Finds the result of changes without an answer.
@@ -175,16 +175,16 @@ public final class LogJudge implements Replay.Audience {
         mayBeThere.add(change.request());
       }
       if (change.outcome() instanceof Outcome.Unknown) {
-        sheet.count(
-            places.containsKey(change.request())
+        resultBuilder.count(
+            positions.containsKey(change.request())
                 ? "unknown outcomes that happened"
                 : "unknown outcomes that did not happen");
       }
     }
     for (Change change : changes) {
-      Position at = places.get(change.request());
+      Position at = positions.get(change.request());
       if (at != null && !mayBeThere.contains(change.request())) {
-        sheet.found(NOT_DONE, "it is in the log at %s".formatted(at), change);
+        resultBuilder.found(NOT_DONE, "it is in the log at %s".formatted(at), change);
       }
     }
   }

@@ -34,7 +34,7 @@ final class RealTimeOrder {
     }
   }
 
-  static void judge(List<Change> changes, List<Read> reads, JudgeResultBuilder sheet) {
+  static void judge(List<Change> changes, List<Read> reads, JudgeResultBuilder resultBuilder) {
     List<Placed> begun = new ArrayList<>();
     changes.forEach(change -> place(change, begun));
     reads.forEach(read -> place(read, begun));
@@ -50,7 +50,7 @@ final class RealTimeOrder {
         furthest = further(furthest, earlier);
         binding = earlier.binds() ? further(binding, earlier) : binding;
       }
-      compare(now, furthest, binding, sheet);
+      compare(now, furthest, binding, resultBuilder);
     }
   }
 
@@ -81,9 +81,9 @@ final class RealTimeOrder {
     return one == null || other.at().compareTo(one.at()) > 0 ? other : one;
   }
 
-  private static void compare(Placed now, Placed furthest, Placed binding, JudgeResultBuilder sheet) {
+  private static void compare(Placed now, Placed furthest, Placed binding, JudgeResultBuilder resultBuilder) {
     if (now.isChange() && furthest != null && furthest.at().compareTo(now.at()) >= 0) {
-      sheet.found(
+      resultBuilder.found(
           CHANGES,
           "the first was over before the second began, and stands at %s, not before %s"
               .formatted(furthest.at(), now.at()),
@@ -91,7 +91,7 @@ final class RealTimeOrder {
           now.entry());
     }
     if (now.isStrongRead() && binding != null && binding.at().index() > now.at().index()) {
-      sheet.found(
+      resultBuilder.found(
           READS,
           "the read is of log index %d, and what was over before it began is of index %d"
               .formatted(now.at().index(), binding.at().index()),

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 record Response(
     String request,
     String call,
-    List<RequestedChange> wishes,
+    List<RequestedChange> requestedChanges,
     boolean accepted,
     long revision,
     boolean repeat,
@@ -36,7 +36,7 @@ record Response(
     return new Response(
         request.key().map(Request.Key::id).orElse(""),
         call(request.command()),
-        HistoryText.wishes(request.command()),
+        HistoryText.requestedChanges(request.command()),
         !(reply.outcome() instanceof dev.holdfast.protocol.state.Outcome.Refused),
         reply.revision(),
         reply.repeat(),
@@ -89,11 +89,11 @@ record Response(
     return new Response(
         change.request(),
         change.call(),
-        change.wishes().stream()
+        change.requestedChanges().stream()
                 .anyMatch(it ->
                     it instanceof RequestedChange.Other || it instanceof RequestedChange.OthersIn)
             ? List.of()
-            : change.wishes(),
+            : change.requestedChanges(),
         accepted,
         revision,
         repeat,
@@ -111,8 +111,8 @@ record Response(
     if (!request.equals(given.request) || !call.equals(given.call)) {
       return differs("%s %s".formatted(call, request));
     }
-    if (!wishes.equals(given.wishes)) {
-      return differs("that %s was asked for".formatted(wishes));
+    if (!requestedChanges.equals(given.requestedChanges)) {
+      return differs("that %s was asked for".formatted(requestedChanges));
     }
     if (accepted != given.accepted) {
       return differs(accepted ? "accepted" : "refused, by %s".formatted(refusals));
@@ -133,7 +133,7 @@ record Response(
         : differs("%d refusals: %s".formatted(total, refusals));
   }
 
-  private static Optional<String> differs(String owed) {
-    return Optional.of(owed);
+  private static Optional<String> differs(String expectedValue) {
+    return Optional.of(expectedValue);
   }
 }

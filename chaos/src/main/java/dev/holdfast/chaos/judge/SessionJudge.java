@@ -30,7 +30,7 @@ public final class SessionJudge {
   private record Saw(Entry entry, Span span, long revision) {}
 
   public static JudgeResult judge(History history) {
-    JudgeResultBuilder sheet = new JudgeResultBuilder();
+    JudgeResultBuilder resultBuilder = new JudgeResultBuilder();
     Map<String, List<Saw>> sessions = new LinkedHashMap<>();
     for (Entry entry : history.entries()) {
       switch (entry) {
@@ -41,16 +41,16 @@ public final class SessionJudge {
         default -> {}
       }
     }
-    sessions.values().forEach(session -> judge(session, sheet));
-    sheet.count("sessions", sessions.size());
-    return sheet.verdict(NAME);
+    sessions.values().forEach(session -> judge(session, resultBuilder));
+    resultBuilder.count("sessions", sessions.size());
+    return resultBuilder.judgeResult(NAME);
   }
 
   private static void add(Map<String, List<Saw>> sessions, String session, Saw saw) {
     sessions.computeIfAbsent(session, _ -> new ArrayList<>()).add(saw);
   }
 
-  private static void judge(List<Saw> session, JudgeResultBuilder sheet) {
+  private static void judge(List<Saw> session, JudgeResultBuilder resultBuilder) {
     List<Saw> over = new ArrayList<>(session);
     over.sort(Comparator.comparing(saw -> saw.span().returned()));
     session.sort(Comparator.comparing(saw -> saw.span().invoked()));
@@ -62,20 +62,20 @@ public final class SessionJudge {
         newest = newest == null || earlier.revision() > newest.revision() ? earlier : newest;
       }
       if (now.entry() instanceof Read read) {
-        judge(read, now.revision(), newest, sheet);
+        judge(read, now.revision(), newest, resultBuilder);
       }
     }
   }
 
-  private static void judge(Read read, long revision, Saw newest, JudgeResultBuilder sheet) {
-    sheet.count(READS);
+  private static void judge(Read read, long revision, Saw newest, JudgeResultBuilder resultBuilder) {
+    resultBuilder.count(READS);
     if (revision < read.minRevision()) {
-      sheet.found(MIN_REVISION, "%d instead of %d".formatted(revision, read.minRevision()), read);
+      resultBuilder.found(MIN_REVISION, "%d instead of %d".formatted(revision, read.minRevision()), read);
     }
     if (read.consistency() == Read.Consistency.LINEARIZABLE
         && newest != null
         && revision < newest.revision()) {
-      sheet.found(
+      resultBuilder.found(
           MONOTONE,
           "it had received revision %d, and reads %d".formatted(newest.revision(), revision),
           newest.entry(),

@@ -25,7 +25,7 @@ public final class SumJudge implements Replay.Audience {
   /// The counts of comparisons.
   public static final List<String> COMPARED = List.of(BETWEEN_NODES, WITH_LOG);
 
-  private final JudgeResultBuilder sheet = new JudgeResultBuilder();
+  private final JudgeResultBuilder resultBuilder = new JudgeResultBuilder();
   private final Map<Long, List<StateSum>> reported = new HashMap<>();
   private State state = State.EMPTY;
   private dev.holdfast.replica.codec.StateSum sum =
@@ -40,19 +40,19 @@ public final class SumJudge implements Replay.Audience {
     }
     judge.reported.values().forEach(judge::compare);
     Replay.of(log, judge);
-    return judge.sheet.verdict(NAME);
+    return judge.resultBuilder.judgeResult(NAME);
   }
 
   private void compare(List<StateSum> here) {
-    sheet.count("sums reported", here.size());
+    resultBuilder.count("sums reported", here.size());
     for (StateSum other : here) {
       if (!other.sum().equals(here.getFirst().sum())) {
-        sheet.found(EQUAL, "the sums differ", here.getFirst(), other);
+        resultBuilder.found(EQUAL, "the sums differ", here.getFirst(), other);
         return;
       }
     }
     if (here.stream().map(StateSum::node).distinct().count() > 1) {
-      sheet.count(BETWEEN_NODES);
+      resultBuilder.count(BETWEEN_NODES);
     }
   }
 
@@ -64,12 +64,12 @@ public final class SumJudge implements Replay.Audience {
     if (here == null) {
       return;
     }
-    sheet.count(WITH_LOG);
-    String owed = HexFormat.of().formatHex(sum.digest().toBytes());
+    resultBuilder.count(WITH_LOG);
+    String expectedValue = HexFormat.of().formatHex(sum.digest().toBytes());
     here.stream()
-        .filter(one -> !one.sum().equals(owed))
+        .filter(one -> !one.sum().equals(expectedValue))
         .findFirst()
         .ifPresent(
-            one -> sheet.found(LOG, "the log gives %s at index %d".formatted(owed, index), one));
+            one -> resultBuilder.found(LOG, "the log gives %s at index %d".formatted(expectedValue, index), one));
   }
 }

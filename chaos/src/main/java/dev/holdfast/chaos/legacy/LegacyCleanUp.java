@@ -10,19 +10,19 @@ import java.util.Optional;
 final class LegacyCleanUp {
 
   private final LegacyDns dns;
-  private final LegacyPlanStore shelf;
+  private final LegacyPlanStore planStore;
   private final LegacyLocks locks;
   private final LegacyRules rules;
 
-  LegacyCleanUp(LegacyDns dns, LegacyPlanStore shelf, LegacyLocks locks, LegacyRules rules) {
+  LegacyCleanUp(LegacyDns dns, LegacyPlanStore planStore, LegacyLocks locks, LegacyRules rules) {
     this.dns = dns;
-    this.shelf = shelf;
+    this.planStore = planStore;
     this.locks = locks;
     this.rules = rules;
   }
 
   List<LegacyPlan> decide(LegacyPlan applied) {
-    return shelf.olderThan(applied.generation() - rules.keptGenerations());
+    return planStore.olderThan(applied.generation() - rules.keptGenerations());
   }
 
   /// Deletes the plan and its records everywhere. If a zone is locked, the plan stays for the next
@@ -35,7 +35,7 @@ final class LegacyCleanUp {
       gone &= deleteRecords(plan.generation(), endpoint);
     }
     if (gone) {
-      shelf.delete(plan.generation());
+      planStore.delete(plan.generation());
     }
     return gone;
   }

@@ -19,13 +19,13 @@ public final class LegacyEnactor {
   private final LegacyStep.Hook hook;
 
   LegacyEnactor(
-      String name, LegacyDns dns, LegacyPlanStore shelf, LegacyRules rules, LegacyStep.Hook hook) {
+      String name, LegacyDns dns, LegacyPlanStore planStore, LegacyRules rules, LegacyStep.Hook hook) {
     this.dns = dns;
     this.rules = rules;
     this.hook = hook;
     LegacyLocks locks = new LegacyLocks(dns, name, rules, InstantSource.system());
     this.install = new LegacyInstall(dns, locks);
-    this.cleanUp = new LegacyCleanUp(dns, shelf, locks, rules);
+    this.cleanUp = new LegacyCleanUp(dns, planStore, locks, rules);
   }
 
   /// @param plan as it was read; later changes of the plan store do not affect it

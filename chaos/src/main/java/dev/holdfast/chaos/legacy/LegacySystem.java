@@ -11,7 +11,7 @@ import java.util.Optional;
 /// newest plan once.
 public final class LegacySystem implements AutoCloseable {
 
-  private final LegacyPlanStore shelf = new LegacyPlanStore();
+  private final LegacyPlanStore planStore = new LegacyPlanStore();
   private final List<Thread> enactors = new ArrayList<>();
   private final LegacyRules rules;
   private final LegacyResponder responder;
@@ -24,7 +24,7 @@ public final class LegacySystem implements AutoCloseable {
     LegacyDns dns = new LegacyDns(primary);
     this.responder = LegacyResponder.start(dns);
     hooks.forEach((name, hook) -> {
-      LegacyEnactor enactor = new LegacyEnactor(name, dns, shelf, rules, hook);
+      LegacyEnactor enactor = new LegacyEnactor(name, dns, planStore, rules, hook);
       enactors.add(Thread.ofVirtual().name("legacy-enactor-" + name).unstarted(() -> run(enactor)));
     });
   }
@@ -42,7 +42,7 @@ public final class LegacySystem implements AutoCloseable {
     long done = 0;
     try {
       while (true) {
-        LegacyPlan plan = shelf.awaitNewerThan(done);
+        LegacyPlan plan = planStore.awaitNewerThan(done);
         enactor.pass(plan);
         done = plan.generation();
         Thread.sleep(rules.rest());
@@ -58,7 +58,7 @@ public final class LegacySystem implements AutoCloseable {
   }
 
   public void propose(LegacyPlan plan) {
-    shelf.put(plan);
+    planStore.put(plan);
   }
 
   @Override

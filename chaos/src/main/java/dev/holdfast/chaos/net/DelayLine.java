@@ -19,10 +19,10 @@ import java.util.concurrent.ThreadLocalRandom;
 /// stays the same.
 final class DelayLine implements AutoCloseable {
 
-  private static final int CHUNK_OCTETS = 1 << 16;
+  private static final int CHUNK_BYTES = 1 << 16;
   private static final int CHUNKS_UNDER_WAY = 256;
 
-  private record Chunk(byte[] octets, long dueNanos) {}
+  private record Chunk(byte[] bytes, long dueNanos) {}
 
   private final InetSocketAddress far;
   private final String standIn;
@@ -86,7 +86,7 @@ final class DelayLine implements AutoCloseable {
 
   /// An empty chunk marks the end.
   private void read(Socket from, BlockingQueue<Chunk> underWay) {
-    byte[] buffer = new byte[CHUNK_OCTETS];
+    byte[] buffer = new byte[CHUNK_BYTES];
     int length;
     do {
       try {
@@ -98,10 +98,10 @@ final class DelayLine implements AutoCloseable {
     } while (put(underWay, Arrays.copyOf(buffer, length)) && length > 0);
   }
 
-  private boolean put(BlockingQueue<Chunk> underWay, byte[] octets) {
+  private boolean put(BlockingQueue<Chunk> underWay, byte[] bytes) {
     try {
       long delay = ThreadLocalRandom.current().nextLong(most.toNanos());
-      underWay.put(new Chunk(octets, System.nanoTime() + delay));
+      underWay.put(new Chunk(bytes, System.nanoTime() + delay));
       return true;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -112,12 +112,12 @@ final class DelayLine implements AutoCloseable {
   private void write(BlockingQueue<Chunk> underWay, Socket to, Socket from) {
     try {
       OutputStream out = to.getOutputStream();
-      for (Chunk next = underWay.take(); next.octets().length > 0; next = underWay.take()) {
+      for (Chunk next = underWay.take(); next.bytes().length > 0; next = underWay.take()) {
         long wait = next.dueNanos() - System.nanoTime();
         if (wait > 0) {
           Thread.sleep(Duration.ofNanos(wait));
         }
-        out.write(next.octets());
+        out.write(next.bytes());
       }
     } catch (IOException _) {
       // The other direction sees the end too.

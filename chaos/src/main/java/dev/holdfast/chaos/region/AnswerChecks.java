@@ -23,7 +23,7 @@ final class AnswerChecks {
 
   private static final int MAX_FAULTS = 100_000;
 
-  private record Place(String node, Question question) {}
+  private record QueryKey(String node, Question question) {}
 
   private record Fault(Observation before, Observation seen) {}
 
@@ -35,19 +35,19 @@ final class AnswerChecks {
   record Result(long answers, long empty, long backward, long unexpected, List<String> faults) {}
 
   private final AnswerJudge judge = new AnswerJudge();
-  private final Map<Place, Observation> latest = new HashMap<>();
+  private final Map<QueryKey, Observation> latest = new HashMap<>();
   private final List<Fault> faults = new ArrayList<>();
 
   synchronized void add(Observation seen) {
     if (seen.answer().equals(NOT_YET)) {
       return;
     }
-    Place place = new Place(seen.node(), seen.question());
+    QueryKey queryKey = new QueryKey(seen.node(), seen.question());
     if (!judge.weigh(seen) && faults.size() < MAX_FAULTS) {
-      faults.add(new Fault(latest.getOrDefault(place, seen), seen));
+      faults.add(new Fault(latest.getOrDefault(queryKey, seen), seen));
     }
     if (!(seen.answer() instanceof Answer.Silence)) {
-      latest.put(place, seen);
+      latest.put(queryKey, seen);
     }
   }
 

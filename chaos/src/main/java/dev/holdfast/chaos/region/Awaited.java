@@ -18,7 +18,7 @@ record Awaited(Watched name, Predicate<Set<InetAddress>> wanted, Map<String, Ins
     this(name, wanted, new ConcurrentHashMap<>());
   }
 
-  void look(String node, Set<InetAddress> addresses) {
+  void observe(String node, Set<InetAddress> addresses) {
     if (wanted.test(addresses)) {
       reached.putIfAbsent(node, Instant.now());
     }

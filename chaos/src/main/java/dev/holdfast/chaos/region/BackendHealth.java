@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class BackendHealth implements AutoCloseable {
 
   /// A backend that was found down stays so for five checks, one every 2 s.
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(4);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(4);
 
   private final HoldfastClient client;
   private final List<PoolOrder> pools;
@@ -80,11 +80,11 @@ final class BackendHealth implements AutoCloseable {
         // If this look fails, the next one has the same decisions.
         var _ = nextList.thenAccept(listed::complete);
         try {
-          listed.complete(lookForMistakes());
+          listed.complete(watchForFalseFailures());
         } catch (HoldfastException _) {
           // The next look will do.
         }
-        Thread.sleep(LOOK_EVERY);
+        Thread.sleep(POLL_INTERVAL);
       }
     } catch (InterruptedException _) {
       // Closed.
@@ -94,7 +94,7 @@ final class BackendHealth implements AutoCloseable {
   }
 
   /// @return all backends
-  private List<Backend> lookForMistakes() {
+  private List<Backend> watchForFalseFailures() {
     List<PoolOrder.Phase> before = phases();
     List<Backend> all = list().toList();
     Set<String> down =

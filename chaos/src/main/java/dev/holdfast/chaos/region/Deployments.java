@@ -18,7 +18,7 @@ final class Deployments implements RegionLoad.Part {
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   /// The node counts all endpoints of the plan each time.
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private long version = 1;
 
@@ -59,7 +59,7 @@ final class Deployments implements RegionLoad.Part {
                     .formatted(plan.getGeneration(), waiting, plan.getEndpointCount()));
         return false;
       }
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
       waiting = waiting(load, plan);
     }
     return true;

@@ -29,7 +29,7 @@ final class DnsClients implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMillis(500);
 
   /// The clients note the time of a change themselves, so this pause does not add to it.
-  private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final List<Watched> sample;
   private final Supplier<? extends Collection<String>> nodes;
@@ -91,7 +91,7 @@ final class DnsClients implements AutoCloseable {
         dig.ask(
             name.question(),
             addresses -> {
-              change.ifPresent(it -> it.look(node, addresses));
+              change.ifPresent(it -> it.observe(node, addresses));
               return name.order().apply(addresses);
             });
     checks.add(new Observation(stopwatch.elapsed(), node, name.question(), answer));
@@ -108,7 +108,7 @@ final class DnsClients implements AutoCloseable {
         if (System.nanoTime() > deadline) {
           return Optional.empty();
         }
-        Thread.sleep(LOOK_EVERY);
+        Thread.sleep(POLL_INTERVAL);
       }
       return changes.stream().map(Awaited::last).max(Instant::compareTo);
     } finally {

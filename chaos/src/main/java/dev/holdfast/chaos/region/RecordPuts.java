@@ -30,7 +30,7 @@ final class RecordPuts implements RegionLoad.Part {
     while (load.isGoing()) {
       version++;
       long began = System.nanoTime();
-      insist(load, put(version));
+      retryUntilDone(load, put(version));
       load.times().add(Measured.PUT, Duration.ofNanos(System.nanoTime() - began));
       Thread.sleep(PAUSE);
     }
@@ -45,7 +45,7 @@ final class RecordPuts implements RegionLoad.Part {
         .build();
   }
 
-  private void insist(LoadContext load, PutRecordSetsRequest put) throws InterruptedException {
+  private void retryUntilDone(LoadContext load, PutRecordSetsRequest put) throws InterruptedException {
     while (true) {
       try {
         client.recordSets().put(put);

@@ -114,7 +114,7 @@ public final class RegionBenchmark {
       List<String> arguments =
           new ArrayList<>(List.of("planner", plans.toString(), "--name", planner(number)));
       if (number == AGENTS) {
-        arguments.addAll(List.of("--check-timeout", RegionLoad.HASTY_TIMEOUT.toMillis() + "ms"));
+        arguments.addAll(List.of("--check-timeout", RegionLoad.SHORT_TIMEOUT.toMillis() + "ms"));
       }
       planners.add(cluster.startAgent(planner(number), AGENT_JVM, arguments));
     }

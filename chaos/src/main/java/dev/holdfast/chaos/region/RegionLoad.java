@@ -40,11 +40,11 @@ public final class RegionLoad implements AutoCloseable {
   }
 
   /// The timeout of a planner that finds the slow backends down.
-  public static final Duration HASTY_TIMEOUT = RegionBackends.SLOWNESS.dividedBy(2);
+  public static final Duration SHORT_TIMEOUT = RegionBackends.SLOWNESS.dividedBy(2);
 
   static final Duration START = Duration.ofMinutes(15);
   private static final int ATTEMPTS = 10;
-  static final Duration LOOK_EVERY = Duration.ofMillis(200);
+  static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final RegionOptions options;
   private final Cluster cluster;
@@ -112,12 +112,12 @@ public final class RegionLoad implements AutoCloseable {
   }
 
   private void fill() throws InterruptedException {
-    insist(() -> {
+    retryUntilDone(() -> {
       if (client.zones().find(RegionNames.ZONE).isEmpty()) {
         client.zones().create(EmptyZone.named(RegionNames.ZONE));
       }
     });
-    insist(() -> {
+    retryUntilDone(() -> {
       Plan plan = client.plans().submit("first contents", names::first);
       client
           .plans()
@@ -130,7 +130,7 @@ public final class RegionLoad implements AutoCloseable {
   }
 
   /// Repeats a step for which the store did not answer in time, as may happen while it starts.
-  private static void insist(Runnable step) throws InterruptedException {
+  private static void retryUntilDone(Runnable step) throws InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
         step.run();
@@ -139,7 +139,7 @@ public final class RegionLoad implements AutoCloseable {
         if (attempt == ATTEMPTS) {
           throw failed;
         }
-        Thread.sleep(LOOK_EVERY);
+        Thread.sleep(POLL_INTERVAL);
       }
     }
   }
@@ -152,7 +152,7 @@ public final class RegionLoad implements AutoCloseable {
   public void awaitPlanners(int planners, Runnable alive) throws InterruptedException {
     long deadline = System.nanoTime() + START.toNanos();
     // A first check of each steady backend takes one interval, and listing them all is costly.
-    Duration pause = names.steady() == 0 ? LOOK_EVERY : options.steadyInterval().dividedBy(10);
+    Duration pause = names.steady() == 0 ? POLL_INTERVAL : options.steadyInterval().dividedBy(10);
     while (!health.areAllUp(planners) || !health.areAllReported(options.checks(), planners)) {
       alive.run();
       if (System.nanoTime() > deadline) {
@@ -163,7 +163,7 @@ public final class RegionLoad implements AutoCloseable {
       Thread.sleep(pause);
     }
     health.watch();
-    cluster.nodes().forEach(this::welcome);
+    cluster.nodes().forEach(this::addNode);
   }
 
   RegionBackends backends() {
@@ -175,7 +175,7 @@ public final class RegionLoad implements AutoCloseable {
   }
 
   /// Adds a node to those that DNS clients query.
-  public void welcome(NodeProcess node) {
+  public void addNode(NodeProcess node) {
     dns.begin(node.id(), node.dnsAddress());
   }
 

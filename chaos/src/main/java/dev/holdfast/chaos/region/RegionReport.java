@@ -155,9 +155,9 @@ public record RegionReport(
       json.add("mass_fail_over", json(histogram(times.failOvers())));
       json.add("plan_beside_drain", json(histogram(times.plans())));
     });
-    JsonObject octets = new JsonObject();
-    memory.forEach(octets::addProperty);
-    json.add("memory_bytes", octets);
+    JsonObject memoryJson = new JsonObject();
+    memory.forEach(memoryJson::addProperty);
+    json.add("memory_bytes", memoryJson);
     json.addProperty("answers", answers.answers());
     json.addProperty("empty", answers.empty());
     json.addProperty("backward", answers.backward());

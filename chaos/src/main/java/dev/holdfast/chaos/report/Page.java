@@ -29,7 +29,7 @@ public final class Page {
         .add("<head>")
         .add("<meta charset='utf-8'>")
         .add("<meta name='viewport' content='width=device-width, initial-scale=1'>")
-        .element("title", "", "Holdfast under faults: " + report.verdict())
+        .element("title", "", "Holdfast under faults: " + report.conclusion())
         .add("<style>")
         .add(style())
         .add("</style>")
@@ -56,7 +56,7 @@ public final class Page {
     long happened = report.faults().stream().filter(FaultBar::happened).count();
     html.add("<header class='%s'>", report.passed() ? "passed" : "broken")
         .element("p", "class='eyebrow'", "Holdfast under faults")
-        .element("h1", "", report.verdict())
+        .element("h1", "", report.conclusion())
         .element(
             "p",
             "",

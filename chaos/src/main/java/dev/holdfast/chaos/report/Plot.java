@@ -7,8 +7,8 @@ import java.util.Locale;
 /// One plot under the time axis, with areas and lines.
 ///
 /// @param top its upper edge
-/// @param stretch the interval of one figure
-record Plot(TimeAxis axis, Scale scale, double top, double height, Duration stretch) {
+/// @param interval the interval of one figure
+record Plot(TimeAxis axis, Scale scale, double top, double height, Duration interval) {
 
   private static final double LABEL_GAP = 8;
 
@@ -75,7 +75,7 @@ record Plot(TimeAxis axis, Scale scale, double top, double height, Duration stre
   }
 
   private double x(int index) {
-    return axis.x(stretch.multipliedBy(index));
+    return axis.x(interval.multipliedBy(index));
   }
 
   private double y(double value) {

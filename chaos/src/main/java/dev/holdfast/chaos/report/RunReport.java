@@ -5,6 +5,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
+import com.google.gson.annotations.SerializedName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -15,14 +16,14 @@ import java.util.Locale;
 /// @param command that runs the same schedule again
 /// @param startedAt date and time
 /// @param time from the first client to the last
-/// @param stretch the interval of one figure of a series
+/// @param interval the interval of one figure of a series
 /// @param leftOut what was skipped, and why
 public record RunReport(
     long seed,
     String command,
     String startedAt,
     Duration time,
-    Duration stretch,
+    @SerializedName("stretch") Duration interval,
     List<FaultBar> faults,
     List<WorkSeries> work,
     List<AnswerSeries> answers,
@@ -46,7 +47,7 @@ public record RunReport(
   }
 
   /// The result in a sentence.
-  public String verdict() {
+  public String conclusion() {
     List<String> broken = checks.stream().filter(check -> !check.held()).map(Check::name).toList();
     return broken.isEmpty()
         ? "Every check held."
@@ -69,7 +70,7 @@ public record RunReport(
           .forEach(line -> text.append("       ").append(line).append('\n'));
     }
     leftOut.forEach(each -> text.append("Left out: ").append(each).append('\n'));
-    text.append(verdict()).append('\n');
+    text.append(conclusion()).append('\n');
     return text.toString();
   }
 

@@ -96,7 +96,7 @@ final class Timeline {
   }
 
   private Plot strip(double height, Scale scale) {
-    Plot plot = new Plot(axis, scale, y, height, report.stretch());
+    Plot plot = new Plot(axis, scale, y, height, report.interval());
     y += height + GAP;
     return plot;
   }

@@ -56,7 +56,7 @@ public final class StagedRun implements AutoCloseable {
   private final HoldfastClient client;
   private final HoldfastClient plannerClient;
   private final Path file;
-  private final Random chance;
+  private final Random random;
   private final List<LoopbackServer> servers = new ArrayList<>();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Set<String> problems = new ConcurrentSkipListSet<>();
@@ -75,7 +75,7 @@ public final class StagedRun implements AutoCloseable {
     this.client = client;
     this.plannerClient = plannerClient;
     this.file = directory.resolve(ZONE + "yaml");
-    this.chance = new Random(seed);
+    this.random = new Random(seed);
     servers.add(new LoopbackServer(BACKENDS.getFirst(), 0, () -> new Reply(200, "up")));
     servers.add(
         new LoopbackServer(
@@ -173,10 +173,10 @@ public final class StagedRun implements AutoCloseable {
       } catch (HoldfastException _) {
         // A fault is under way, and the next turn tries again.
       }
-      if (chance.nextInt(40) == 0) {
-        write(chance.nextBoolean());
+      if (random.nextInt(40) == 0) {
+        write(random.nextBoolean());
       }
-      if (chance.nextInt(30) == 0) {
+      if (random.nextInt(30) == 0) {
         isSecondDown = !isSecondDown;
         counts.merge("changes of health", 1L, Long::sum);
       }

@@ -20,18 +20,18 @@ public final class ChaosRun {
   /// @throws ImpossibleRunException if a requested fault is not possible here, or the time is too
   ///   short for all of them
   public static boolean run(RunOptions options, Consumer<String> output) throws Exception {
-    Capabilities means = Capabilities.look();
+    Capabilities capabilities = Capabilities.detect();
     for (String name : options.faults()) {
       Fault fault = Faults.named(name).orElseThrow();
-      Optional<String> obstacle = means.obstacle(fault.needs());
+      Optional<String> obstacle = capabilities.obstacle(fault.needs());
       if (obstacle.isPresent()) {
         throw new ImpossibleRunException(
             "The fault %s is not possible here: %s.".formatted(name, obstacle.get()));
       }
     }
-    requireTime(options, chosen(options, means));
-    return means.missing().containsKey(Need.NETWORK)
-        ? new RunInNamespaces(options, means, Optional.empty(), output).run()
+    requireTime(options, chosen(options, capabilities));
+    return capabilities.missing().containsKey(Need.NETWORK)
+        ? new RunInNamespaces(options, capabilities, Optional.empty(), output).run()
         : NamespaceLauncher.run(options, output);
   }
 
@@ -46,11 +46,11 @@ public final class ChaosRun {
 
   /// The requested faults, or all that are possible here. Long ones that were not requested are
   /// left out of a run without time for them.
-  static List<Fault> chosen(RunOptions options, Capabilities means) {
+  static List<Fault> chosen(RunOptions options, Capabilities capabilities) {
     List<Fault> all =
         Faults.all().stream()
             .filter(fault -> options.faults().isEmpty() || options.faults().contains(fault.name()))
-            .filter(fault -> means.suffice(fault.needs()))
+            .filter(fault -> capabilities.suffice(fault.needs()))
             .toList();
     return options.faults().isEmpty() && options.time().compareTo(Schedule.shortest(all)) < 0
         ? all.stream().filter(fault -> fault.time().isEmpty()).toList()

@@ -68,7 +68,7 @@ final class ClusterRun {
   private final Path directory;
   private final Consumer<String> output;
   private final History history = new History();
-  private final Duration stretch;
+  private final Duration interval;
   private final Set<FaultBar> faults =
       new ConcurrentSkipListSet<>(Comparator.comparing(FaultBar::number));
 
@@ -93,7 +93,7 @@ final class ClusterRun {
     this.isStaged = isStaged;
     this.directory = directory;
     this.output = output;
-    this.stretch = Duration.ofSeconds(Math.max(1, schedule.time().toSeconds() / MAX_STRETCHES));
+    this.interval = Duration.ofSeconds(Math.max(1, schedule.time().toSeconds() / MAX_STRETCHES));
   }
 
   /// The records of a run.
@@ -109,7 +109,7 @@ final class ClusterRun {
       DnsAnswers dns,
       List<FaultBar> faults,
       Duration time,
-      Duration stretch,
+      Duration interval,
       Convergence.Reached quorum,
       Convergence.Reached all,
       States.Held stopped,
@@ -121,7 +121,7 @@ final class ClusterRun {
   /// What is known of a run that a failed node has ended.
   ///
   /// @param error names the node, and has the end of its log
-  record Aborted(String error, List<FaultBar> faults, Duration time, Duration stretch) {}
+  record Aborted(String error, List<FaultBar> faults, Duration time, Duration interval) {}
 
   interface Judging {
     RunReport judge(Recorded recorded) throws Exception;
@@ -131,10 +131,10 @@ final class ClusterRun {
   /// @param kept receives the records if the run has not passed
   RunReport run(Judging judging, Function<Aborted, RunReport> aborting, Optional<KeptFiles> kept)
       throws Exception {
-    NodeHosts ground = network.<NodeHosts>map(it -> it).orElse(NodeHosts.LOOPBACK);
+    NodeHosts nodeHosts = network.<NodeHosts>map(it -> it).orElse(NodeHosts.LOOPBACK);
     boolean set =
         schedule.faults().stream().anyMatch(it -> it.fault().needs().contains(Need.FAKETIME));
-    Optional<Clocks> clocks = set ? Clocks.over(ground, directory) : Optional.empty();
+    Optional<Clocks> clocks = set ? Clocks.over(nodeHosts, directory) : Optional.empty();
     ClusterOptions options =
         ClusterOptions.small("chaos")
             .withSetting("limits: {watch_revisions: 100000}")
@@ -146,7 +146,7 @@ final class ClusterRun {
     Stopwatch starting = Stopwatch.start();
     Cluster cluster;
     try {
-      cluster = Cluster.start(options, clocks.<NodeHosts>map(it -> it).orElse(ground));
+      cluster = Cluster.start(options, clocks.<NodeHosts>map(it -> it).orElse(nodeHosts));
     } catch (ClusterException failure) {
       return aborting.apply(abort(failure, starting));
     }
@@ -189,7 +189,7 @@ final class ClusterRun {
 
   private Aborted abort(ClusterException failure, Stopwatch stopwatch) {
     Aborted aborted =
-        new Aborted(failure.getMessage(), List.copyOf(faults), stopwatch.elapsed(), stretch);
+        new Aborted(failure.getMessage(), List.copyOf(faults), stopwatch.elapsed(), interval);
     output.accept("a node has failed, so the run ends here");
     for (AutoCloseable each : started.reversed()) {
       try {
@@ -204,22 +204,22 @@ final class ClusterRun {
   private Recorded perform(Cluster cluster, Optional<Clocks> clocks, Stopwatch stopwatch)
       throws Exception {
     LogArchive archive = LogArchive.in(directory.resolve("logs"));
-    Samples samples = new Samples(stopwatch, stretch);
+    Samples samples = new Samples(stopwatch, interval);
     RecordedClients callers = new RecordedClients(cluster, history, stopwatch);
     try (HoldfastClient operator = callers.forSetUp("operator")) {
       Zone.create(operator);
     }
     WorkloadClients crowd = new WorkloadClients(callers, samples, schedule.seed());
-    DnsChecker dns = new DnsChecker(stopwatch, stretch);
+    DnsChecker dns = new DnsChecker(stopwatch, interval);
     started.add(dns);
     started.add(crowd::abort);
     try (CommitRun commits =
             new CommitRun(cluster, callers::through, directory.resolve("git"), BOUND, stopwatch);
         RunFaultContext stage =
             new RunFaultContext(cluster, network, clocks, crowd, commits, dns, stopwatch, output);
-        LogArchiver archivist = LogArchiver.start(cluster, archive)) {
+        LogArchiver archiver = LogArchiver.start(cluster, archive)) {
       crowd.start(cluster.nodes());
-      cluster.nodes().forEach(dns::welcome);
+      cluster.nodes().forEach(dns::addNode);
       output.accept("starting planners with clones of a git repository");
       try (HoldfastClient operator = callers.forSetUp("git-operator")) {
         commits.start(operator);
@@ -227,9 +227,9 @@ final class ClusterRun {
       Optional<RegionRun> region = startRegion(cluster, callers);
       region.ifPresent(stage::add);
       region.ifPresent(started::add);
-      Optional<ProviderRun> outside = startOutside(cluster, stopwatch);
-      outside.ifPresent(stage::add);
-      outside.ifPresent(started::add);
+      Optional<ProviderRun> provider = startProvider(cluster, stopwatch);
+      provider.ifPresent(stage::add);
+      provider.ifPresent(started::add);
       Optional<SignedRun> signed = startSigning(cluster, schedule.seed());
       signed.ifPresent(stage::add);
       signed.ifPresent(started::add);
@@ -248,8 +248,8 @@ final class ClusterRun {
       Convergence.Reached all = convergence.await(cluster.nodes(), BOUND);
       List<Check> additions = new ArrayList<>(List.of(commits.stop()));
       region.map(RegionRun::stop).ifPresent(additions::add);
-      if (outside.isPresent()) {
-        additions.add(outside.get().stop());
+      if (provider.isPresent()) {
+        additions.add(provider.get().stop());
       }
       if (signed.isPresent()) {
         additions.add(signed.get().stop());
@@ -264,7 +264,7 @@ final class ClusterRun {
       States states = new States(cluster, callers);
       States.Held stopped = states.await();
       cluster.stopAll();
-      archivist.look();
+      archiver.poll();
       CommittedLog log = log(cluster, archive);
       cluster.startAll();
       States.Held restarted = states.await();
@@ -276,7 +276,7 @@ final class ClusterRun {
           dns.answers(),
           List.copyOf(faults),
           time,
-          stretch,
+          interval,
           quorum,
           all,
           stopped,
@@ -319,7 +319,7 @@ final class ClusterRun {
     return Optional.of(new SignedRun(cluster, Zone.NAME, Zone.PLANNED, seed));
   }
 
-  private Optional<ProviderRun> startOutside(Cluster cluster, Stopwatch stopwatch)
+  private Optional<ProviderRun> startProvider(Cluster cluster, Stopwatch stopwatch)
       throws IOException, InterruptedException {
     if (schedule.faults().stream().noneMatch(it -> it.fault().needs().contains(Need.BIND))) {
       return Optional.empty();

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /// Waits until nodes answer with a new plan.
 record Convergence(DnsChecker dns, Stopwatch stopwatch) {
 
-  private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /// Waits until each of these nodes answers every planned name with a newer plan than any of them
   /// had answered with before the call.
@@ -43,7 +43,7 @@ record Convergence(DnsChecker dns, Stopwatch stopwatch) {
       if (behind.isEmpty() || took.compareTo(bound) > 0) {
         return new Reached(took, behind);
       }
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
@@ -67,7 +67,7 @@ record Convergence(DnsChecker dns, Stopwatch stopwatch) {
       if (behind.isEmpty() || took.compareTo(bound) > 0) {
         return new Reached(took, behind);
       }
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 

@@ -55,17 +55,17 @@ final class HistoryChecks {
   }
 
   /// @param compared the counts that show that the judge had something to judge
-  private static Check check(String name, String words, JudgeResult verdict, List<String> compared) {
+  private static Check check(String name, String words, JudgeResult judgeResult, List<String> compared) {
     List<String> against = new ArrayList<>();
     compared.stream()
-        .filter(count -> verdict.count(count) == 0)
+        .filter(count -> judgeResult.count(count) == 0)
         .forEach(count -> against.add("nothing was checked: there are no " + count));
-    verdict
-        .findings()
-        .forEach(finding -> {
-          against.add("%s: %s".formatted(finding.rule(), finding.what()));
-          finding.window().forEach(line -> against.add("    " + line));
+    judgeResult
+        .violations()
+        .forEach(violation -> {
+          against.add("%s: %s".formatted(violation.rule(), violation.what()));
+          violation.window().forEach(line -> against.add("    " + line));
         });
-    return Check.of(name, words, new LinkedHashMap<>(verdict.counts()), against);
+    return Check.of(name, words, new LinkedHashMap<>(judgeResult.counts()), against);
   }
 }

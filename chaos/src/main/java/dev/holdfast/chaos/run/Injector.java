@@ -94,12 +94,12 @@ final class Injector {
     try {
       sleepUntil(from);
       from = stopwatch.elapsed();
-      Optional<ActiveFault> injury = planned.fault().inject(world, new Random(planned.draw()));
-      if (injury.isPresent()) {
-        where = injury.get().where();
+      Optional<ActiveFault> activeFault = planned.fault().inject(world, new Random(planned.draw()));
+      if (activeFault.isPresent()) {
+        where = activeFault.get().where();
         output.accept(describe(planned, from, where));
         Thread.sleep(planned.time());
-        injury.get().cure().heal();
+        activeFault.get().undo().heal();
       } else {
         output.accept(describe(planned, from, "no node left for it"));
       }

@@ -10,7 +10,7 @@ import java.time.Duration;
 /// Archives the nodes' log files during a run, because nodes delete what their snapshots cover.
 final class LogArchiver implements AutoCloseable {
 
-  private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Cluster cluster;
   private final LogArchive archive;
@@ -23,16 +23,16 @@ final class LogArchiver implements AutoCloseable {
   }
 
   static LogArchiver start(Cluster cluster, LogArchive archive) {
-    LogArchiver archivist = new LogArchiver(cluster, archive);
-    archivist.thread.start();
-    return archivist;
+    LogArchiver archiver = new LogArchiver(cluster, archive);
+    archiver.thread.start();
+    return archiver;
   }
 
   private void run() {
     try {
       while (true) {
-        glance();
-        Thread.sleep(LOOK_EVERY);
+        pollQuietly();
+        Thread.sleep(POLL_INTERVAL);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -41,16 +41,16 @@ final class LogArchiver implements AutoCloseable {
 
   /// Ignores files that are renamed or deleted during the search: the next search finds the new
   /// ones, and the last one reports what could not be read.
-  private void glance() {
+  private void pollQuietly() {
     try {
-      look();
+      poll();
     } catch (IOException | UncheckedIOException _) {
       // See above.
     }
   }
 
   /// Archives all files that the nodes have completed.
-  void look() throws IOException {
+  void poll() throws IOException {
     for (NodeProcess node : cluster.nodes()) {
       archive.take(node.id(), node.dataDirectory());
     }

@@ -114,7 +114,7 @@ final class MeasurementChecks {
             .allMatch(rate -> rate == 0);
     long untilEndOfFaults =
         recorded.faults().stream()
-            .mapToLong(bar -> bar.until().dividedBy(recorded.stretch()))
+            .mapToLong(bar -> bar.until().dividedBy(recorded.interval()))
             .max()
             .orElse(Long.MAX_VALUE);
     long asked =
@@ -125,7 +125,7 @@ final class MeasurementChecks {
                         && i < untilEndOfFaults
                         && series.notYet().get(i) + series.silent().get(i) > 0)
             .count();
-    long seconds = asked * recorded.stretch().toSeconds();
+    long seconds = asked * recorded.interval().toSeconds();
     if (series.total() < Math.max(1, MIN_ANSWERS_PER_SECOND * seconds)) {
       against.add(
           "only %d DNS answers of %s in %d s".formatted(series.total(), series.name(), seconds));

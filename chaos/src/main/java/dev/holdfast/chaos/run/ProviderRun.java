@@ -35,7 +35,7 @@ final class ProviderRun implements ProviderDns, AutoCloseable {
   private static final DomainName ZONE = DomainName.of(Zone.NAME);
   private static final Duration RECHECK = Duration.ofSeconds(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Cluster cluster;
   private final Path directory;
@@ -116,7 +116,7 @@ final class ProviderRun implements ProviderDns, AutoCloseable {
   }
 
   @Override
-  public boolean grasp() throws InterruptedException {
+  public boolean reserve() throws InterruptedException {
     return free.tryAcquire(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
@@ -204,7 +204,7 @@ final class ProviderRun implements ProviderDns, AutoCloseable {
     long newest = 0;
     List<String> behind = List.of("the store does not answer");
     while (!behind.isEmpty() && System.nanoTime() < until) {
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
       try {
         newest = newest == 0 ? newestInStore() : newest;
         behind = behind(target().read(ZONE), newest);

@@ -63,11 +63,11 @@ final class RegionRun implements AutoCloseable {
     return client;
   }
 
-  /// @param isHasty whether it has a timeout that slow backends exceed
-  private void plan(String name, Path plans, boolean isHasty) {
+  /// @param hasShortTimeout whether it has a timeout that slow backends exceed
+  private void plan(String name, Path plans, boolean hasShortTimeout) {
     HealthChecks checks =
         new HealthChecks(
-            HealthChecks.INTERVAL, isHasty ? RegionLoad.HASTY_TIMEOUT : HealthChecks.TIMEOUT);
+            HealthChecks.INTERVAL, hasShortTimeout ? RegionLoad.SHORT_TIMEOUT : HealthChecks.TIMEOUT);
     HoldfastClient client = client(name);
     planners.add(
         Thread.ofVirtual()
@@ -90,8 +90,8 @@ final class RegionRun implements AutoCloseable {
     }
   }
 
-  void welcome(NodeProcess node) {
-    load.welcome(node);
+  void addNode(NodeProcess node) {
+    load.addNode(node);
   }
 
   /// Stops the changes, and waits until all are live. Enactors must still work.

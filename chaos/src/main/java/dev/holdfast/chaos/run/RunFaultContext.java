@@ -42,7 +42,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   /// How long a node may take to be current again after a partition of any length.
   private static final Duration RETURN = Duration.ofSeconds(10);
 
-  private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Cluster cluster;
   private final Optional<Network> network;
@@ -56,7 +56,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   private final Set<NodeProcess> held = new HashSet<>();
   private Optional<RegionRun> region = Optional.empty();
   private Optional<SignedRun> signed = Optional.empty();
-  private Optional<ProviderRun> outside = Optional.empty();
+  private Optional<ProviderRun> provider = Optional.empty();
 
   RunFaultContext(
       Cluster cluster,
@@ -107,8 +107,8 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   }
 
   @Override
-  public ProviderDns outside() {
-    return outside.orElseThrow();
+  public ProviderDns provider() {
+    return provider.orElseThrow();
   }
 
   @Override
@@ -125,7 +125,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   public void awaitCalm() throws InterruptedException {
     long deadline = System.nanoTime() + CALM.toNanos();
     while (!isCalm() && System.nanoTime() < deadline) {
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
@@ -176,17 +176,17 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   }
 
   @Override
-  public List<NodeProcess> grasp(NodeSelection victims, RandomGenerator chance) {
-    Random order = new Random(chance.nextLong());
+  public List<NodeProcess> reserve(NodeSelection victims, RandomGenerator random) {
+    Random order = new Random(random.nextLong());
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    List<NodeProcess> nodes = graspNow(victims, order);
+    List<NodeProcess> nodes = tryReserve(victims, order);
     while (nodes.isEmpty() && System.nanoTime() < deadline && rest()) {
-      nodes = graspNow(victims, order);
+      nodes = tryReserve(victims, order);
     }
     return nodes;
   }
 
-  private List<NodeProcess> graspNow(NodeSelection victims, Random order) {
+  private List<NodeProcess> tryReserve(NodeSelection victims, Random order) {
     List<NodeProcess> wanted =
         victims == NodeSelection.LEADER
             ? leaderNow().stream().toList()
@@ -208,7 +208,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
 
   private static boolean rest() {
     try {
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
       return true;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -224,12 +224,12 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   }
 
   @Override
-  public void welcome(NodeProcess node) {
-    dns.welcome(node);
-    crowd.welcome(node);
-    commits.welcome(node);
-    region.ifPresent(its -> its.welcome(node));
-    signed.ifPresent(its -> its.welcome(node));
+  public void addNode(NodeProcess node) {
+    dns.addNode(node);
+    crowd.addNode(node);
+    commits.addNode(node);
+    region.ifPresent(its -> its.addNode(node));
+    signed.ifPresent(its -> its.addNode(node));
   }
 
   /// Adds the readers of a signed zone before faults begin.
@@ -244,7 +244,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
 
   /// Adds a DNS server beside the cluster before faults begin.
   void add(ProviderRun added) {
-    outside = Optional.of(added);
+    provider = Optional.of(added);
   }
 
   @Override

@@ -32,15 +32,15 @@ final class RunInNamespaces {
   private static final int BROKEN = 10;
 
   private final RunOptions options;
-  private final Capabilities means;
+  private final Capabilities capabilities;
   private final Optional<Network> network;
   private final Consumer<String> output;
   private final Instant startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
   RunInNamespaces(
-      RunOptions options, Capabilities means, Optional<Network> network, Consumer<String> output) {
+      RunOptions options, Capabilities capabilities, Optional<Network> network, Consumer<String> output) {
     this.options = options;
-    this.means = means;
+    this.capabilities = capabilities;
     this.network = network;
     this.output = output;
   }
@@ -74,7 +74,7 @@ final class RunInNamespaces {
   }
 
   boolean run() throws Exception {
-    List<Fault> faults = ChaosRun.chosen(options, means);
+    List<Fault> faults = ChaosRun.chosen(options, capabilities);
     Schedule schedule = Schedule.of(options.seed(), options.time(), faults);
     output.accept("seed %d:%n%s".formatted(options.seed(), schedule.text()));
     leftOut().forEach(each -> output.accept("left out: " + each));
@@ -119,7 +119,7 @@ final class RunInNamespaces {
         command(faults),
         startedAt.toString(),
         recorded.time(),
-        recorded.stretch(),
+        recorded.interval(),
         recorded.faults(),
         Stream.of(Work.values()).map(work -> series(recorded, work)).toList(),
         recorded.dns().series(),
@@ -140,7 +140,7 @@ final class RunInNamespaces {
         command(faults),
         startedAt.toString(),
         aborted.time(),
-        aborted.stretch(),
+        aborted.interval(),
         aborted.faults(),
         List.of(),
         List.of(),
@@ -163,22 +163,22 @@ final class RunInNamespaces {
   }
 
   private static WorkSeries series(ClusterRun.Recorded recorded, Work work) {
-    List<Samples.Stretch> all = recorded.samples().of(work);
-    double seconds = recorded.stretch().toMillis() / 1e3;
+    List<Samples.Interval> all = recorded.samples().of(work);
+    double seconds = recorded.interval().toMillis() / 1e3;
     return new WorkSeries(
         work.toString(),
         recorded.samples().total(work),
         all.stream().map(it -> it.done() / seconds).toList(),
         all.stream().map(it -> it.failed() / seconds).toList(),
-        all.stream().map(Samples.Stretch::p50Millis).toList(),
-        all.stream().map(Samples.Stretch::p99Millis).toList());
+        all.stream().map(Samples.Interval::p50Millis).toList(),
+        all.stream().map(Samples.Interval::p99Millis).toList());
   }
 
   private List<String> leftOut() {
     return Faults.all().stream()
         .filter(fault -> options.faults().isEmpty())
         .flatMap(
-            fault -> means.obstacle(fault.needs()).stream().map(why -> fault.name() + ": " + why))
+            fault -> capabilities.obstacle(fault.needs()).stream().map(why -> fault.name() + ": " + why))
         .toList();
   }
 

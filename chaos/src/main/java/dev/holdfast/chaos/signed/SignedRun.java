@@ -81,7 +81,7 @@ public final class SignedRun implements AutoCloseable {
             .setKskLifetime(seconds(1))
             .setParentServers(
                 ParentServers.newBuilder().addAddresses(HostPort.of(parent.address()).toString()));
-    cluster.nodes().forEach(this::welcome);
+    cluster.nodes().forEach(this::addNode);
     this.client = cluster.client("signer");
     client.signing().sign(SignZoneRequest.newBuilder().setZone(zone).setSettings(settings).build());
     this.operator = new KeyOperator(client.signing(), zone, settings.build(), parent, seed);
@@ -114,7 +114,7 @@ public final class SignedRun implements AutoCloseable {
   }
 
   /// Begins to read at `node`.
-  public void welcome(NodeProcess node) {
+  public void addNode(NodeProcess node) {
     tasks.add(threads.submit(() -> read(node)));
   }
 
@@ -171,7 +171,7 @@ public final class SignedRun implements AutoCloseable {
       Thread.sleep(PAUSE);
     }
     close();
-    List<String> against = new ArrayList<>(validator.findings());
+    List<String> against = new ArrayList<>(validator.violations());
     unsign().ifPresent(against::add);
     tasks.stream()
         .filter(task -> task.state() == Future.State.FAILED)

@@ -20,12 +20,12 @@ import org.xbill.DNS.Type;
 /// Verifies the signatures of responses with dnsjava, and keeps what resolvers would reject.
 final class Validator {
 
-  private static final int MAX_FINDINGS = 20;
+  private static final int MAX_VIOLATIONS = 20;
 
   private final ResolverCaches caches;
   private final Map<Integer, DNSKEYRecord> keys = new ConcurrentHashMap<>();
   private final Set<Integer> zoneSigners = new HashSet<>();
-  private final Set<String> findings = new LinkedHashSet<>();
+  private final Set<String> violations = new LinkedHashSet<>();
   private long validated;
 
   Validator(ResolverCaches caches) {
@@ -94,8 +94,8 @@ final class Validator {
   }
 
   private synchronized void found(String text) {
-    if (findings.size() < MAX_FINDINGS) {
-      findings.add(text);
+    if (violations.size() < MAX_VIOLATIONS) {
+      violations.add(text);
     }
   }
 
@@ -104,8 +104,8 @@ final class Validator {
     return validated;
   }
 
-  synchronized List<String> findings() {
-    return List.copyOf(findings);
+  synchronized List<String> violations() {
+    return List.copyOf(violations);
   }
 
   synchronized Map<String, Long> counts() {

@@ -14,22 +14,22 @@ final class Bounds {
 
   private Bounds() {}
 
-  static Rules draw(SeededRandom chance) {
+  static Rules draw(SeededRandom random) {
     Rules rules = Rules.NEWEST;
-    rules = lower(rules, Limit.OPEN_PLANS_OF_CALLER, 1, 3, chance);
-    rules = lower(rules, Limit.OPEN_PLANS, 4, 8, chance);
-    rules = lower(rules, Limit.SEALED_PLANS, 16, 18, chance);
-    rules = lower(rules, Limit.STAGED_OCTETS_OF_CALLER, 2_000, 4_000, chance);
-    rules = lower(rules, Limit.STAGED_OCTETS, 20_000, 30_000, chance);
-    rules = lower(rules, Limit.RECORD_SETS, 2, 2, chance);
-    rules = lower(rules, Limit.ENDPOINT_OCTETS, 300, 400, chance);
-    rules = lower(rules, Limit.FROZEN_ENDPOINTS, 1, 2, chance);
-    rules = lower(rules, Limit.CLAIMS, 1, 2, chance);
+    rules = lower(rules, Limit.OPEN_PLANS_OF_CALLER, 1, 3, random);
+    rules = lower(rules, Limit.OPEN_PLANS, 4, 8, random);
+    rules = lower(rules, Limit.SEALED_PLANS, 16, 18, random);
+    rules = lower(rules, Limit.STAGED_OCTETS_OF_CALLER, 2_000, 4_000, random);
+    rules = lower(rules, Limit.STAGED_OCTETS, 20_000, 30_000, random);
+    rules = lower(rules, Limit.RECORD_SETS, 2, 2, random);
+    rules = lower(rules, Limit.ENDPOINT_OCTETS, 300, 400, random);
+    rules = lower(rules, Limit.FROZEN_ENDPOINTS, 1, 2, random);
+    rules = lower(rules, Limit.CLAIMS, 1, 2, random);
     return rules;
   }
 
-  private static Rules lower(Rules rules, Limit limit, long least, long most, SeededRandom chance) {
-    long drawn = chance.between(least, most);
-    return chance.happens(LOWERED) ? rules.with(limit, drawn) : rules;
+  private static Rules lower(Rules rules, Limit limit, long least, long most, SeededRandom random) {
+    long drawn = random.between(least, most);
+    return random.happens(LOWERED) ? rules.with(limit, drawn) : rules;
   }
 }

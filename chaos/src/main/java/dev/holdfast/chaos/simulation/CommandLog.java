@@ -27,11 +27,11 @@ final class CommandLog implements CommandListener {
   private static final Set<String> LIMITS =
       Stream.of(Limit.values()).map(Limit::rule).collect(Collectors.toUnmodifiableSet());
 
-  private final EventLog story;
+  private final EventLog eventLog;
   private final Tally tally;
 
-  CommandLog(EventLog story, Tally tally) {
-    this.story = story;
+  CommandLog(EventLog eventLog, Tally tally) {
+    this.eventLog = eventLog;
     this.tally = tally;
   }
 
@@ -39,7 +39,7 @@ final class CommandLog implements CommandListener {
   public void carriedOut(State before, Request request, Step step) {
     if (step.reply().repeat()) {
       tally.count(CoverageGoal.REQUEST_REPEATED);
-      story.log(request.caller(), () -> "asks again, and gets the same answer");
+      eventLog.log(request.caller(), () -> "asks again, and gets the same answer");
       return;
     }
     Outcome outcome = step.reply().outcome();
@@ -53,7 +53,7 @@ final class CommandLog implements CommandListener {
     if (step.state().overrides() != before.overrides()) {
       countOverride(outcome);
     }
-    story.log(request.caller(), () -> words(step, request, refusals));
+    eventLog.log(request.caller(), () -> words(step, request, refusals));
   }
 
   private void count(Refusal refusal) {

@@ -53,7 +53,7 @@ public record Failure(SimulationResult found, SimulationResult minimal, int runs
   }
 
   private void describeEvents(StringBuilder text) {
-    List<EventLog.Line> lines = minimal.story();
+    List<EventLog.Line> lines = minimal.eventLog();
     int left = Math.max(0, lines.size() - LINES);
     if (left > 0) {
       text.append("  (%d earlier lines are left out)%n".formatted(left));

@@ -55,8 +55,8 @@ final class ParallelRuns {
     return over || !seeds.hasNext() ? OptionalLong.empty() : OptionalLong.of(seeds.next());
   }
 
-  private synchronized void take(SimulationResult verdict) {
-    over |= !goesOn.test(verdict);
+  private synchronized void take(SimulationResult simulationResult) {
+    over |= !goesOn.test(simulationResult);
   }
 
   private synchronized void fail(Throwable failed) {

@@ -43,8 +43,8 @@ final class Run {
   private final Schedule schedule;
   private final Timeline timeline = new Timeline();
   private final Tally tally = new Tally();
-  private final EventLog story;
-  private final SeededRandom chance;
+  private final EventLog eventLog;
+  private final SeededRandom random;
   private final ReferenceReplica witness;
   private final Cluster cluster;
   private final Environment environment;
@@ -56,35 +56,35 @@ final class Run {
 
   private Run(Schedule schedule, boolean logged) {
     this.schedule = schedule;
-    this.story = new EventLog(timeline, logged);
-    this.chance = new SeededRandom(schedule.seed());
-    Rules rules = Bounds.draw(chance.fork("limits"));
-    ProcessBehaviour habits = new ProcessBehaviour(chance.fork("habits"));
-    PlanSources sources = new PlanSources(timeline, habits, chance.fork("sources"), tally);
+    this.eventLog = new EventLog(timeline, logged);
+    this.random = new SeededRandom(schedule.seed());
+    Rules rules = Bounds.draw(random.fork("limits"));
+    ProcessBehaviour behaviour = new ProcessBehaviour(random.fork("habits"));
+    PlanSources sources = new PlanSources(timeline, behaviour, random.fork("sources"), tally);
     this.witness =
         new ReferenceReplica(
             rules,
             SimulatedNames.all(),
             SimulatedNames.PLANNED,
             tally,
-            List.of(new CommandLog(story, tally), sources.judge(), sources::carriedOut));
-    SeededRandom size = chance.fork("cluster");
+            List.of(new CommandLog(eventLog, tally), sources.judge(), sources::carriedOut));
+    SeededRandom size = random.fork("cluster");
     this.cluster =
         new Cluster(
             NODES,
             timeline,
-            new Network(timeline, tally, chance.fork("network")),
+            new Network(timeline, tally, random.fork("network")),
             tally,
-            story,
+            eventLog,
             witness,
             rules,
             size.below(4) == 0 ? 15 + size.below(30) : 60 + size.below(200),
             size);
-    this.environment = new Environment(timeline, cluster, witness, tally, story, habits, sources);
-    this.processes = SimulatedProcesses.of(environment, chance.fork("processes"));
-    this.stager = SimulatedProcesses.stager(environment, chance, rollOuts);
-    this.refresher = SimulatedProcesses.refresher(environment, chance);
-    this.injector = new Injector(timeline, cluster, processes, tally, story);
+    this.environment = new Environment(timeline, cluster, witness, tally, eventLog, behaviour, sources);
+    this.processes = SimulatedProcesses.of(environment, random.fork("processes"));
+    this.stager = SimulatedProcesses.stager(environment, random, rollOuts);
+    this.refresher = SimulatedProcesses.refresher(environment, random);
+    this.injector = new Injector(timeline, cluster, processes, tally, eventLog);
   }
 
   /// The schedule of a seed.
@@ -104,10 +104,10 @@ final class Run {
   ///
   /// @param logged whether to keep a log of events
   static SimulationResult of(Schedule schedule, boolean logged) {
-    return new Run(schedule, logged).verdict();
+    return new Run(schedule, logged).simulationResult();
   }
 
-  private SimulationResult verdict() {
+  private SimulationResult simulationResult() {
     Optional<SimulationResult.Breach> breach = Optional.empty();
     try {
       play();
@@ -126,7 +126,7 @@ final class Run {
         timeline.fingerprint(),
         tally,
         breach,
-        story.lines());
+        eventLog.lines());
   }
 
   private SimulationResult.Breach breach(String promise, String what, Throwable cause) {
@@ -136,18 +136,18 @@ final class Run {
   private void play() {
     safety();
     Member left = healQuorum();
-    RecoveryCheck rescue = new RecoveryCheck();
-    Process rescuer = SimulatedProcesses.rescuer(environment, chance, rescue);
-    rescuer.start();
+    RecoveryCheck recoveryCheck = new RecoveryCheck();
+    Process recoveryProcess = SimulatedProcesses.recoveryProcess(environment, random, recoveryCheck);
+    recoveryProcess.start();
     List<Member> quorum = cluster.members().stream().filter(it -> it != left).toList();
     await(
-        () -> quorum.stream().allMatch(it -> it.isUp() && rescue.isLive(it.state())),
+        () -> quorum.stream().allMatch(it -> it.isUp() && recoveryCheck.isLive(it.state())),
         "a new plan is not live everywhere, with two nodes healed");
-    rescuer.end();
+    recoveryProcess.end();
     tally.count(CoverageGoal.CONVERGED);
-    story.log("judge", () -> "a new plan is live at both nodes");
+    eventLog.log("judge", () -> "a new plan is live at both nodes");
     reconcile();
-    story.log("judge", () -> "the third node is healed too");
+    eventLog.log("judge", () -> "the third node is healed too");
     left.start();
     join(left);
     await(
@@ -160,7 +160,7 @@ final class Run {
 
   private void safety() {
     injector.schedule(schedule.faults());
-    SeededRandom starting = chance.fork("starting");
+    SeededRandom starting = random.fork("starting");
     for (Process process : processes) {
       long when = starting.between(0, STARTING_MICROS);
       if (!schedule.absent().contains(process.name())) {
@@ -171,7 +171,7 @@ final class Run {
       stager.start();
     }
     refresher.start();
-    ask(chance.fork("resolver"));
+    ask(random.fork("resolver"));
     while (timeline.nowMicros() < schedule.safetyMicros() && timeline.step()) {}
   }
 
@@ -196,8 +196,8 @@ final class Run {
   ///
   /// @return the node that stays down
   private Member healQuorum() {
-    Member left = cluster.withoutVote().orElse(cluster.member(chance.fork("left").below(NODES)));
-    story.log("judge", () -> "all faults end, but %s stays away".formatted(left.name()));
+    Member left = cluster.withoutVote().orElse(cluster.member(random.fork("left").below(NODES)));
+    eventLog.log("judge", () -> "all faults end, but %s stays away".formatted(left.name()));
     injector.stop();
     environment.sources().finish();
     cluster.network().heal();
@@ -229,9 +229,9 @@ final class Run {
     AsWantedOrListed judge = environment.sources().judge();
     awaitRest(judge);
     judge.countDrift(witness.state());
-    story.log("judge", () -> "all names are as wanted or listed; freezes and guards are lifted");
+    eventLog.log("judge", () -> "all names are as wanted or listed; freezes and guards are lifted");
     Clearance clearance = new Clearance();
-    SimulatedProcesses.clearer(environment, chance, clearance).start();
+    SimulatedProcesses.clearer(environment, random, clearance).start();
     await(clearance::isDone, "freezes and guards are not lifted");
     awaitRest(judge);
   }

@@ -22,7 +22,7 @@ public interface Scenario<S> {
 
     Map<S, Long> counts();
 
-    List<EventLog.Line> story();
+    List<EventLog.Line> eventLog();
   }
 
   /// The option of `holdfast chaos simulate` that selects this scenario.

@@ -25,14 +25,14 @@ public record ScenarioReport<S extends Enum<S> & Scenario.Counted>(
   public record Breach(long seed, String property, String what) {}
 
   /// Repeats the run, and returns its log with the breach at the end.
-  private String story(Breach found) {
+  private String eventLog(Breach found) {
     long seed = found.seed;
     Scenario.Play<S> run = scenario.begin(seed, true);
     var _ = attempt(run, seed);
     StringBuilder text =
         new StringBuilder("Seed %d breaks a property: %s.%n".formatted(seed, found.property));
     text.append("What happens, in seconds of simulated time:%n".formatted());
-    run.story()
+    run.eventLog()
         .forEach(line ->
             text.append(
                 "%5d %s: %s%n".formatted(line.atMicros() / 1_000_000, line.who(), line.what())));
@@ -94,7 +94,7 @@ public record ScenarioReport<S extends Enum<S> & Scenario.Counted>(
             "Seeds from %d on: %s.%nThese runs contained:%n".formatted(firstSeed, summary()));
     counts.forEach(
         (situation, count) -> text.append("  %,14d  %s%n".formatted(count, situation.words())));
-    return text + breach.map(this::story).orElse("No property was broken.%n".formatted());
+    return text + breach.map(this::eventLog).orElse("No property was broken.%n".formatted());
   }
 
   public String json() {

@@ -85,14 +85,14 @@ final class Shrinker {
   /// Whether the same promise breaks with only these faults.
   private boolean attempt(Schedule less) {
     runs++;
-    SimulationResult verdict = Run.of(less, false);
+    SimulationResult simulationResult = Run.of(less, false);
     boolean same =
-        verdict
+        simulationResult
             .breach()
             .filter(it -> it.promise().equals(smallest.breach().orElseThrow().promise()))
             .isPresent();
     if (same) {
-      smallest = verdict;
+      smallest = simulationResult;
     }
     return same;
   }

@@ -36,13 +36,13 @@ public final class Simulation {
         : simulation.report(Optional.of(onVirtualThread(simulation.failed.get())));
   }
 
-  private boolean take(SimulationResult verdict) {
+  private boolean take(SimulationResult simulationResult) {
     seeds++;
-    events += verdict.events();
-    simulated = simulated.plus(verdict.simulated());
-    tally.add(verdict.tally());
-    if (verdict.breach().isPresent() && failed.isEmpty()) {
-      failed = Optional.of(verdict);
+    events += simulationResult.events();
+    simulated = simulated.plus(simulationResult.simulated());
+    tally.add(simulationResult.tally());
+    if (simulationResult.breach().isPresent() && failed.isEmpty()) {
+      failed = Optional.of(simulationResult);
     }
     progress.accept(report(Optional.empty()));
     return failed.isEmpty() && options.time().filter(limit -> !isWithin(limit)).isEmpty();

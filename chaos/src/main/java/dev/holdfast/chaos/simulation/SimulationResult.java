@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param simulated how much simulated time passed
 /// @param fingerprint of all events, in order
 /// @param breach the broken promise, if any
-/// @param story the log of events, if it was kept
+/// @param eventLog the log of events, if it was kept
 public record SimulationResult(
     Schedule schedule,
     long events,
@@ -20,7 +20,7 @@ public record SimulationResult(
     long fingerprint,
     Tally tally,
     Optional<Breach> breach,
-    List<EventLog.Line> story) {
+    List<EventLog.Line> eventLog) {
 
   /// A promise that was broken, and when.
   public record Breach(String promise, String what, long atMicros, Optional<Throwable> cause) {}

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 /// Receives zone transfers (AXFR) without reading their records.
 final class WholeTransfer {
 
-  private static final int BUFFER_OCTETS = 1 << 18;
+  private static final int BUFFER_BYTES = 1 << 18;
   private static final int TIMEOUT_MILLIS = 10_000;
   private static final int HEADER_OCTETS = 12;
   private static final int ANSWERS = 6;
@@ -30,7 +30,7 @@ final class WholeTransfer {
       socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.getOutputStream().write(request(zone));
       DataInputStream in =
-          new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_OCTETS));
+          new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
       for (long received = 0; received < records; ) {
         byte[] message = in.readNBytes(in.readUnsignedShort());
         int answers = ByteBuffer.wrap(message).getShort(ANSWERS) & 0xffff;

@@ -24,18 +24,18 @@ class DelayedEnactorIT {
 
   @TempDir private static Path directory;
 
-  private static DelayedEnactorCluster scene;
+  private static DelayedEnactorCluster fixture;
   private static LateEnactorChecks checks;
 
   @BeforeAll
   static void open() throws InterruptedException {
-    scene = DelayedEnactorCluster.open(directory);
-    checks = new LateEnactorChecks(scene);
+    fixture = DelayedEnactorCluster.open(directory);
+    checks = new LateEnactorChecks(fixture);
   }
 
   @AfterAll
   static void close() {
-    scene.close();
+    fixture.close();
   }
 
   @TestFactory
@@ -64,11 +64,11 @@ class DelayedEnactorIT {
             dynamicTest(
                 "%s: all are held, and then it happens".formatted(mode),
                 () -> {
-                  release.before(scene);
+                  release.before(fixture);
                   for (Hold hold : holds) {
-                    late.add(scene.hold(mode, hold));
+                    late.add(fixture.hold(mode, hold));
                   }
-                  release.happen(scene, late);
+                  release.happen(fixture, late);
                   checks.answersAreRight();
                 })),
         IntStream.range(0, holds.size())

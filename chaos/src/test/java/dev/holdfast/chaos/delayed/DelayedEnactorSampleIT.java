@@ -19,18 +19,18 @@ class DelayedEnactorSampleIT {
 
   @TempDir private static Path directory;
 
-  private static DelayedEnactorCluster scene;
+  private static DelayedEnactorCluster fixture;
   private static LateEnactorChecks checks;
 
   @BeforeAll
   static void open() throws InterruptedException {
-    scene = DelayedEnactorCluster.open(directory);
-    checks = new LateEnactorChecks(scene);
+    fixture = DelayedEnactorCluster.open(directory);
+    checks = new LateEnactorChecks(fixture);
   }
 
   @AfterAll
   static void close() {
-    scene.close();
+    fixture.close();
   }
 
   @Test
@@ -43,25 +43,25 @@ class DelayedEnactorSampleIT {
   @Tag("thorough")
   void aStarvedEnactorEnactsTheNewestPlanOnceItRuns() throws Exception {
     Semaphore turns = new Semaphore(0);
-    Thread starved = scene.startEnactor("starved", _ -> turns.acquire());
+    Thread starved = fixture.startEnactor("starved", _ -> turns.acquire());
     try {
       for (int turn = 0; turn < LOST_TURNS; turn++) {
-        scene.newer(1);
+        fixture.newer(1);
         turns.release();
       }
-      scene.others().shut();
+      fixture.others().shut();
       turns.release(Integer.MAX_VALUE / 2);
-      scene.newer(1);
+      fixture.newer(1);
 
       checks.answersAreRight();
-      assertThat(scene.record("starved"))
+      assertThat(fixture.record("starved"))
           .as("it made the newest plan live, for the others were held")
           .anySatisfy(entry -> {
             assertThat(entry.getAccepted()).isTrue();
-            assertThat(entry.getReason()).isEqualTo("plan " + scene.newest());
+            assertThat(entry.getReason()).isEqualTo("plan " + fixture.newest());
           });
     } finally {
-      scene.others().open();
+      fixture.others().open();
       starved.interrupt();
       starved.join();
     }

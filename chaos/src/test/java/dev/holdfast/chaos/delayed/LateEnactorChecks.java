@@ -7,15 +7,15 @@ import dev.holdfast.v1.AuditEntry;
 import java.util.List;
 
 /// Checks a cluster after a late enactor has ended its pass.
-record LateEnactorChecks(DelayedEnactorCluster scene) {
+record LateEnactorChecks(DelayedEnactorCluster fixture) {
 
   /// Holds one enactor, releases it after `release`, and checks the result.
   void holdOne(Release release, Mode mode, Hold hold) throws Exception {
-    release.before(scene);
-    HeldEnactor late = scene.hold(mode, hold);
-    release.happen(scene, List.of(late));
+    release.before(fixture);
+    HeldEnactor late = fixture.hold(mode, hold);
+    release.happen(fixture, List.of(late));
     releaseAndCheck(release, late);
-    scene.letAllGo();
+    fixture.letAllGo();
     answersAreRight();
   }
 
@@ -23,14 +23,14 @@ record LateEnactorChecks(DelayedEnactorCluster scene) {
     late.letGo();
     late.awaitDone(DelayedEnactorCluster.TIMEOUT);
 
-    scene.awaitLive();
+    fixture.awaitLive();
     answersAreRight();
-    assertThat(scene.isSealed(scene.newest())).as("the newest plan is still there").isTrue();
+    assertThat(fixture.isSealed(fixture.newest())).as("the newest plan is still there").isTrue();
     assertRefusalsAreAudited(release, late);
   }
 
   void answersAreRight() {
-    Tally tally = scene.answers();
+    Tally tally = fixture.answers();
     assertThat(tally.emptyAnswers()).as("%s", tally).isZero();
     assertThat(tally.backwardAnswers()).as("%s", tally).isZero();
     assertThat(tally.unexpectedAnswers()).as("%s", tally).isZero();
@@ -43,7 +43,7 @@ record LateEnactorChecks(DelayedEnactorCluster scene) {
   private void assertRefusalsAreAudited(Release release, HeldEnactor late)
       throws InterruptedException {
     List<String> refusals =
-        scene.record(late.name()).stream()
+        fixture.record(late.name()).stream()
             .filter(entry -> entry.getCommand().equals("EnactPlan"))
             .filter(entry -> entry.getReason().startsWith("plan " + late.generation()))
             .map(AuditEntry::getRefusalsList)
@@ -51,7 +51,7 @@ record LateEnactorChecks(DelayedEnactorCluster scene) {
             .map(list -> list.getFirst())
             .toList();
     int writesLeft = late.hold().writesLeft(late.mode());
-    boolean gone = !scene.isSealed(late.generation());
+    boolean gone = !fixture.isSealed(late.generation());
     assertThat(refusals).hasSize(gone ? Math.min(1, writesLeft) : writesLeft);
     String rule =
         switch (release) {

@@ -5,33 +5,33 @@ import java.util.Locale;
 
 /// The event after which a held enactor is released.
 enum Release {
-  AFTER_1_NEWER_PLAN(false, (scene, _) -> scene.newer(1)),
-  AFTER_10_NEWER_PLANS(false, (scene, _) -> scene.newer(10)),
-  AFTER_100_NEWER_PLANS(true, (scene, _) -> scene.newer(100)),
+  AFTER_1_NEWER_PLAN(false, (fixture, _) -> fixture.newer(1)),
+  AFTER_10_NEWER_PLANS(false, (fixture, _) -> fixture.newer(10)),
+  AFTER_100_NEWER_PLANS(true, (fixture, _) -> fixture.newer(100)),
   AFTER_CLEAN_UP_OF_ITS_PLAN(true, DelayedEnactorCluster::cleanUp),
-  AFTER_A_LEADER_CHANGE(true, (scene, _) -> scene.killLeader()),
+  AFTER_A_LEADER_CHANGE(true, (fixture, _) -> fixture.killLeader()),
   AFTER_ITS_OWN_CRASH_AND_RESTART(
       false,
-      (scene, late) -> {
+      (fixture, late) -> {
         late.getFirst().startAgain();
-        scene.newer(1);
+        fixture.newer(1);
       }),
   BESIDE_A_SECOND_ONE_HELD_ELSEWHERE(
       false,
-      (scene, late) -> {
-        scene.holdElsewhere(late.getFirst());
-        scene.newer(1);
+      (fixture, late) -> {
+        fixture.holdElsewhere(late.getFirst());
+        fixture.newer(1);
       }),
-  AFTER_A_RESTORE_FROM_BACKUP(true, (scene, _) -> scene.restore()) {
+  AFTER_A_RESTORE_FROM_BACKUP(true, (fixture, _) -> fixture.restore()) {
     @Override
-    void before(DelayedEnactorCluster scene) throws Exception {
-      scene.backUp();
+    void before(DelayedEnactorCluster fixture) throws Exception {
+      fixture.backUp();
     }
   };
 
   /// Carries out the event, given the held enactors.
   private interface Event {
-    void happen(DelayedEnactorCluster scene, List<HeldEnactor> late) throws Exception;
+    void happen(DelayedEnactorCluster fixture, List<HeldEnactor> late) throws Exception;
   }
 
   private final boolean slow;
@@ -48,10 +48,10 @@ enum Release {
   }
 
   /// Preparation before any enactor is held.
-  void before(DelayedEnactorCluster scene) throws Exception {}
+  void before(DelayedEnactorCluster fixture) throws Exception {}
 
-  void happen(DelayedEnactorCluster scene, List<HeldEnactor> late) throws Exception {
-    event.happen(scene, late);
+  void happen(DelayedEnactorCluster fixture, List<HeldEnactor> late) throws Exception {
+    event.happen(fixture, late);
   }
 
   @Override

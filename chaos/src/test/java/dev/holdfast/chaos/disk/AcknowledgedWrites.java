@@ -111,21 +111,21 @@ final class AcknowledgedWrites implements AutoCloseable {
 
   /// Checks by linearizable reads that every acknowledged write exists.
   void assertNothingLost() {
-    Set<String> owed = Set.copyOf(acknowledged);
+    Set<String> expectedChanges = Set.copyOf(acknowledged);
     Set<String> found =
         client
             .recordSets()
             .list(ListRecordSetsRequest.getDefaultInstance())
             .map(LiveEndpoint::getName)
             .collect(Collectors.toSet());
-    assertThat(owed).hasSizeGreaterThan(PROGRESS);
+    assertThat(expectedChanges).hasSizeGreaterThan(PROGRESS);
     // AssertJ's containsAll takes quadratic time, while the writers go on adding names.
-    assertThat(owed).filteredOn(name -> !found.contains(name)).as("lost writes").isEmpty();
+    assertThat(expectedChanges).filteredOn(name -> !found.contains(name)).as("lost writes").isEmpty();
   }
 
   /// Checks that the journal, as `node` returns it, has every acknowledged write exactly once.
   void assertAllInJournal(NodeProcess node) {
-    Set<String> owed = Set.copyOf(acknowledged);
+    Set<String> expectedChanges = Set.copyOf(acknowledged);
     List<String> found = new ArrayList<>();
     ReadJournalRequest.Builder request = ReadJournalRequest.newBuilder().setChangesOnly(true);
     try (HoldfastClient reader =
@@ -140,9 +140,9 @@ final class AcknowledgedWrites implements AutoCloseable {
       } while (request.getAfterSequence() != 0);
     }
     assertThat(found)
-        .filteredOn(owed::contains)
+        .filteredOn(expectedChanges::contains)
         .isNotEmpty()
-        .containsExactlyInAnyOrderElementsOf(owed);
+        .containsExactlyInAnyOrderElementsOf(expectedChanges);
   }
 
   @Override

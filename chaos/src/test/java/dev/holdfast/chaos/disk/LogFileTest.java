@@ -24,12 +24,12 @@ class LogFileTest {
     Arrays.fill(whole, 0, 8 + 16 * 105, (byte) 100);
     int synced = 8 + 6 * 105;
     LogFile log = new LogFile(directory.resolve("log_inprogress_0"));
-    SplittableRandom chance = new SplittableRandom(1);
+    SplittableRandom random = new SplittableRandom(1);
     Set<String> outcomes = new HashSet<>();
 
     for (int i = 0; i < 100; i++) {
       Files.write(log.path(), whole);
-      log.loseSectors(10 * 105, chance);
+      log.loseSectors(10 * 105, random);
       byte[] left = Files.readAllBytes(log.path());
       assertThat(Arrays.mismatch(left, whole)).isGreaterThanOrEqualTo(synced);
       outcomes.add("%d %d %d".formatted(left[synced], left[1024], left[1536]));

@@ -45,8 +45,8 @@ class HistoryTest {
               "watcher", 1, Duration.ofSeconds(2), 12, false, true, false, List.of(ENDPOINT)),
           new StateSum("a", 5, "c0ffee", Duration.ofSeconds(3)));
 
-  private static Change change(List<RequestedChange> wishes, Outcome outcome) {
-    return new Change("writer", "PutRecordSets", "id-1", wishes, SPAN, outcome);
+  private static Change change(List<RequestedChange> requestedChanges, Outcome outcome) {
+    return new Change("writer", "PutRecordSets", "id-1", requestedChanges, SPAN, outcome);
   }
 
   private static Read read(Read.Result result) {

@@ -26,7 +26,7 @@ class IncidentIT {
     IncidentReport report =
         IncidentRun.play(IncidentOptions.DEFAULT.withTraces(traces), new PrintWriter(output));
 
-    assertThat(report.findings()).as("%s", output).allMatch(Criterion::passed);
+    assertThat(report.criteria()).as("%s", output).allMatch(Criterion::passed);
     assertThat(report.passed()).isTrue();
     assertThat(report.holdfast().lateWrites()).isEqualTo(2);
     assertThat(report.holdfast().cleanedRefused()).isEqualTo(1);
@@ -55,11 +55,11 @@ class IncidentIT {
         IncidentRun.play(
             IncidentOptions.DEFAULT.withServer(NameServer.Kind.BIND), new PrintWriter(output));
 
-    assertThat(report.findings()).as("%s", output).allMatch(Criterion::passed);
+    assertThat(report.criteria()).as("%s", output).allMatch(Criterion::passed);
     assertThat(report.target().orElseThrow().refused()).isEqualTo(2);
     assertThat(report.holdfast().tally().answersByNode())
         .containsOnlyKeys("a", "b", "c", "outside");
-    assertThat(report.legacy().outsideEmptyAnswers()).isPositive();
+    assertThat(report.legacy().providerEmptyAnswers()).isPositive();
     assertThat(report.json()).contains("\"lateUpdatesRefused\": 2");
   }
 }

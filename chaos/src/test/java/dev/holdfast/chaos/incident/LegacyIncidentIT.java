@@ -72,7 +72,7 @@ class LegacyIncidentIT {
       AnswerLog log = advance(side, 25);
 
       assertNothingWrong(AnswerJudge.judge(log.of(NODES)));
-      assertThat(side.recover()).extracting(Line::mood).containsOnly(Line.Mood.PLAIN);
+      assertThat(side.recover()).extracting(Line::style).containsOnly(Line.Style.PLAIN);
     }
   }
 

@@ -37,9 +37,9 @@ final class Entries {
     return new RequestedChange.ExpectGeneration(NAME, generation);
   }
 
-  static Change change(String id, Span span, Outcome outcome, RequestedChange... wishes) {
-    String call = wishes[0] instanceof RequestedChange.Enact ? "EnactPlan" : "PutRecordSets";
-    return new Change("client", call, id, List.of(wishes), span, outcome);
+  static Change change(String id, Span span, Outcome outcome, RequestedChange... requestedChanges) {
+    String call = requestedChanges[0] instanceof RequestedChange.Enact ? "EnactPlan" : "PutRecordSets";
+    return new Change("client", call, id, List.of(requestedChanges), span, outcome);
   }
 
   static Outcome.Acknowledged done(long index, long revision, long generation) {

@@ -41,11 +41,11 @@ class LinearizabilityJudgeTest {
   }
 
   private static void assertExplained(Entry... entries) {
-    assertThat(judge(entries).findings()).isEmpty();
+    assertThat(judge(entries).violations()).isEmpty();
   }
 
   private static void assertFound(Entry... entries) {
-    assertThat(judge(entries).findings())
+    assertThat(judge(entries).violations())
         .extracting(RuleViolation::rule)
         .containsExactly(LinearizabilityJudge.LINEARIZABLE);
   }
@@ -159,18 +159,18 @@ class LinearizabilityJudgeTest {
 
   @Test
   void aSearchThatDoesNotEndInTimeFails() {
-    JudgeResult verdict = LinearizabilityJudge.judge(History.of(List.of(FIRST)), Duration.ofNanos(-1));
+    JudgeResult judgeResult = LinearizabilityJudge.judge(History.of(List.of(FIRST)), Duration.ofNanos(-1));
 
-    assertThat(verdict.findings())
+    assertThat(judgeResult.violations())
         .extracting(RuleViolation::rule)
         .containsExactly(LinearizabilityJudge.IN_TIME);
   }
 
   @Test
   void aChangeOfUnrecordedContentsCannotBeJudged() {
-    JudgeResult verdict = judge(FIRST, enact("e1", 30, enacted()));
+    JudgeResult judgeResult = judge(FIRST, enact("e1", 30, enacted()));
 
-    assertThat(verdict.findings())
+    assertThat(judgeResult.violations())
         .extracting(RuleViolation::rule)
         .containsExactly(LinearizabilityJudge.JUDGED);
   }
@@ -187,11 +187,11 @@ class LinearizabilityJudgeTest {
 
   @Test
   void skipsNamesWithUnsupportedChanges() {
-    JudgeResult verdict =
+    JudgeResult judgeResult =
         judge(FIRST, change("b1", span(30, 31), enacted(), new RequestedChange.Other(NAME)));
 
-    assertThat(verdict.held()).isTrue();
-    assertThat(verdict.count("names passed over")).isEqualTo(1);
-    assertThat(verdict.count("names")).isZero();
+    assertThat(judgeResult.held()).isTrue();
+    assertThat(judgeResult.count("names passed over")).isEqualTo(1);
+    assertThat(judgeResult.count("names")).isZero();
   }
 }

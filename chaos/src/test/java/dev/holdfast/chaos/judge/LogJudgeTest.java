@@ -67,7 +67,7 @@ class LogJudgeTest {
   }
 
   private void assertFound(String rule, Entry... entries) {
-    assertThat(judge(entries).findings()).extracting(RuleViolation::rule).containsExactly(rule);
+    assertThat(judge(entries).violations()).extracting(RuleViolation::rule).containsExactly(rule);
   }
 
   @Test
@@ -81,7 +81,7 @@ class LogJudgeTest {
                     read(Read.Consistency.LOCAL, 0, span(41, 42), 2, 2, endpoint(2, 2, ONE)),
                     change("p4", span(1, 2), unknown(), put(ONE)),
                     change("p5", span(1, 2), new Outcome.TurnedAway("no leader"), put(ONE)))
-                .findings())
+                .violations())
         .isEmpty();
   }
 
@@ -191,7 +191,7 @@ class LogJudgeTest {
     RaftEntry other = logs.getLast().entries().get(2L);
     logs.getLast().entries().put(2L, new RaftEntry(2, 2, other.command(), other.checksum()));
 
-    assertThat(new Run(List.of(), logs).witness().findings()).hasSize(1);
+    assertThat(new Run(List.of(), logs).witness().violations()).hasSize(1);
 
     logs.getLast().entries().tailMap(2L, false).clear();
     assertThat(new Run(List.of(), logs).witness().held())
@@ -220,7 +220,7 @@ class LogJudgeTest {
     List<NodeLog> logs = store.logs();
     logs.subList(1, 3).forEach(log -> log.entries().tailMap(3L).clear());
 
-    assertThat(new Run(List.of(FIRST, SECOND), logs).witness().findings())
+    assertThat(new Run(List.of(FIRST, SECOND), logs).witness().violations())
         .extracting(RuleViolation::rule)
         .containsExactly(LogJudge.DURABLE);
   }

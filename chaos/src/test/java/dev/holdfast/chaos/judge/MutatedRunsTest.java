@@ -24,9 +24,9 @@ class MutatedRunsTest {
   void goodRunsPass() {
     for (int i = 0; i < GOOD.size(); i++) {
       int seed = i + 1;
-      assertThat(GOOD.get(i).verdicts())
+      assertThat(GOOD.get(i).judgeResults())
           .allSatisfy(
-              verdict -> assertThat(verdict.held()).as("seed %d, %s", seed, verdict).isTrue());
+              judgeResult -> assertThat(judgeResult.held()).as("seed %d, %s", seed, judgeResult).isTrue());
     }
   }
 
@@ -57,9 +57,9 @@ class MutatedRunsTest {
       if (bad.isPresent()) {
         tried++;
         assertThat(mutation.judged(bad.get()))
-            .allSatisfy(verdict ->
-                assertThat(verdict.findings())
-                    .as("seed %d, %s", seed, verdict)
+            .allSatisfy(judgeResult ->
+                assertThat(judgeResult.violations())
+                    .as("seed %d, %s", seed, judgeResult)
                     .isNotEmpty()
                     .extracting(RuleViolation::rule)
                     .doesNotContain(LinearizabilityJudge.IN_TIME));

@@ -148,7 +148,7 @@ enum Mutation {
 
   private static Change with(Change change, Outcome outcome) {
     return new Change(
-        change.session(), change.call(), change.request(), change.wishes(), change.span(), outcome);
+        change.session(), change.call(), change.request(), change.requestedChanges(), change.span(), outcome);
   }
 
   /// The logs end before the entry of an acknowledged change.
@@ -197,7 +197,7 @@ enum Mutation {
             random,
             change ->
                 change.call().equals("PutRecordSets")
-                    && change.wishes().toString().contains(RandomRun.NAMES.getFirst())
+                    && change.requestedChanges().toString().contains(RandomRun.NAMES.getFirst())
                     && change.outcome() instanceof Outcome.Acknowledged given
                     && read.contains(given.figures().get("generation")))
         .map(change -> {
@@ -251,7 +251,7 @@ enum Mutation {
             change ->
                 change.outcome() instanceof Outcome.Refused given
                     && !given.repeat()
-                    && change.wishes().getFirst() instanceof RequestedChange.Enact late
+                    && change.requestedChanges().getFirst() instanceof RequestedChange.Enact late
                     && isKnownToBeLate(run, change, late.generation(), given))
         .map(change -> accepted(run, change, 0));
   }
@@ -298,7 +298,7 @@ enum Mutation {
         change.session(),
         change.call(),
         change.request(),
-        change.wishes(),
+        change.requestedChanges(),
         other.span(),
         change.outcome());
   }

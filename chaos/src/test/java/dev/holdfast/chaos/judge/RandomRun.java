@@ -294,7 +294,7 @@ final class RandomRun {
             "client-" + client,
             request.command().getClass().getSimpleName(),
             request.key().orElseThrow().id(),
-            HistoryText.wishes(request.command()),
+            HistoryText.requestedChanges(request.command()),
             span(call),
             outcome));
   }

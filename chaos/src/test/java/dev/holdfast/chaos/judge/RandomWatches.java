@@ -43,16 +43,16 @@ final class RandomWatches {
             new WatchOpened(
                 session, stream, tick(), complete, false, ModelStore.ZONE, under, false));
       }
-      List<Endpoint> owed =
+      List<Endpoint> expectedChanges =
           change.getValue().stream()
               .filter(endpoint -> under.isEmpty() || endpoint.name().equals(under))
               .toList();
       complete = change.getKey();
-      if (owed.size() > 1 && random.nextBoolean()) {
-        send(session, stream, complete, owed.subList(0, 1), true);
-        send(session, stream, complete, owed.subList(1, owed.size()), false);
-      } else if (!owed.isEmpty()) {
-        send(session, stream, complete, owed, false);
+      if (expectedChanges.size() > 1 && random.nextBoolean()) {
+        send(session, stream, complete, expectedChanges.subList(0, 1), true);
+        send(session, stream, complete, expectedChanges.subList(1, expectedChanges.size()), false);
+      } else if (!expectedChanges.isEmpty()) {
+        send(session, stream, complete, expectedChanges, false);
       }
       if (random.nextInt(5) == 0) {
         send(session, stream, complete, List.of(), false);

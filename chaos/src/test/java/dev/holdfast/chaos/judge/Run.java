@@ -72,7 +72,7 @@ record Run(List<Entry> entries, List<NodeLog> logs) {
     return SumJudge.judge(history(), log());
   }
 
-  List<JudgeResult> verdicts() {
+  List<JudgeResult> judgeResults() {
     return List.of(witness(), search(), watches(), sessions(), sums());
   }
 }

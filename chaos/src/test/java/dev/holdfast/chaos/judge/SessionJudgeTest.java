@@ -22,7 +22,7 @@ class SessionJudgeTest {
   private static final Entry PUT = change("p1", span(1, 2), done(5, 5, 5), put("60 192.0.2.1"));
 
   private static List<String> found(Entry... entries) {
-    return SessionJudge.judge(History.of(List.of(entries))).findings().stream()
+    return SessionJudge.judge(History.of(List.of(entries))).violations().stream()
         .map(RuleViolation::rule)
         .toList();
   }

@@ -19,7 +19,7 @@ class SumJudgeTest {
 
   private List<String> found(Entry... entries) {
     return new Run(List.of(entries), store.logs())
-        .sums().findings().stream().map(RuleViolation::rule).toList();
+        .sums().violations().stream().map(RuleViolation::rule).toList();
   }
 
   private static StateSum sum(String node, String sum) {

@@ -68,7 +68,7 @@ class WatchJudgeTest {
 
   private static List<String> found(Entry... entries) {
     return new Run(List.of(entries), STORE.logs())
-        .watches().findings().stream().map(RuleViolation::rule).toList();
+        .watches().violations().stream().map(RuleViolation::rule).toList();
   }
 
   @Test

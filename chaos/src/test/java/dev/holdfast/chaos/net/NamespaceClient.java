@@ -21,7 +21,7 @@ final class NamespaceClient {
   /// At this rate the host's data takes 2 seconds.
   private static final int KILOBITS = 500;
 
-  private static final int OCTETS = 125_000;
+  private static final int BYTES = 125_000;
   private static final int LONG_MILLIS = 1000;
   private static final Duration DELAY = Duration.ofSeconds(20);
 
@@ -103,7 +103,7 @@ final class NamespaceClient {
         System.out.println("listening");
         while (true) {
           try (Socket caller = listening.accept()) {
-            caller.getOutputStream().write(new byte[OCTETS]);
+            caller.getOutputStream().write(new byte[BYTES]);
           } catch (IOException gone) {
             // The caller only checks that the connection works.
           }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class MeasurementChecksTest {
 
   private static final Duration TIME = Duration.ofSeconds(10);
-  private static final Duration STRETCH = Duration.ofSeconds(1);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Convergence.Reached REACHED =
       new Convergence.Reached(Duration.ofSeconds(1), List.of());
   private static final Convergence.Reached BEHIND =
@@ -60,7 +60,7 @@ class MeasurementChecksTest {
   }
 
   private MeasurementChecks checks() {
-    Samples samples = new Samples(Stopwatch.start(), STRETCH);
+    Samples samples = new Samples(Stopwatch.start(), INTERVAL);
     for (Work work : done) {
       for (int i = 0; i < 10; i++) {
         samples.time(work, () -> "");
@@ -74,7 +74,7 @@ class MeasurementChecksTest {
             dns,
             faults,
             TIME,
-            STRETCH,
+            INTERVAL,
             quorum,
             all,
             stopped,

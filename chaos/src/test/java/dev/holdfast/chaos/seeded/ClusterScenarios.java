@@ -66,7 +66,7 @@ final class ClusterScenarios {
   static void aloneAfterPowerCut(RecordedCluster stage, String zone) throws Exception {
     Caller caller = stage.caller("alone");
     caller.createZone(zone);
-    for (int round = 1; round <= stage.rounds() && !stage.hasFinding(FORWARD); round++) {
+    for (int round = 1; round <= stage.rounds() && !stage.hasViolation(FORWARD); round++) {
       answerAcrossPowerCut(
           stage, caller, new Question("a" + round + "." + zone, Question.Family.A));
     }
@@ -91,7 +91,7 @@ final class ClusterScenarios {
       awaitResponse(victim, dig, question);
       Set<InetAddress> after = anyAnswer(dig, question);
       if (!after.equals(before)) {
-        stage.addFinding(
+        stage.addViolation(
             new RuleViolation(
                 FORWARD,
                 "node %s answered %s before the power cut, and %s after it"

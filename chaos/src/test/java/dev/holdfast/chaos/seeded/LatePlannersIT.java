@@ -83,7 +83,7 @@ class LatePlannersIT {
             });
         commits.start(operator);
         for (GitPlanners.Delay delay : GitPlanners.Delay.values()) {
-          commits.delay(delay, new Random(1)).cure().heal();
+          commits.delay(delay, new Random(1)).undo().heal();
         }
         Check check = commits.stop();
         System.out.println(check);

@@ -189,7 +189,7 @@ final class NodeScenarios {
     stage.cluster().awaitReady();
     long after = stage.status(stage.only()).getTerm();
     if (after <= reported) {
-      stage.addFinding(
+      stage.addViolation(
           new RuleViolation(
               TERM,
               "node %s led in term %d before the power cut, and in term %d after it"

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 final class RecordedCluster implements AutoCloseable {
 
   private static final Duration SEARCH = Duration.ofSeconds(20);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(25);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
   private static final Duration TRY = Duration.ofSeconds(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -144,7 +144,7 @@ final class RecordedCluster implements AutoCloseable {
       if (leaders.size() == 1 && leader.isPresent() && !leader.equals(not)) {
         return node(leader.get());
       }
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
     throw new IllegalStateException("no leader was agreed on within " + TIMEOUT);
   }
@@ -174,17 +174,17 @@ final class RecordedCluster implements AutoCloseable {
   }
 
   /// Adds a finding of the scenario itself.
-  void addFinding(RuleViolation finding) {
-    seen.add(finding);
+  void addViolation(RuleViolation violation) {
+    seen.add(violation);
   }
 
   /// Whether the scenario itself has found this rule broken.
-  boolean hasFinding(String rule) {
-    return seen.stream().anyMatch(finding -> finding.rule().equals(rule));
+  boolean hasViolation(String rule) {
+    return seen.stream().anyMatch(violation -> violation.rule().equals(rule));
   }
 
   /// The findings of all judges, after the clients and nodes have stopped.
-  List<RuleViolation> findings() throws IOException {
+  List<RuleViolation> violations() throws IOException {
     clients.forEach(HoldfastClient::close);
     clients.clear();
     cluster.nodes().parallelStream().forEach(NodeProcess::kill);
@@ -199,7 +199,7 @@ final class RecordedCluster implements AutoCloseable {
                     WatchJudge.judge(history, log),
                     SessionJudge.judge(history),
                     SumJudge.judge(history, log))
-                .map(JudgeResult::findings)
+                .map(JudgeResult::violations)
                 .flatMap(List::stream))
         .toList();
   }

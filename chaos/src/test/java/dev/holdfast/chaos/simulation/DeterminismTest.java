@@ -29,12 +29,12 @@ class DeterminismTest {
     Map<Long, SimulationResult> again = run(3);
 
     assertThat(once).hasSize(SEEDS);
-    once.forEach((seed, verdict) -> {
+    once.forEach((seed, simulationResult) -> {
       assertThat(again.get(seed).fingerprint())
           .as("seed %d", seed)
-          .isEqualTo(verdict.fingerprint());
-      assertThat(again.get(seed).events()).isEqualTo(verdict.events());
-      assertThat(again.get(seed).tally().all()).isEqualTo(verdict.tally().all());
+          .isEqualTo(simulationResult.fingerprint());
+      assertThat(again.get(seed).events()).isEqualTo(simulationResult.events());
+      assertThat(again.get(seed).tally().all()).isEqualTo(simulationResult.tally().all());
     });
   }
 
@@ -48,16 +48,16 @@ class DeterminismTest {
     SimulationResult[] logged = new SimulationResult[1];
     Thread.ofVirtual().start(() -> logged[0] = Run.of(Run.schedule(1), true)).join();
 
-    assertThat(logged[0].story()).isNotEmpty();
+    assertThat(logged[0].eventLog()).isNotEmpty();
     assertThat(logged[0].fingerprint()).isEqualTo(once.get(1L).fingerprint());
   }
 
   private static Map<Long, SimulationResult> run(int workers) throws InterruptedException {
-    Map<Long, SimulationResult> verdicts = new TreeMap<>();
+    Map<Long, SimulationResult> simulationResults = new TreeMap<>();
     ParallelRuns.run(
         LongStream.rangeClosed(1, SEEDS),
         workers,
-        verdict -> verdicts.put(verdict.schedule().seed(), verdict) == null);
-    return verdicts;
+        simulationResult -> simulationResults.put(simulationResult.schedule().seed(), simulationResult) == null);
+    return simulationResults;
   }
 }

@@ -29,14 +29,14 @@ public final class FirstBrokenSeed {
     ParallelRuns.run(
         LongStream.range(first, first + seeds),
         1,
-        verdict -> {
-          verdict
+        simulationResult -> {
+          simulationResult
               .breach()
               .ifPresent(breach ->
                   found.set(
                       "%s%nseed %d%n%s"
-                          .formatted(breach.promise(), verdict.schedule().seed(), breach.what())));
-          return verdict.breach().isEmpty();
+                          .formatted(breach.promise(), simulationResult.schedule().seed(), breach.what())));
+          return simulationResult.breach().isEmpty();
         });
     return found.get();
   }

@@ -43,16 +43,16 @@ final class WatchCluster implements AutoCloseable {
   }
 
   static WatchCluster play() throws InterruptedException {
-    WatchCluster scene =
+    WatchCluster fixture =
         new WatchCluster(
             Cluster.start(
                 ClusterOptions.small("watch")
                     .withSetting("limits: {watch_revisions: %d}".formatted(REMEMBERED))));
     try {
-      scene.play(scene.cluster.nodes());
-      return scene;
+      fixture.play(fixture.cluster.nodes());
+      return fixture;
     } catch (RuntimeException | InterruptedException | Error problem) {
-      scene.close();
+      fixture.close();
       throw problem;
     }
   }

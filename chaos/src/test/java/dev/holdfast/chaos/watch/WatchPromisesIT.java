@@ -43,16 +43,16 @@ class WatchPromisesIT {
 
   private static final Duration LONG = Duration.ofSeconds(60);
 
-  private static WatchCluster scene;
+  private static WatchCluster fixture;
 
   @BeforeAll
   static void play() throws InterruptedException {
-    scene = WatchCluster.play();
+    fixture = WatchCluster.play();
   }
 
   @AfterAll
   static void close() {
-    scene.close();
+    fixture.close();
   }
 
   private static List<Long> revisions(List<WatchRecordSetsResponse> events) {
@@ -77,39 +77,39 @@ class WatchPromisesIT {
 
   @Test
   void ordered() {
-    assertThat(scene.streams())
+    assertThat(fixture.streams())
         .allSatisfy(events -> assertThat(revisions(events)).isSorted().isNotEmpty());
   }
 
   @Test
   void unique() {
-    assertThat(scene.streams())
+    assertThat(fixture.streams())
         .allSatisfy(events -> assertThat(revisions(events)).doesNotHaveDuplicates());
   }
 
   @Test
   void reliable() {
-    assertThat(scene.streams())
+    assertThat(fixture.streams())
         .allSatisfy(events ->
-            assertThat(revisions(events)).containsExactlyElementsOf(scene.acknowledged().keySet()));
+            assertThat(revisions(events)).containsExactlyElementsOf(fixture.acknowledged().keySet()));
   }
 
   @Test
   void atomic() {
-    assertThat(scene.streams())
+    assertThat(fixture.streams())
         .allSatisfy(events ->
             assertThat(events)
                 .allSatisfy(event ->
                     assertThat(event.getEndpointsList())
                         .extracting(LiveEndpoint::getName)
                         .containsExactlyInAnyOrderElementsOf(
-                            scene.acknowledged().get(event.getRevision()))));
+                            fixture.acknowledged().get(event.getRevision()))));
   }
 
   @Test
   void resumableFromAnyRevisionStillKeptAtAnyNode() throws InterruptedException {
-    List<Long> all = List.copyOf(scene.acknowledged().keySet());
-    for (NodeProcess node : scene.cluster().nodes()) {
+    List<Long> all = List.copyOf(fixture.acknowledged().keySet());
+    for (NodeProcess node : fixture.cluster().nodes()) {
       for (int back : new int[] {1, 50, WatchCluster.REMEMBERED - 1}) {
         List<Long> later = all.subList(all.size() - back, all.size());
         assertThat(resumed(node, all.get(all.size() - back - 1), back))
@@ -121,8 +121,8 @@ class WatchPromisesIT {
 
   @Test
   void resumingBeforeTheKeptHistoryFailsWithTheOldestRevision() throws InterruptedException {
-    long first = scene.acknowledged().firstKey();
-    NodeProcess node = scene.cluster().nodes().getFirst();
+    long first = fixture.acknowledged().firstKey();
+    NodeProcess node = fixture.cluster().nodes().getFirst();
 
     HistoryGoneException[] gone = new HistoryGoneException[1];
     assertThatExceptionOfType(HistoryGoneException.class)
@@ -130,13 +130,13 @@ class WatchPromisesIT {
         .satisfies(it -> gone[0] = it);
 
     long oldest = gone[0].oldestRevision();
-    assertThat(oldest).isGreaterThan(first).isLessThan(scene.acknowledged().lastKey());
+    assertThat(oldest).isGreaterThan(first).isLessThan(fixture.acknowledged().lastKey());
     assertThat(resumed(node, oldest - 1, 1)).containsExactly(oldest);
   }
 
   @Test
   void bookmarkableWhereNothingHappens() throws InterruptedException {
-    for (NodeProcess node : scene.cluster().nodes()) {
+    for (NodeProcess node : fixture.cluster().nodes()) {
       try (HoldfastClient client = WatchCluster.clientOfOnly(node);
           Watch<WatchRecordSetsResponse> quiet =
               client
@@ -150,7 +150,7 @@ class WatchPromisesIT {
         assertThat(bookmark.getEndpointsList()).isEmpty();
         assertThat(bookmark.getRevision())
             .as("no earlier than what was acknowledged before the watch began")
-            .isGreaterThanOrEqualTo(scene.acknowledged().lastKey());
+            .isGreaterThanOrEqualTo(fixture.acknowledged().lastKey());
       }
     }
   }
@@ -159,7 +159,7 @@ class WatchPromisesIT {
   @Test
   @Order(Integer.MAX_VALUE)
   void aTooSlowWatchEndsWithItsLastRevisionAndNoGap() throws Exception {
-    String node = scene.cluster().nodes().getLast().grpcAddress();
+    String node = fixture.cluster().nodes().getLast().grpcAddress();
     ManagedChannel channel =
         Grpc.newChannelBuilder(node, InsecureChannelCredentials.create()).build();
     try {
@@ -170,7 +170,7 @@ class WatchPromisesIT {
       slow.begun.get(LONG.toSeconds(), TimeUnit.SECONDS);
       List<Long> written = new ArrayList<>();
       for (int i = 0; i < 2 * WatchCluster.REMEMBERED; i++) {
-        written.add(scene.writer().recordSets().put(large(i)).getHeader().getRevision());
+        written.add(fixture.writer().recordSets().put(large(i)).getHeader().getRevision());
       }
       slow.take(10 * WatchCluster.REMEMBERED);
 

@@ -23,12 +23,12 @@ public final class OwnJvm {
 
   /// Runs `check` with the memory and compiler options of this JVM, and fails if it fails.
   public static void run(Check check) throws IOException, InterruptedException {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    try (ObjectOutputStream out = new ObjectOutputStream(octets)) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
       out.writeObject(check);
     }
     List<String> options = JavaCommand.ownOptions(it -> it.startsWith("-X") || it.equals("-ea"));
-    List<String> arguments = List.of(HexFormat.of().formatHex(octets.toByteArray()));
+    List<String> arguments = List.of(HexFormat.of().formatHex(bytes.toByteArray()));
     Program.Result result = Program.of(JavaCommand.of(options, OwnJvm.class, arguments)).run();
     if (result.exitCode() != 0) {
       throw new AssertionError("exit code %d: %s".formatted(result.exitCode(), result.output()));
@@ -36,8 +36,8 @@ public final class OwnJvm {
   }
 
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
-    byte[] octets = HexFormat.of().parseHex(arguments[0]);
-    try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(octets))) {
+    byte[] bytes = HexFormat.of().parseHex(arguments[0]);
+    try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
       ((Check) in.readObject()).run();
     }
   }

@@ -22,10 +22,10 @@ public record DuplicateEnactor() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    List<EnactorControl> all = world.agents().enactors();
-    String name = all.get(chance.nextInt(all.size())).enactorName();
-    AutoCloseable twin = world.agents().duplicate(name);
-    return Optional.of(new ActiveFault(name, twin::close));
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    List<EnactorControl> all = faultContext.agents().enactors();
+    String name = all.get(random.nextInt(all.size())).enactorName();
+    AutoCloseable duplicateEnactor = faultContext.agents().duplicate(name);
+    return Optional.of(new ActiveFault(name, duplicateEnactor::close));
   }
 }

@@ -23,19 +23,19 @@ public record HoldEnactor(boolean beforeCleanUp) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    List<EnactorControl> all = world.agents().enactors();
-    int first = chance.nextInt(all.size());
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    List<EnactorControl> all = faultContext.agents().enactors();
+    int first = random.nextInt(all.size());
     List<EnactorControl> held =
-        List.of(all.get(first), all.get((first + 1) % all.size())).subList(0, chance.nextInt(1, 3));
-    held.forEach(leash -> gate(leash).shut());
+        List.of(all.get(first), all.get((first + 1) % all.size())).subList(0, random.nextInt(1, 3));
+    held.forEach(control -> gate(control).shut());
     return Optional.of(
         new ActiveFault(
             String.join(", ", held.stream().map(EnactorControl::enactorName).toList()),
-            () -> held.forEach(leash -> gate(leash).open())));
+            () -> held.forEach(control -> gate(control).open())));
   }
 
-  private Gate gate(EnactorControl leash) {
-    return beforeCleanUp ? leash.beforeCleanUp() : leash.beforeWrite();
+  private Gate gate(EnactorControl control) {
+    return beforeCleanUp ? control.beforeCleanUp() : control.beforeWrite();
   }
 }

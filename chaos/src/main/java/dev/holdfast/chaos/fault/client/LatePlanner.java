@@ -29,7 +29,7 @@ public record LatePlanner(GitPlanners.Delay delay) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    return Optional.of(world.planners().delay(delay, chance));
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    return Optional.of(faultContext.planners().delay(delay, random));
   }
 }

@@ -20,8 +20,8 @@ public record RepeatRequests() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    world.agents().repeatRequests(true);
-    return Optional.of(new ActiveFault("writers", () -> world.agents().repeatRequests(false)));
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    faultContext.agents().repeatRequests(true);
+    return Optional.of(new ActiveFault("writers", () -> faultContext.agents().repeatRequests(false)));
   }
 }

@@ -20,8 +20,8 @@ public record SlowPlanner() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    world.agents().planning().shut();
-    return Optional.of(new ActiveFault("planner-1", world.agents().planning()::open));
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    faultContext.agents().planning().shut();
+    return Optional.of(new ActiveFault("planner-1", faultContext.agents().planning()::open));
   }
 }

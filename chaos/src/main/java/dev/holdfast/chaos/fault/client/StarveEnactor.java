@@ -22,9 +22,9 @@ public record StarveEnactor() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    List<EnactorControl> all = world.agents().enactors();
-    EnactorControl starved = all.get(chance.nextInt(all.size()));
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    List<EnactorControl> all = faultContext.agents().enactors();
+    EnactorControl starved = all.get(random.nextInt(all.size()));
     starved.starve(true);
     return Optional.of(new ActiveFault(starved.enactorName(), () -> starved.starve(false)));
   }

@@ -34,13 +34,13 @@ public record IsolatedNodes(NodeSelection victims) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    List<NodeProcess> nodes = NetworkFaults.choose(world, victims, chance);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    List<NodeProcess> nodes = NetworkFaults.choose(faultContext, victims, random);
     if (nodes.isEmpty()) {
       return Optional.empty();
     }
     List<Network.Obstacle> obstacles = new ArrayList<>();
-    nodes.forEach(node -> obstacles.add(world.network().cut(node.id())));
-    return Optional.of(NetworkFaults.injury(NodeFaults.names(nodes), obstacles));
+    nodes.forEach(node -> obstacles.add(faultContext.network().cut(node.id())));
+    return Optional.of(NetworkFaults.activeFault(NodeFaults.names(nodes), obstacles));
   }
 }

@@ -32,19 +32,19 @@ public record LeaderWithClients() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    Optional<NodeProcess> leader = world.leader();
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    Optional<NodeProcess> leader = faultContext.leader();
     if (leader.isEmpty()) {
       return Optional.empty();
     }
     String id = leader.get().id();
     List<Network.Obstacle> obstacles = new ArrayList<>();
-    for (NodeProcess other : world.cluster().nodes()) {
+    for (NodeProcess other : faultContext.cluster().nodes()) {
       if (!other.id().equals(id)) {
-        obstacles.add(world.network().lose(id, other.id(), 100));
-        obstacles.add(world.network().lose(other.id(), id, 100));
+        obstacles.add(faultContext.network().lose(id, other.id(), 100));
+        obstacles.add(faultContext.network().lose(other.id(), id, 100));
       }
     }
-    return Optional.of(NetworkFaults.injury(id, obstacles));
+    return Optional.of(NetworkFaults.activeFault(id, obstacles));
   }
 }

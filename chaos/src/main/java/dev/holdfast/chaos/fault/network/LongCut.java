@@ -43,24 +43,24 @@ public record LongCut() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    NodeProcess cut = NetworkFaults.choose(world, NodeSelection.ONE, chance).getFirst();
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    NodeProcess cut = NetworkFaults.choose(faultContext, NodeSelection.ONE, random).getFirst();
     List<String> others = new ArrayList<>(List.of(Network.CLIENTS));
-    world.cluster().nodes().stream()
+    faultContext.cluster().nodes().stream()
         .map(NodeProcess::id)
         .filter(id -> !id.equals(cut.id()))
         .forEach(others::add);
     List<Network.Obstacle> obstacles = new ArrayList<>();
     for (String other : others) {
-      obstacles.add(world.network().lose(cut.id(), other, 100));
-      obstacles.add(world.network().lose(other, cut.id(), 100));
+      obstacles.add(faultContext.network().lose(cut.id(), other, 100));
+      obstacles.add(faultContext.network().lose(other, cut.id(), 100));
     }
     return Optional.of(
         new ActiveFault(
             cut.id(),
             () -> {
               obstacles.forEach(Network.Obstacle::close);
-              world.awaitCurrent(cut);
+              faultContext.awaitCurrent(cut);
             }));
   }
 }

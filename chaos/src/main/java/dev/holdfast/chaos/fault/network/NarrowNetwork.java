@@ -35,12 +35,12 @@ public record NarrowNetwork() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    int kilobits = chance.nextInt(MIN_KILOBITS, MAX_KILOBITS + 1);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    int kilobits = random.nextInt(MIN_KILOBITS, MAX_KILOBITS + 1);
     List<Network.Obstacle> obstacles = new ArrayList<>();
-    for (NodeProcess node : world.cluster().nodes()) {
-      obstacles.add(world.network().narrow(node.id(), kilobits));
+    for (NodeProcess node : faultContext.cluster().nodes()) {
+      obstacles.add(faultContext.network().narrow(node.id(), kilobits));
     }
-    return Optional.of(NetworkFaults.injury("%d kbit a second".formatted(kilobits), obstacles));
+    return Optional.of(NetworkFaults.activeFault("%d kbit a second".formatted(kilobits), obstacles));
   }
 }

@@ -32,17 +32,17 @@ public record OneWayPartition() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    List<NodeProcess> nodes = NetworkFaults.shuffled(world, chance);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    List<NodeProcess> nodes = NetworkFaults.shuffled(faultContext, random);
     String one = nodes.getFirst().id();
-    boolean mute = chance.nextBoolean();
+    boolean mute = random.nextBoolean();
     List<Network.Obstacle> obstacles = new ArrayList<>();
     for (NodeProcess other : nodes.subList(1, nodes.size())) {
       obstacles.add(
           mute
-              ? world.network().lose(one, other.id(), 100)
-              : world.network().lose(other.id(), one, 100));
+              ? faultContext.network().lose(one, other.id(), 100)
+              : faultContext.network().lose(other.id(), one, 100));
     }
-    return Optional.of(NetworkFaults.injury(one + (mute ? ", unheard" : ", deaf"), obstacles));
+    return Optional.of(NetworkFaults.activeFault(one + (mute ? ", unheard" : ", deaf"), obstacles));
   }
 }

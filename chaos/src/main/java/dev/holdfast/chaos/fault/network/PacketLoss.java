@@ -35,18 +35,18 @@ public record PacketLoss() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    int percent = chance.nextInt(MIN_PERCENT, MAX_PERCENT + 1);
-    List<NodeProcess> nodes = world.cluster().nodes();
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    int percent = random.nextInt(MIN_PERCENT, MAX_PERCENT + 1);
+    List<NodeProcess> nodes = faultContext.cluster().nodes();
     List<Network.Obstacle> obstacles = new ArrayList<>();
     for (NodeProcess to : nodes) {
-      obstacles.add(world.network().lose(Network.CLIENTS, to.id(), percent));
+      obstacles.add(faultContext.network().lose(Network.CLIENTS, to.id(), percent));
       for (NodeProcess from : nodes) {
         if (!from.equals(to)) {
-          obstacles.add(world.network().lose(from.id(), to.id(), percent));
+          obstacles.add(faultContext.network().lose(from.id(), to.id(), percent));
         }
       }
     }
-    return Optional.of(NetworkFaults.injury("%d %%".formatted(percent), obstacles));
+    return Optional.of(NetworkFaults.activeFault("%d %%".formatted(percent), obstacles));
   }
 }

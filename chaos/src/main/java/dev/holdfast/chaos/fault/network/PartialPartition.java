@@ -31,13 +31,13 @@ public record PartialPartition() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    List<NodeProcess> nodes = NetworkFaults.shuffled(world, chance);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    List<NodeProcess> nodes = NetworkFaults.shuffled(faultContext, random);
     String one = nodes.get(0).id();
     String other = nodes.get(1).id();
-    Network network = world.network();
+    Network network = faultContext.network();
     return Optional.of(
-        NetworkFaults.injury(
+        NetworkFaults.activeFault(
             one + " | " + other,
             List.of(network.lose(one, other, 100), network.lose(other, one, 100))));
   }

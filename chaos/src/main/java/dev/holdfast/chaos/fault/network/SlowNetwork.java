@@ -38,16 +38,16 @@ public record SlowNetwork() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    int most = chance.nextInt(MIN_MILLIS, MAX_MILLIS + 1);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    int most = random.nextInt(MIN_MILLIS, MAX_MILLIS + 1);
     Map<String, Integer> ports = new HashMap<>();
-    for (NodeProcess node : world.cluster().nodes()) {
+    for (NodeProcess node : faultContext.cluster().nodes()) {
       String address = node.raftAddress();
       ports.put(node.id(), Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)));
     }
     return Optional.of(
-        NetworkFaults.injury(
+        NetworkFaults.activeFault(
             "up to %d ms".formatted(most),
-            List.of(world.network().delay(ports, Duration.ofMillis(most)))));
+            List.of(faultContext.network().delay(ports, Duration.ofMillis(most)))));
   }
 }

@@ -24,7 +24,7 @@ public record BrokenDisk(Kind kind) implements Fault {
   private static final int STOPPED_ITSELF = 70;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration AT_ONCE = Duration.ofSeconds(1);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   public enum Kind {
     FAILING("failing-disk", "fdatasync of one node fails (EIO)"),
@@ -69,14 +69,14 @@ public record BrokenDisk(Kind kind) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    return NodeFaults.one(world, chance, this::breakUnder);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    return NodeFaults.one(faultContext, random, this::breakUnder);
   }
 
   private Optional<ActiveFault> breakUnder(NodeProcess node) throws Exception {
     Broken broken = new Broken(node);
     node.expectExit();
-    broken.look();
+    broken.poll();
     return Optional.of(
         new ActiveFault(
             node.id(),
@@ -102,7 +102,7 @@ public record BrokenDisk(Kind kind) implements Fault {
       this.node = node;
     }
 
-    private void look() throws Exception {
+    private void poll() throws Exception {
       LogFile now = LogFile.of(node.dataDirectory());
       if (!now.equals(log)) {
         if (strace != null) {
@@ -117,13 +117,13 @@ public record BrokenDisk(Kind kind) implements Fault {
       long deadline = System.nanoTime() + TIMEOUT.toNanos();
       while (node.isAlive() && System.nanoTime() < deadline) {
         try {
-          look();
+          poll();
         } catch (IOException | ClusterException problem) {
           if (node.isAlive()) {
             throw problem;
           }
         }
-        Thread.sleep(LOOK_EVERY);
+        Thread.sleep(POLL_INTERVAL);
       }
       int code = node.awaitExit(AT_ONCE);
       if (code != STOPPED_ITSELF) {

@@ -34,14 +34,14 @@ public record ClockJump(boolean ahead) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    Duration jump = Duration.ofMinutes(chance.nextInt(30, MAX_HOURS * 60));
-    List<NodeProcess> all = NetworkFaults.shuffled(world, chance);
-    List<NodeProcess> nodes = all.subList(0, chance.nextInt(1, all.size() + 1));
-    nodes.forEach(node -> world.clocks().set(node.id(), ahead ? jump : jump.negated()));
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    Duration jump = Duration.ofMinutes(random.nextInt(30, MAX_HOURS * 60));
+    List<NodeProcess> all = NetworkFaults.shuffled(faultContext, random);
+    List<NodeProcess> nodes = all.subList(0, random.nextInt(1, all.size() + 1));
+    nodes.forEach(node -> faultContext.clocks().set(node.id(), ahead ? jump : jump.negated()));
     return Optional.of(
         new ActiveFault(
             "%s, %.1f h".formatted(NodeFaults.names(nodes), jump.toMinutes() / 60.0),
-            () -> nodes.forEach(node -> world.clocks().set(node.id(), Duration.ZERO))));
+            () -> nodes.forEach(node -> faultContext.clocks().set(node.id(), Duration.ZERO))));
   }
 }

@@ -31,8 +31,8 @@ public record DamagedLog() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    return NodeFaults.one(world, chance, DamagedLog::damage);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    return NodeFaults.one(faultContext, random, DamagedLog::damage);
   }
 
   private static Optional<ActiveFault> damage(NodeProcess node) throws Exception {
@@ -61,8 +61,8 @@ public record DamagedLog() implements Fault {
       throws IOException, InterruptedException {
     try {
       int code = node.awaitExit(TIMEOUT);
-      String said = Files.readString(node.logFile()).substring((int) logged);
-      if (code == 0 || !said.contains(REFUSAL)) {
+      String logText = Files.readString(node.logFile()).substring((int) logged);
+      if (code == 0 || !logText.contains(REFUSAL)) {
         throw new ClusterException(
             "node %s ended with %d, and did not say that its log is damaged"
                 .formatted(node.id(), code));

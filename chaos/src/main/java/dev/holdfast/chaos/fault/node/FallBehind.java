@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
 public record FallBehind() implements Fault {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /// More entries than a node can have in its log without having applied them.
   private static final long MAX_NOT_APPLIED = 100;
@@ -35,11 +35,11 @@ public record FallBehind() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    return NodeFaults.one(world, chance, node -> keepAway(world, node));
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    return NodeFaults.one(faultContext, random, node -> keepAway(faultContext, node));
   }
 
-  private static Optional<ActiveFault> keepAway(FaultContext world, NodeProcess node)
+  private static Optional<ActiveFault> keepAway(FaultContext faultContext, NodeProcess node)
       throws Exception {
     OptionalLong applied = applied(node);
     if (applied.isEmpty()) {
@@ -52,7 +52,7 @@ public record FallBehind() implements Fault {
             node.id(),
             () -> {
               try {
-                awaitGap(world, node, reached);
+                awaitGap(faultContext, node, reached);
               } finally {
                 node.start();
               }
@@ -69,22 +69,22 @@ public record FallBehind() implements Fault {
   }
 
   /// Waits until no other node has log entries up to `reached`.
-  private static void awaitGap(FaultContext world, NodeProcess node, long reached)
+  private static void awaitGap(FaultContext faultContext, NodeProcess node, long reached)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    while (oldest(world, node) <= reached) {
+    while (oldest(faultContext, node) <= reached) {
       if (System.nanoTime() > deadline) {
         throw new ClusterException(
             "node %s was away for %d s, and the others still had what it needs: their logs begin at %d"
-                .formatted(node.id(), TIMEOUT.toSeconds(), oldest(world, node)));
+                .formatted(node.id(), TIMEOUT.toSeconds(), oldest(faultContext, node)));
       }
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
-  private static long oldest(FaultContext world, NodeProcess but) throws IOException {
+  private static long oldest(FaultContext faultContext, NodeProcess but) throws IOException {
     long oldest = Long.MAX_VALUE;
-    for (NodeProcess node : world.cluster().nodes()) {
+    for (NodeProcess node : faultContext.cluster().nodes()) {
       // A node that another fault replaces has lost its directory.
       if (!node.equals(but) && Files.exists(node.dataDirectory().resolve("raft"))) {
         oldest = Math.min(oldest, LogFile.beginning(node.dataDirectory()));

@@ -23,7 +23,7 @@ public record Kill(NodeSelection victims) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    return NodeFaults.each(world, victims, chance, NodeProcess::kill, NodeProcess::start);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    return NodeFaults.each(faultContext, victims, random, NodeProcess::kill, NodeProcess::start);
   }
 }

@@ -32,14 +32,14 @@ public record LeadershipTransfers() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    List<NodeProcess> order = NetworkFaults.shuffled(world, chance);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    List<NodeProcess> order = NetworkFaults.shuffled(faultContext, random);
     AtomicBoolean healed = new AtomicBoolean();
     BackgroundTask handing =
         BackgroundTask.start(
             "hand-over",
             () -> {
-              try (HoldfastClient operator = world.cluster().client("operator")) {
+              try (HoldfastClient operator = faultContext.cluster().client("operator")) {
                 for (int turn = 0; !healed.get(); turn++) {
                   transfer(operator, order.get(turn % order.size()).id());
                   Thread.sleep(EVERY);

@@ -23,7 +23,7 @@ public record Pause(NodeSelection victims) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    return NodeFaults.each(world, victims, chance, NodeProcess::hold, NodeProcess::release);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    return NodeFaults.each(faultContext, victims, random, NodeProcess::hold, NodeProcess::release);
   }
 }

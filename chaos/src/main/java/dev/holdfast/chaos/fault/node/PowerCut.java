@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 /// Kills nodes and removes data that was not synced. Of the log's unsynced sectors, any may stay.
 public record PowerCut(NodeSelection victims) implements Fault {
 
-  private static final int LOOK_MILLIS = 1500;
+  private static final int POLL_MILLIS = 1500;
 
   @Override
   public String name() {
@@ -35,8 +35,8 @@ public record PowerCut(NodeSelection victims) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    List<NodeProcess> nodes = world.grasp(victims, chance);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    List<NodeProcess> nodes = faultContext.reserve(victims, random);
     if (nodes.isEmpty()) {
       return Optional.empty();
     }
@@ -44,18 +44,18 @@ public record PowerCut(NodeSelection victims) implements Fault {
     for (NodeProcess node : nodes) {
       caches.add(WriteCache.of(node.pid(), node.dataDirectory()));
     }
-    Thread.sleep(LOOK_MILLIS);
+    Thread.sleep(POLL_MILLIS);
     nodes.parallelStream().forEach(NodeProcess::kill);
     long lost = 0;
     for (WriteCache cache : caches) {
-      lost += cache.lose(chance);
+      lost += cache.lose(random);
     }
     return Optional.of(
         new ActiveFault(
             "%s, %d octets".formatted(NodeFaults.names(nodes), lost),
             () -> {
               nodes.forEach(NodeProcess::start);
-              world.letGo(nodes);
+              faultContext.letGo(nodes);
             }));
   }
 }

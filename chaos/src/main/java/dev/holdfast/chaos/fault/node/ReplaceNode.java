@@ -38,17 +38,17 @@ public record ReplaceNode() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    return NodeFaults.one(world, chance, lost -> begin(world, lost));
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    return NodeFaults.one(faultContext, random, lost -> begin(faultContext, lost));
   }
 
-  private static Optional<ActiveFault> begin(FaultContext world, NodeProcess lost)
+  private static Optional<ActiveFault> begin(FaultContext faultContext, NodeProcess lost)
       throws Exception {
     lost.kill();
     new TemporaryDirectory(lost.dataDirectory()).delete();
-    NodeProcess next = world.cluster().join(successor(lost.id()));
+    NodeProcess next = faultContext.cluster().join(successor(lost.id()));
     BackgroundTask replacing =
-        BackgroundTask.start("replace-node", () -> replace(world, lost, next));
+        BackgroundTask.start("replace-node", () -> replace(faultContext, lost, next));
     return Optional.of(
         new ActiveFault("%s by %s".formatted(lost.id(), next.id()), replacing::await));
   }
@@ -58,9 +58,9 @@ public record ReplaceNode() implements Fault {
     return id.length() == 1 ? id + 2 : id.substring(0, 1) + (Integer.parseInt(id.substring(1)) + 1);
   }
 
-  private static void replace(FaultContext world, NodeProcess lost, NodeProcess next)
+  private static void replace(FaultContext faultContext, NodeProcess lost, NodeProcess next)
       throws InterruptedException {
-    try (HoldfastClient operator = world.cluster().client("operator")) {
+    try (HoldfastClient operator = faultContext.cluster().client("operator")) {
       AddMemberRequest add =
           AddMemberRequest.newBuilder()
               .setNodeId(next.id())
@@ -69,22 +69,22 @@ public record ReplaceNode() implements Fault {
               .setDnsAddress(next.dnsAddress().getHostString() + ":" + next.dnsAddress().getPort())
               .setHttpAddress(next.httpAddress())
               .build();
-      insist(() -> operator.membership().add(add));
-      insist(() ->
+      retryUntilDone(() -> operator.membership().add(add));
+      retryUntilDone(() ->
           operator
               .membership()
               .promote(PromoteMemberRequest.newBuilder().setNodeId(next.id()).build()));
-      insist(() ->
+      retryUntilDone(() ->
           operator
               .membership()
               .remove(RemoveMemberRequest.newBuilder().setNodeId(lost.id()).build()));
     }
-    world.cluster().forget(lost);
-    world.welcome(next);
+    faultContext.cluster().forget(lost);
+    faultContext.addNode(next);
   }
 
   /// Repeats an order until it succeeds; all of them may be repeated.
-  private static void insist(Order order) throws InterruptedException {
+  private static void retryUntilDone(Order order) throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       try {

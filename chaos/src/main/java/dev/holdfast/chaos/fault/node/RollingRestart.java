@@ -27,8 +27,8 @@ public record RollingRestart() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) {
-    List<NodeProcess> nodes = world.grasp(NodeSelection.ALL, chance);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
+    List<NodeProcess> nodes = faultContext.reserve(NodeSelection.ALL, random);
     if (nodes.isEmpty()) {
       return Optional.empty();
     }
@@ -40,7 +40,7 @@ public record RollingRestart() implements Fault {
               try {
                 restarts.await();
               } finally {
-                world.letGo(nodes);
+                faultContext.letGo(nodes);
               }
             }));
   }

@@ -34,8 +34,8 @@ public record SlowDisk() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    return NodeFaults.one(world, chance, SlowDisk::slowDown);
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    return NodeFaults.one(faultContext, random, SlowDisk::slowDown);
   }
 
   private static Optional<ActiveFault> slowDown(NodeProcess node) throws Exception {

@@ -51,52 +51,52 @@ public record ProviderFault(Kind kind) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
-    ProviderDns outside = world.outside();
-    if (!outside.grasp()) {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+    ProviderDns provider = faultContext.provider();
+    if (!provider.reserve()) {
       return Optional.empty();
     }
-    ActiveFault.Cure cure = begin(outside, chance);
+    ActiveFault.Undo undo = begin(provider, random);
     return Optional.of(
         new ActiveFault(
             "BIND",
             () -> {
-              cure.heal();
-              outside.letGo();
+              undo.heal();
+              provider.letGo();
             }));
   }
 
-  private ActiveFault.Cure begin(ProviderDns outside, RandomGenerator chance) throws Exception {
+  private ActiveFault.Undo begin(ProviderDns provider, RandomGenerator random) throws Exception {
     return switch (kind) {
       case KILLED_ENACTOR -> {
-        int enactor = chance.nextInt(ProviderDns.ENACTORS);
-        outside.killBeforeWrite(enactor);
-        yield () -> outside.revive(enactor);
+        int enactor = random.nextInt(ProviderDns.ENACTORS);
+        provider.killBeforeWrite(enactor);
+        yield () -> provider.revive(enactor);
       }
       case DOWN -> {
-        outside.stopServer();
-        yield outside::startServer;
+        provider.stopServer();
+        yield provider::startServer;
       }
-      case SLOW -> slow(outside);
+      case SLOW -> slow(provider);
       case EDITED -> {
-        outside.edit();
+        provider.edit();
         yield () -> {};
       }
       case RESTORED -> {
-        outside.restoreOldCopy();
+        provider.restoreOldCopy();
         yield () -> {};
       }
     };
   }
 
-  private ActiveFault.Cure slow(ProviderDns outside) {
+  private ActiveFault.Undo slow(ProviderDns provider) {
     AtomicBoolean going = new AtomicBoolean(true);
     BackgroundTask pauses =
         BackgroundTask.start(
             name(),
             () -> {
               while (going.get()) {
-                outside.pauseServer(STOPPED_MILLIS);
+                provider.pauseServer(STOPPED_MILLIS);
                 Thread.sleep(RUNNING_MILLIS);
               }
             });

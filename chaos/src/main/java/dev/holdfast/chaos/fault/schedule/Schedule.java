@@ -43,20 +43,20 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
           "%d faults take at least %d s, but the run has %d s"
               .formatted(faults.size(), shortest(faults).toSeconds(), time.toSeconds()));
     }
-    Random chance = new Random(seed);
+    Random random = new Random(seed);
     List<ScheduledFault> drawn = new ArrayList<>();
-    Duration stormy = alone(chance, time, faults, drawn);
+    Duration stormy = alone(random, time, faults, drawn);
     List<Fault> mixable = faults.stream().filter(fault -> fault.time().isEmpty()).toList();
-    together(chance, stormy, time, mixable, drawn);
+    together(random, stormy, time, mixable, drawn);
     drawn.sort(Comparator.comparing(ScheduledFault::at));
     return new Schedule(seed, time, numbered(drawn));
   }
 
   /// @return the end of the last of them
   private static Duration alone(
-      Random chance, Duration time, List<Fault> faults, List<ScheduledFault> drawn) {
+      Random random, Duration time, List<Fault> faults, List<ScheduledFault> drawn) {
     List<Fault> order = new ArrayList<>(faults);
-    Collections.shuffle(order, chance);
+    Collections.shuffle(order, random);
     Duration fixed =
         faults.stream()
             .flatMap(fault -> fault.time().stream())
@@ -67,8 +67,8 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
     Duration slot = between(half, MIN.plus(RECOVERY), MAX.plus(RECOVERY));
     Duration at = CALM;
     for (Fault fault : order) {
-      Duration lasts = fault.time().orElseGet(() -> drawn(chance, MIN, slot.minus(RECOVERY)));
-      drawn.add(new ScheduledFault(0, 0, fault, at, lasts, chance.nextLong()));
+      Duration lasts = fault.time().orElseGet(() -> drawn(random, MIN, slot.minus(RECOVERY)));
+      drawn.add(new ScheduledFault(0, 0, fault, at, lasts, random.nextLong()));
       at = at.plus(fault.time().map(RECOVERY::plus).orElse(slot));
     }
     return at;
@@ -76,7 +76,7 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
 
   /// Adds groups of faults that overlap; each may begin and end at any moment of its group.
   private static void together(
-      Random chance,
+      Random random,
       Duration from,
       Duration until,
       List<Fault> faults,
@@ -87,12 +87,12 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
         at = at.plus(STORM)) {
       storm++;
       List<Fault> mixed = new ArrayList<>(faults);
-      Collections.shuffle(mixed, chance);
-      int count = Math.min(mixed.size(), chance.nextInt(2, MAX_AT_ONCE + 1));
+      Collections.shuffle(mixed, random);
+      int count = Math.min(mixed.size(), random.nextInt(2, MAX_AT_ONCE + 1));
       for (Fault fault : mixed.subList(0, count)) {
-        Duration begins = drawn(chance, Duration.ZERO, MIN);
-        Duration lasts = drawn(chance, MIN, MAX);
-        drawn.add(new ScheduledFault(0, storm, fault, at.plus(begins), lasts, chance.nextLong()));
+        Duration begins = drawn(random, Duration.ZERO, MIN);
+        Duration lasts = drawn(random, MIN, MAX);
+        drawn.add(new ScheduledFault(0, storm, fault, at.plus(begins), lasts, random.nextLong()));
       }
     }
   }
@@ -119,8 +119,8 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
     return value.compareTo(most) > 0 ? most : value;
   }
 
-  private static Duration drawn(RandomGenerator chance, Duration least, Duration most) {
-    return Duration.ofMillis(chance.nextLong(least.toMillis(), most.toMillis() + 1));
+  private static Duration drawn(RandomGenerator random, Duration least, Duration most) {
+    return Duration.ofMillis(random.nextLong(least.toMillis(), most.toMillis() + 1));
   }
 
   /// One fault a line.

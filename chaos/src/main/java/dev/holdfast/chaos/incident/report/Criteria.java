@@ -9,15 +9,15 @@ final class Criteria {
 
   private Criteria() {}
 
-  static List<Criterion> findings(IncidentReport report) {
+  static List<Criterion> criteria(IncidentReport report) {
     HoldfastCounts holdfast = report.holdfast();
     LegacyCounts legacy = report.legacy();
-    List<Criterion> findings = new ArrayList<>(sides(report, holdfast, legacy));
-    report.target().ifPresent(target -> findings.addAll(outside(target, legacy)));
-    return findings;
+    List<Criterion> criteria = new ArrayList<>(sides(report, holdfast, legacy));
+    report.target().ifPresent(target -> criteria.addAll(provider(target, legacy)));
+    return criteria;
   }
 
-  private static List<Criterion> outside(TargetCounts target, LegacyCounts legacy) {
+  private static List<Criterion> provider(TargetCounts target, LegacyCounts legacy) {
     return List.of(
         new Criterion(
             target.lateUpdates() > 0 && target.refused() == target.lateUpdates(),
@@ -28,9 +28,9 @@ final class Criteria {
             "The outside server has plan %d, and plan %d is the newest"
                 .formatted(target.liveGeneration(), target.newestGeneration())),
         new Criterion(
-            legacy.outsideEmptyAnswers() > 0,
+            legacy.providerEmptyAnswers() > 0,
             "The outside server of the old protocol answered without an address %d times"
-                .formatted(legacy.outsideEmptyAnswers())));
+                .formatted(legacy.providerEmptyAnswers())));
   }
 
   private static List<Criterion> sides(

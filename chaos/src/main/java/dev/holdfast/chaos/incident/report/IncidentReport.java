@@ -19,11 +19,11 @@ public record IncidentReport(
 
   /// Whether Holdfast kept answering and the old protocol failed, each shown by enough answers.
   public boolean passed() {
-    return findings().stream().allMatch(Criterion::passed);
+    return criteria().stream().allMatch(Criterion::passed);
   }
 
-  public List<Criterion> findings() {
-    return Criteria.findings(this);
+  public List<Criterion> criteria() {
+    return Criteria.criteria(this);
   }
 
   public String json() {
@@ -65,7 +65,7 @@ public record IncidentReport(
         target.refused(),
         target.liveGeneration(),
         target.newestGeneration(),
-        legacy.outsideEmptyAnswers());
+        legacy.providerEmptyAnswers());
   }
 
   private static String json(Tally tally) {

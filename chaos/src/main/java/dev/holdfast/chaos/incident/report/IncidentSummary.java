@@ -39,9 +39,9 @@ public final class IncidentSummary {
     row("attempts to recover", NONE, legacy.recoveryAttempts());
     row("  rejected", NONE, legacy.recoveryRejected());
     out.println();
-    report.findings().forEach(this::print);
+    report.criteria().forEach(this::print);
     out.println();
-    printVerdict(report);
+    printConclusion(report);
     out.flush();
   }
 
@@ -53,24 +53,24 @@ public final class IncidentSummary {
     out.println(String.format(Locale.ROOT, "%-30s %12s %18s", what, left, right));
   }
 
-  private void print(Criterion finding) {
-    Line.Mood mood = finding.passed() ? Line.Mood.GOOD : Line.Mood.BAD;
-    out.println(paint.paint(finding.passed() ? "  ok   " : "  FAIL ", mood) + finding.sentence());
+  private void print(Criterion criterion) {
+    Line.Style style = criterion.passed() ? Line.Style.GOOD : Line.Style.BAD;
+    out.println(paint.paint(criterion.passed() ? "  ok   " : "  FAIL ", style) + criterion.sentence());
   }
 
-  private void printVerdict(IncidentReport report) {
+  private void printConclusion(IncidentReport report) {
     if (report.passed()) {
       out.println(
-          paint.paint("The old protocol lost its endpoint, and could not recover.", Line.Mood.BAD));
+          paint.paint("The old protocol lost its endpoint, and could not recover.", Line.Style.BAD));
       out.println(
           paint.paint(
               "Holdfast refused the same late writes, and its answers only moved forward.",
-              Line.Mood.GOOD));
+              Line.Style.GOOD));
     } else {
       out.println(
           paint.paint(
               "The replay did not have the expected result. See the lines marked FAIL above.",
-              Line.Mood.BAD));
+              Line.Style.BAD));
     }
   }
 }

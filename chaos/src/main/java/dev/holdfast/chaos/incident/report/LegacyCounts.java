@@ -11,7 +11,7 @@ import dev.holdfast.chaos.answer.Tally;
 /// @param recoveryAttempts of all enactors to write them at the regional endpoint
 /// @param recoveryRejected of those, rejected
 /// @param wedged whether the endpoint answered without an address and every attempt was rejected
-/// @param outsideEmptyAnswers answers without an address of the DNS server beside the stand-in, if
+/// @param providerEmptyAnswers answers without an address of the DNS server beside the stand-in, if
 ///   there is one
 public record LegacyCounts(
     Tally tally,
@@ -21,4 +21,4 @@ public record LegacyCounts(
     long recoveryAttempts,
     long recoveryRejected,
     boolean wedged,
-    long outsideEmptyAnswers) {}
+    long providerEmptyAnswers) {}

@@ -23,7 +23,7 @@ final class HoldfastEnactors implements AutoCloseable {
   private final List<HoldfastClient> clients = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
 
-  static HoldfastEnactors start(Cluster cluster, StepLog<EnactorStep> diary, EnactorHolds holds) {
+  static HoldfastEnactors start(Cluster cluster, StepLog<EnactorStep> stepLog, EnactorHolds holds) {
     HoldfastEnactors enactors = new HoldfastEnactors();
     for (Actor each : Actor.values()) {
       HoldfastClient client = cluster.client("enactor-" + each);
@@ -31,7 +31,7 @@ final class HoldfastEnactors implements AutoCloseable {
       enactors.threads.add(
           Thread.ofVirtual()
               .name("enactor-" + each)
-              .start(() -> run(client, step -> reached(each, step, diary, holds))));
+              .start(() -> run(client, step -> reached(each, step, stepLog, holds))));
     }
     return enactors;
   }
@@ -45,9 +45,9 @@ final class HoldfastEnactors implements AutoCloseable {
   }
 
   private static void reached(
-      Actor enactor, EnactorStep step, StepLog<EnactorStep> diary, EnactorHolds holds)
+      Actor enactor, EnactorStep step, StepLog<EnactorStep> stepLog, EnactorHolds holds)
       throws InterruptedException {
-    diary.add(enactor, step);
+    stepLog.add(enactor, step);
     if (step instanceof EnactorStep.BeforeWrite write && isLast(write)) {
       holds.beforeWrite(enactor, write.generation());
     }

@@ -20,13 +20,13 @@ import java.util.concurrent.TimeoutException;
 public final class HoldfastSide implements Side {
 
   private final EnactorHolds holds = new EnactorHolds();
-  private final StepLog<EnactorStep> diary = new StepLog<>();
+  private final StepLog<EnactorStep> stepLog = new StepLog<>();
   private final List<LateWrite> lateWrites = new ArrayList<>();
   private final Cluster cluster;
   private final HoldfastClient client;
   private final HoldfastPlans plans;
   private final HoldfastEnactors enactors;
-  private final Optional<ProviderServer> outside;
+  private final Optional<ProviderServer> provider;
   private long newest;
   private long heldPlansCleaned;
 
@@ -36,11 +36,11 @@ public final class HoldfastSide implements Side {
     this.client = cluster.client("planner");
     this.plans = new HoldfastPlans(client);
     this.newest = plans.importZone();
-    this.outside =
+    this.provider =
         server.isPresent()
             ? Optional.of(ProviderServer.start(server.get(), cluster))
             : Optional.empty();
-    this.enactors = HoldfastEnactors.start(cluster, diary, holds);
+    this.enactors = HoldfastEnactors.start(cluster, stepLog, holds);
   }
 
   /// @param traces the directory for the nodes' traces, if wanted
@@ -61,7 +61,7 @@ public final class HoldfastSide implements Side {
   public List<Target> targets() {
     List<Target> targets = new ArrayList<>();
     cluster.nodes().forEach(node -> targets.add(new Target(node.id(), node.dnsAddress())));
-    outside.ifPresent(server -> targets.add(new Target("outside", server.address())));
+    provider.ifPresent(server -> targets.add(new Target("outside", server.address())));
     return targets;
   }
 
@@ -75,12 +75,12 @@ public final class HoldfastSide implements Side {
 
   @Override
   public List<Line> holdLate() throws InterruptedException, TimeoutException {
-    outside.ifPresent(ProviderServer::holdLate);
+    provider.ifPresent(ProviderServer::holdLate);
     newest = plans.propose(holds::holdLate);
     holds.awaitLate();
     awaitOthersDone();
-    if (outside.isPresent()) {
-      outside.get().awaitLate();
+    if (provider.isPresent()) {
+      provider.get().awaitLate();
     }
     return List.of(
         Line.plain("A has read plan %d and is paused before it writes", newest),
@@ -107,7 +107,7 @@ public final class HoldfastSide implements Side {
   public List<Line> letLateGo() throws InterruptedException, TimeoutException {
     long late = holds.heldPlan();
     int slice =
-        diary
+        stepLog
             .steps(Actor.A, EnactorStep.BeforeWrite.class)
             .filter(step -> step.generation() == late)
             .mapToInt(EnactorStep.BeforeWrite::slice)
@@ -115,7 +115,7 @@ public final class HoldfastSide implements Side {
             .orElseThrow();
     holds.letLateGo();
     EnactorStep answer =
-        diary.await(
+        stepLog.await(
             "enactor A to have tried to write plan " + late,
             EnactorStep.class,
             (enactor, step) ->
@@ -133,9 +133,9 @@ public final class HoldfastSide implements Side {
               Line.bad("A is refused for another reason: %s", rule);
           case LateWrite.Taken() -> Line.bad("A writes plan %d", late);
         });
-    if (outside.isPresent()) {
+    if (provider.isPresent()) {
       lines.add(
-          outside.get().letLateGo()
+          provider.get().letLateGo()
               ? Line.good("A's late update is refused by the outside server")
               : Line.bad("A's late update is carried out by the outside server"));
     }
@@ -149,7 +149,7 @@ public final class HoldfastSide implements Side {
     awaitOthersDone();
     if (!plans.isCleaned(late)) {
       return List.of(
-          outside.isPresent()
+          provider.isPresent()
               ? Line.plain("cleanup keeps plan %d, claimed for the outside server", late)
               : Line.bad("cleanup spares plan %d", late));
     }
@@ -172,7 +172,7 @@ public final class HoldfastSide implements Side {
 
   /// Counts of the outside server, if there is one.
   public Optional<TargetCounts> targetCounts() throws InterruptedException {
-    return outside.isPresent() ? Optional.of(outside.get().counts(newest)) : Optional.empty();
+    return provider.isPresent() ? Optional.of(provider.get().counts(newest)) : Optional.empty();
   }
 
   public List<LateWrite> lateWrites() {
@@ -195,14 +195,14 @@ public final class HoldfastSide implements Side {
   }
 
   private void awaitDone(Actor who) throws InterruptedException, TimeoutException {
-    diary.await(
+    stepLog.await(
         "enactor %s to be done with plan %d".formatted(who, newest),
         EnactorStep.PassDone.class,
         (enactor, step) -> enactor == who && step.generation() == newest);
   }
 
   private void awaitCleanUp(Actor who) throws InterruptedException, TimeoutException {
-    diary.await(
+    stepLog.await(
         "enactor %s to have applied plan %d".formatted(who, newest),
         EnactorStep.BeforeCleanUp.class,
         (enactor, step) -> enactor == who && step.generation() == newest);
@@ -211,7 +211,7 @@ public final class HoldfastSide implements Side {
   @Override
   public void close() {
     holds.letAllGo();
-    outside.ifPresent(ProviderServer::close);
+    provider.ifPresent(ProviderServer::close);
     enactors.close();
     client.close();
     cluster.close();

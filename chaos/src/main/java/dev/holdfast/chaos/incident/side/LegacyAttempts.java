@@ -9,11 +9,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /// The attempts of the old protocol's enactors at the regional endpoint, from their step log.
-record LegacyAttempts(StepLog<LegacyStep> diary) {
+record LegacyAttempts(StepLog<LegacyStep> stepLog) {
 
   /// Waits until A, released, has written the plan it had been paused with, and returns the result.
   LegacyAttempt awaitLate(long plan) throws InterruptedException, TimeoutException {
-    return diary
+    return stepLog
         .await(
             "enactor A to have tried to write plan " + plan,
             LegacyStep.Settled.class,
@@ -23,7 +23,7 @@ record LegacyAttempts(StepLog<LegacyStep> diary) {
 
   /// The result of each of these plans, when A wrote it.
   List<LegacyAttempt> late(Collection<Long> plans) {
-    return diary
+    return stepLog
         .steps(Actor.A, LegacyStep.Settled.class)
         .filter(step -> isAtRegion(step, plans))
         .map(LegacyStep.Settled::last)
@@ -36,7 +36,7 @@ record LegacyAttempts(StepLog<LegacyStep> diary) {
   }
 
   private Stream<LegacyAttempt> by(Actor enactor, Collection<Long> plans) {
-    return diary
+    return stepLog
         .steps(enactor, LegacyStep.Attempted.class)
         .filter(
             step -> plans.contains(step.generation()) && step.endpoint().equals(Region.ENDPOINT))

@@ -26,25 +26,25 @@ public final class LegacySide implements Side {
   public static final String NODE = "old";
 
   /// The DNS server beside the stand-in, if there is one.
-  public static final String OUTSIDE = "old-outside";
+  public static final String PROVIDER = "old-outside";
 
   private final EnactorHolds holds = new EnactorHolds();
-  private final StepLog<LegacyStep> diary = new StepLog<>();
-  private final LegacyAttempts attempts = new LegacyAttempts(diary);
+  private final StepLog<LegacyStep> stepLog = new StepLog<>();
+  private final LegacyAttempts attempts = new LegacyAttempts(stepLog);
   private final Set<Long> heldPlans = new HashSet<>();
   private final Set<Long> recoveryPlans = new HashSet<>();
-  private final Optional<ProviderZone> outside;
+  private final Optional<ProviderZone> provider;
   private final LegacySystem standIn;
   private long newest;
 
-  private LegacySide(LegacyRules rules, Optional<ProviderZone> outside) throws IOException {
-    this.outside = outside;
+  private LegacySide(LegacyRules rules, Optional<ProviderZone> provider) throws IOException {
+    this.provider = provider;
     Map<String, LegacyStep.Hook> hooks = new HashMap<>();
     for (Actor enactor : Actor.values()) {
       hooks.put(enactor.name(), step -> reached(enactor, step));
     }
     Optional<LegacyPrimary> primary =
-        outside.map(zone -> new LegacyPrimary(zone.address(), zone.key().tsig(), Region.ZONE));
+        provider.map(zone -> new LegacyPrimary(zone.address(), zone.key().tsig(), Region.ZONE));
     this.standIn = LegacySystem.start(rules, hooks, primary);
   }
 
@@ -59,7 +59,7 @@ public final class LegacySide implements Side {
   }
 
   private void reached(Actor enactor, LegacyStep step) throws InterruptedException {
-    diary.add(enactor, step);
+    stepLog.add(enactor, step);
     if (step instanceof LegacyStep.Writing(long generation, String endpoint)
         && endpoint.equals(Region.ENDPOINT)) {
       holds.beforeWrite(enactor, generation);
@@ -73,7 +73,7 @@ public final class LegacySide implements Side {
   public List<Target> targets() {
     return Stream.concat(
             Stream.of(new Target(NODE, standIn.address())),
-            outside.stream().map(server -> new Target(OUTSIDE, server.address())))
+            provider.stream().map(server -> new Target(PROVIDER, server.address())))
         .toList();
   }
 
@@ -134,7 +134,7 @@ public final class LegacySide implements Side {
   public List<Line> letCleanUpGo() throws InterruptedException, TimeoutException {
     long late = holds.heldPlan();
     holds.letCleanUpGo();
-    diary.await(
+    stepLog.await(
         "cleanup to delete plan " + late,
         LegacyStep.CleanedUp.class,
         (_, step) -> step.old().contains(late));
@@ -193,7 +193,7 @@ public final class LegacySide implements Side {
   }
 
   private void awaitDone(Actor who) throws InterruptedException, TimeoutException {
-    diary.await(
+    stepLog.await(
         "enactor %s to be done with plan %d".formatted(who, newest),
         LegacyStep.Done.class,
         (enactor, step) -> enactor == who && step.generation() == newest);
@@ -201,7 +201,7 @@ public final class LegacySide implements Side {
 
   /// An enactor that found everything applied by the other does not clean up, and is done.
   private void awaitCleanUp(Actor who) throws InterruptedException, TimeoutException {
-    diary.await(
+    stepLog.await(
         "enactor %s to have applied plan %d".formatted(who, newest),
         LegacyStep.class,
         (enactor, step) ->
@@ -214,6 +214,6 @@ public final class LegacySide implements Side {
   public void close() {
     holds.letAllGo();
     standIn.close();
-    outside.ifPresent(ProviderZone::close);
+    provider.ifPresent(ProviderZone::close);
   }
 }

@@ -36,12 +36,12 @@ final class ProviderServer implements AutoCloseable {
   /// @param cluster has the zone
   static ProviderServer start(NameServer.Kind kind, Cluster cluster)
       throws IOException, InterruptedException {
-    ProviderServer outside = new ProviderServer(ProviderZone.start(kind));
-    outside.adopt(cluster);
+    ProviderServer provider = new ProviderServer(ProviderZone.start(kind));
+    provider.adopt(cluster);
     for (Actor each : Actor.values()) {
-      outside.startEnactor(each, cluster);
+      provider.startEnactor(each, cluster);
     }
-    return outside;
+    return provider;
   }
 
   private Target target() {

@@ -30,7 +30,7 @@ public final class AnswerSummary {
     }
     List<String> all = new ArrayList<>();
     nodesByWords.forEach((words, nodes) -> all.add(String.join(", ", nodes) + ": " + words));
-    return new Line("dig " + String.join("; ", all), bad ? Line.Mood.BAD : Line.Mood.PLAIN);
+    return new Line("dig " + String.join("; ", all), bad ? Line.Style.BAD : Line.Style.PLAIN);
   }
 
   /// Plans of consecutive generations are printed as a range, which any other answer ends.

@@ -4,8 +4,8 @@ package dev.holdfast.chaos.incident.timeline;
 public enum TerminalColours {
   COLOURS {
     @Override
-    public String paint(String text, Line.Mood mood) {
-      return switch (mood) {
+    public String paint(String text, Line.Style style) {
+      return switch (style) {
         case PLAIN -> text;
         case GOOD -> GREEN + text + RESET;
         case BAD -> RED + text + RESET;
@@ -19,7 +19,7 @@ public enum TerminalColours {
   },
   NONE {
     @Override
-    public String paint(String text, Line.Mood mood) {
+    public String paint(String text, Line.Style style) {
       return text;
     }
 
@@ -34,7 +34,7 @@ public enum TerminalColours {
   private static final String BOLD = "\u001b[1m";
   private static final String RESET = "\u001b[0m";
 
-  public abstract String paint(String text, Line.Mood mood);
+  public abstract String paint(String text, Line.Style style);
 
   abstract String title(String text);
 }

@@ -61,7 +61,7 @@ public final class TwoColumns implements Timeline {
     }
     Line line = lines.get(index);
     String padding = " ".repeat(Math.max(0, columnWidth - line.text().length()));
-    return paint.paint(line.text(), line.mood()) + padding;
+    return paint.paint(line.text(), line.style()) + padding;
   }
 
   /// Wraps at spaces, and indents continued lines to show where a sentence begins.
@@ -71,12 +71,12 @@ public final class TwoColumns implements Timeline {
       StringBuilder current = new StringBuilder();
       for (String word : line.text().split(" ")) {
         if (!current.isEmpty() && current.length() + 1 + word.length() > columnWidth) {
-          wrapped.add(new Line(current.toString(), line.mood()));
+          wrapped.add(new Line(current.toString(), line.style()));
           current = new StringBuilder(" ");
         }
         current.append(current.isEmpty() ? "" : " ").append(word);
       }
-      wrapped.add(new Line(current.toString(), line.mood()));
+      wrapped.add(new Line(current.toString(), line.style()));
     }
     return wrapped;
   }

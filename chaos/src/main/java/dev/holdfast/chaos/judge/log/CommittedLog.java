@@ -40,18 +40,18 @@ public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<RuleViolat
 
   public static CommittedLog of(List<NodeLog> logs) {
     NavigableMap<Long, RaftEntry> agreed = agreed(logs);
-    List<RuleViolation> findings = new ArrayList<>();
+    List<RuleViolation> violations = new ArrayList<>();
     if (agreed.isEmpty() || agreed.firstKey() > 0) {
-      findings.add(
+      violations.add(
           new RuleViolation(
               AGREE,
               "the log cannot be replayed: no node has its beginning; have nodes keep all of it",
               logs.stream().map(CommittedLog::extent).toList()));
     }
-    logs.forEach(log -> compare(log, agreed, findings));
+    logs.forEach(log -> compare(log, agreed, violations));
     NavigableMap<Long, LogEntry> entries = new TreeMap<>();
     agreed.forEach((index, entry) -> entries.put(index, decoded(entry)));
-    return new CommittedLog(entries, findings);
+    return new CommittedLog(entries, violations);
   }
 
   private static LogEntry decoded(RaftEntry entry) {
@@ -98,7 +98,7 @@ public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<RuleViolat
   }
 
   private static void compare(
-      NodeLog log, NavigableMap<Long, RaftEntry> agreed, List<RuleViolation> findings) {
+      NodeLog log, NavigableMap<Long, RaftEntry> agreed, List<RuleViolation> violations) {
     RaftEntry differing = null;
     for (RaftEntry entry : log.entries().values()) {
       RaftEntry other = agreed.get(entry.index());
@@ -108,7 +108,7 @@ public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<RuleViolat
       if (!other.isSameAs(entry) && differing == null) {
         differing = entry;
       } else if (differing != null && other.isSameAs(entry)) {
-        findings.add(
+        violations.add(
             new RuleViolation(
                 AGREE,
                 "node %s holds another entry at index %d than the others, and the same at %d"

@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
 /// @param gone whether the node was removed, so that its log does not count for later entries
 public record NodeLog(String node, NavigableMap<Long, RaftEntry> entries, boolean gone) {
 
-  private static final int HEADER_OCTETS = 8;
+  private static final int HEADER_BYTES = 8;
   private static final String OPEN = "log_inprogress_";
 
   // Field numbers of Ratis' LogEntryProto and StateMachineLogEntryProto.
@@ -82,15 +82,15 @@ public record NodeLog(String node, NavigableMap<Long, RaftEntry> entries, boolea
   }
 
   private static void read(Path segment, NavigableMap<Long, RaftEntry> entries) throws IOException {
-    byte[] octets = Files.readAllBytes(segment);
-    int at = HEADER_OCTETS;
-    while (at < octets.length && octets[at] != 0) {
+    byte[] bytes = Files.readAllBytes(segment);
+    int at = HEADER_BYTES;
+    while (at < bytes.length && bytes[at] != 0) {
       CodedInputStream in =
-          CodedInputStream.newInstance(octets, at, Math.min(5, octets.length - at));
+          CodedInputStream.newInstance(bytes, at, Math.min(5, bytes.length - at));
       int length = in.readRawVarint32();
       int body = at + in.getTotalBytesRead();
       int end = body + length;
-      if (end + Integer.BYTES > octets.length || crc(octets, at, end) != crcAt(octets, end)) {
+      if (end + Integer.BYTES > bytes.length || crc(bytes, at, end) != crcAt(bytes, end)) {
         if (segment.getFileName().toString().startsWith(OPEN)) {
           // A torn entry from a kill. It cannot have been acknowledged.
           return;
@@ -98,20 +98,20 @@ public record NodeLog(String node, NavigableMap<Long, RaftEntry> entries, boolea
         throw new IOException("%s is damaged at octet %d".formatted(segment, at));
       }
       RaftEntry entry =
-          entry(CodedInputStream.newInstance(octets, body, length), crcAt(octets, end));
+          entry(CodedInputStream.newInstance(bytes, body, length), crcAt(bytes, end));
       entries.put(entry.index(), entry);
       at = end + Integer.BYTES;
     }
   }
 
-  private static int crc(byte[] octets, int from, int end) {
+  private static int crc(byte[] bytes, int from, int end) {
     CRC32C crc = new CRC32C();
-    crc.update(octets, from, end - from);
+    crc.update(bytes, from, end - from);
     return (int) crc.getValue();
   }
 
-  private static int crcAt(byte[] octets, int at) {
-    return ByteBuffer.wrap(octets).getInt(at);
+  private static int crcAt(byte[] bytes, int at) {
+    return ByteBuffer.wrap(bytes).getInt(at);
   }
 
   private static RaftEntry entry(CodedInputStream in, int checksum) throws IOException {

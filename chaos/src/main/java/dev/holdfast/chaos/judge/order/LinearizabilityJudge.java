@@ -29,24 +29,24 @@ public final class LinearizabilityJudge {
 
   /// @param timeout for all names together
   public static JudgeResult judge(History history, Duration timeout) {
-    JudgeResultBuilder sheet = new JudgeResultBuilder();
+    JudgeResultBuilder resultBuilder = new JudgeResultBuilder();
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
     NameOperations operations = NameOperations.of(history);
     operations
-        .unsaid()
+        .withoutNames()
         .forEach(change ->
-            sheet.found(
+            resultBuilder.found(
                 JUDGED, "the names or the contents of this change were not recorded", change));
-    sheet.count("names passed over", operations.passedOver().size());
-    operations.byName().forEach((name, all) -> judge(name, all, deadlineNanos, sheet));
-    return sheet.verdict(NAME);
+    resultBuilder.count("names passed over", operations.passedOver().size());
+    operations.byName().forEach((name, all) -> judge(name, all, deadlineNanos, resultBuilder));
+    return resultBuilder.judgeResult(NAME);
   }
 
   private static void judge(
-      String name, List<NameOperation> operations, long deadlineNanos, JudgeResultBuilder sheet) {
-    sheet.count("names");
-    sheet.count(OPERATIONS, operations.size());
-    sheet.count(
+      String name, List<NameOperation> operations, long deadlineNanos, JudgeResultBuilder resultBuilder) {
+    resultBuilder.count("names");
+    resultBuilder.count(OPERATIONS, operations.size());
+    resultBuilder.count(
         "of unknown outcome", operations.stream().filter(operation -> !operation.must()).count());
     switch (LinearizabilitySearch.run(operations, deadlineNanos)) {
       case LinearizabilitySearch.Result.Explained() -> {}
@@ -54,13 +54,13 @@ public final class LinearizabilityJudge {
               int done,
               Register register,
               List<NameOperation> stuck) ->
-          sheet.found(
+          resultBuilder.found(
               LINEARIZABLE,
               "at %s %d operations can be put in order and leave %s; then one of these must come, and none can"
                   .formatted(name, done, register),
               stuck.stream().limit(SHOWN).map(NameOperation::text).toArray());
       case LinearizabilitySearch.Result.OutOfTime(long nodes) ->
-          sheet.found(IN_TIME, "at %s it was given up after %d steps".formatted(name, nodes), name);
+          resultBuilder.found(IN_TIME, "at %s it was given up after %d steps".formatted(name, nodes), name);
     }
   }
 }

@@ -38,18 +38,18 @@ final class LinearizabilitySearch {
   }
 
   /// @param done certain operations
-  private record Place(BitSet done, Register register) {}
+  private record SearchState(BitSet done, Register register) {}
 
   /// @param used operations of unknown outcome
-  private record Node(Place place, BitSet used) {}
+  private record Node(SearchState searchState, BitSet used) {}
 
   private record Frame(Node node, Iterator<Integer> next) {}
 
   private final List<NameOperation> operations;
   private final int certain;
   private final long deadlineNanos;
-  private final Map<Place, List<BitSet>> tried = new HashMap<>();
-  private Node furthest = new Node(new Place(new BitSet(), Register.EMPTY), new BitSet());
+  private final Map<SearchState, List<BitSet>> tried = new HashMap<>();
+  private Node furthest = new Node(new SearchState(new BitSet(), Register.EMPTY), new BitSet());
   private long steps;
 
   private LinearizabilitySearch(List<NameOperation> operations, long deadlineNanos) {
@@ -68,7 +68,7 @@ final class LinearizabilitySearch {
     Deque<Frame> path = new ArrayDeque<>();
     path.push(frame(furthest));
     while (!path.isEmpty()) {
-      if (furthest.place().done().cardinality() == certain) {
+      if (furthest.searchState().done().cardinality() == certain) {
         return new Result.Explained();
       }
       if (System.nanoTime() > deadlineNanos) {
@@ -83,8 +83,8 @@ final class LinearizabilitySearch {
       }
     }
     return new Result.Unexplained(
-        furthest.place().done().cardinality(),
-        furthest.place().register(),
+        furthest.searchState().done().cardinality(),
+        furthest.searchState().register(),
         candidates(furthest).map(operations::get).filter(NameOperation::must).toList());
   }
 
@@ -93,11 +93,11 @@ final class LinearizabilitySearch {
     NameOperation operation = operations.get(taken);
     return operation
         .step()
-        .from(node.place().register())
+        .from(node.searchState().register())
         .map(register ->
             operation.must()
-                ? new Node(new Place(with(node.place().done(), taken), register), node.used())
-                : new Node(new Place(node.place().done(), register), with(node.used(), taken)))
+                ? new Node(new SearchState(with(node.searchState().done(), taken), register), node.used())
+                : new Node(new SearchState(node.searchState().done(), register), with(node.used(), taken)))
         .filter(this::isNew);
   }
 
@@ -108,7 +108,7 @@ final class LinearizabilitySearch {
   }
 
   private boolean isNew(Node node) {
-    List<BitSet> here = tried.computeIfAbsent(node.place(), _ -> new ArrayList<>());
+    List<BitSet> here = tried.computeIfAbsent(node.searchState(), _ -> new ArrayList<>());
     if (here.stream().anyMatch(fewer -> isWithin(fewer, node.used()))) {
       return false;
     }
@@ -123,7 +123,7 @@ final class LinearizabilitySearch {
   }
 
   private Frame frame(Node node) {
-    if (node.place().done().cardinality() > furthest.place().done().cardinality()) {
+    if (node.searchState().done().cardinality() > furthest.searchState().done().cardinality()) {
       furthest = node;
     }
     return new Frame(node, candidates(node).iterator());
@@ -133,7 +133,7 @@ final class LinearizabilitySearch {
   private Stream<Integer> candidates(Node node) {
     List<Integer> left = new ArrayList<>();
     List<Integer> unknown = new ArrayList<>();
-    BitSet taken = (BitSet) node.place().done().clone();
+    BitSet taken = (BitSet) node.searchState().done().clone();
     taken.or(node.used());
     Optional<NameOperation> first = Optional.empty();
     for (int i = taken.nextClearBit(0); i < operations.size(); i = taken.nextClearBit(i + 1)) {

@@ -27,9 +27,9 @@ import java.util.TreeMap;
 ///
 /// @param byName operations of names that can be checked
 /// @param passedOver names with a change that its request does not show in full
-/// @param unsaid changes whose names are unknown
+/// @param withoutNames changes whose names are unknown
 record NameOperations(
-    SortedMap<String, List<NameOperation>> byName, Set<String> passedOver, List<Change> unsaid) {
+    SortedMap<String, List<NameOperation>> byName, Set<String> passedOver, List<Change> withoutNames) {
 
   private static final Set<String> OF_WHOLE_ZONES = Set.of("DeleteZone", "ImportZone");
 
@@ -57,8 +57,8 @@ record NameOperations(
   private static Set<String> zonesChangedUnseen(History history) {
     Set<String> zones = new HashSet<>();
     for (Change change : history.all(Change.class)) {
-      for (RequestedChange wish : change.wishes()) {
-        if (wish instanceof RequestedChange.OthersIn(String zone)) {
+      for (RequestedChange requestedChange : change.requestedChanges()) {
+        if (requestedChange instanceof RequestedChange.OthersIn(String zone)) {
           zones.add(zone);
         }
       }
@@ -120,8 +120,8 @@ record NameOperations(
     Duration invoked =
         tries.stream().map(change -> change.span().invoked()).min(Duration::compareTo).get();
     Map<String, List<RequestedChange>> byName = new LinkedHashMap<>();
-    for (RequestedChange wish : attempt.wishes()) {
-      switch (wish) {
+    for (RequestedChange requestedChange : attempt.requestedChanges()) {
+      switch (requestedChange) {
         case RequestedChange.Put put -> of(byName, put.name()).add(put);
         case RequestedChange.Delete delete -> of(byName, delete.name()).add(delete);
         case RequestedChange.ExpectGeneration expected -> of(byName, expected.name()).add(expected);
@@ -131,10 +131,10 @@ record NameOperations(
         case RequestedChange.Enact enact -> enacted(attempt, invoked, enact, plans);
       }
     }
-    if (attempt.call().equals("RollBack") && attempt.wishes().isEmpty()) {
-      unsaid.add(attempt);
+    if (attempt.call().equals("RollBack") && attempt.requestedChanges().isEmpty()) {
+      withoutNames.add(attempt);
     }
-    byName.forEach((name, wishes) -> wrote(attempt, invoked, name, wishes));
+    byName.forEach((name, requestedChanges) -> wrote(attempt, invoked, name, requestedChanges));
   }
 
   private static List<RequestedChange> of(Map<String, List<RequestedChange>> byName, String name) {
@@ -144,15 +144,15 @@ record NameOperations(
   private void passOver(Change change, String name) {
     passedOver.add(name);
     if (OF_WHOLE_ZONES.contains(change.call())) {
-      unsaid.add(change);
+      withoutNames.add(change);
     }
   }
 
-  private void wrote(Change attempt, Duration invoked, String name, List<RequestedChange> wishes) {
+  private void wrote(Change attempt, Duration invoked, String name, List<RequestedChange> requestedChanges) {
     boolean changes =
-        wishes.stream()
-            .anyMatch(wish ->
-                wish instanceof RequestedChange.Put || wish instanceof RequestedChange.Delete);
+        requestedChanges.stream()
+            .anyMatch(requestedChange ->
+                requestedChange instanceof RequestedChange.Put || requestedChange instanceof RequestedChange.Delete);
     switch (attempt.outcome()) {
       case Outcome.Acknowledged outcome ->
           add(
@@ -160,15 +160,15 @@ record NameOperations(
               attempt,
               invoked,
               new NameStep.Wrote(
-                  wishes, OptionalLong.of(outcome.figures().getOrDefault("generation", 0L))));
+                  requestedChanges, OptionalLong.of(outcome.figures().getOrDefault("generation", 0L))));
       case Outcome.Refused outcome -> {
         if (isRefused(outcome.refusals(), Rule.PRECONDITION, name)) {
-          add(name, attempt, invoked, new NameStep.WasUnmet(wishes));
+          add(name, attempt, invoked, new NameStep.WasUnmet(requestedChanges));
         }
       }
       case Outcome.Unknown _ -> {
         if (changes) {
-          addUnknown(name, attempt, invoked, new NameStep.Wrote(wishes, OptionalLong.empty()));
+          addUnknown(name, attempt, invoked, new NameStep.Wrote(requestedChanges, OptionalLong.empty()));
         }
       }
       case Outcome.TurnedAway _ -> {}
@@ -182,7 +182,7 @@ record NameOperations(
       Map<Long, SortedMap<String, SortedMap<String, String>>> plans) {
     SortedMap<String, SortedMap<String, String>> plan = plans.get(enact.generation());
     if (plan == null) {
-      unsaid.add(attempt);
+      withoutNames.add(attempt);
       return;
     }
     for (String name : enact.names().isEmpty() ? plan.keySet() : enact.names()) {

@@ -27,18 +27,18 @@ sealed interface NameStep {
 
   /// A put or a delete that was applied.
   ///
-  /// @param wishes for this name, preconditions included
+  /// @param requestedChanges for this name, preconditions included
   /// @param generation it received; empty if no response arrived, 0 if it changed nothing
-  record Wrote(List<RequestedChange> wishes, OptionalLong generation) implements NameStep {
+  record Wrote(List<RequestedChange> requestedChanges, OptionalLong generation) implements NameStep {
 
     @Override
     public Optional<Register> from(Register before) {
-      Optional<Register> met = met(before, wishes);
+      Optional<Register> met = met(before, requestedChanges);
       if (met.isEmpty()) {
         return Optional.empty();
       }
-      SortedMap<String, String> after = applied(met.get().sets(), wishes);
-      boolean puts = wishes.stream().anyMatch(RequestedChange.Put.class::isInstance);
+      SortedMap<String, String> after = applied(met.get().sets(), requestedChanges);
+      boolean puts = requestedChanges.stream().anyMatch(RequestedChange.Put.class::isInstance);
       if (!puts && after.equals(met.get().sets())) {
         return met;
       }
@@ -52,14 +52,14 @@ sealed interface NameStep {
   }
 
   /// A put or a delete whose precondition for this name did not hold.
-  record WasUnmet(List<RequestedChange> wishes) implements NameStep {
+  record WasUnmet(List<RequestedChange> requestedChanges) implements NameStep {
 
     @Override
     public Optional<Register> from(Register before) {
       boolean mayBeUnmet =
-          wishes.stream()
-              .anyMatch(wish ->
-                  switch (wish) {
+          requestedChanges.stream()
+              .anyMatch(requestedChange ->
+                  switch (requestedChange) {
                     case RequestedChange.ExpectGeneration expected ->
                         !before.exact()
                             || before.generation() != expected.generation()
@@ -105,10 +105,10 @@ sealed interface NameStep {
   }
 
   /// The register with what the preconditions show of its generation, if they can hold in it.
-  private static Optional<Register> met(Register before, List<RequestedChange> wishes) {
+  private static Optional<Register> met(Register before, List<RequestedChange> requestedChanges) {
     Register register = before;
-    for (RequestedChange wish : wishes) {
-      switch (wish) {
+    for (RequestedChange requestedChange : requestedChanges) {
+      switch (requestedChange) {
         case RequestedChange.ExpectGeneration expected -> {
           if (!register.canBe(expected.generation()) || register.sets().isEmpty()) {
             return Optional.empty();
@@ -131,10 +131,10 @@ sealed interface NameStep {
   }
 
   private static SortedMap<String, String> applied(
-      SortedMap<String, String> before, List<RequestedChange> wishes) {
+      SortedMap<String, String> before, List<RequestedChange> requestedChanges) {
     SortedMap<String, String> after = new TreeMap<>(before);
-    for (RequestedChange wish : wishes) {
-      switch (wish) {
+    for (RequestedChange requestedChange : requestedChanges) {
+      switch (requestedChange) {
         case RequestedChange.Put put -> after.put(put.type(), put.set());
         case RequestedChange.Delete delete when delete.type().isEmpty() -> after.clear();
         case RequestedChange.Delete delete -> after.remove(delete.type());

@@ -35,10 +35,10 @@ final class ChangesByRevision implements Replay.Audience {
   record Entry(String zone, Endpoint endpoint, boolean isRefresh) {}
 
   static ChangesByRevision of(CommittedLog log, Set<Long> wanted) {
-    ChangesByRevision book = new ChangesByRevision(wanted);
-    book.keep(State.EMPTY);
-    Replay.of(log, book);
-    return book;
+    ChangesByRevision changeIndex = new ChangesByRevision(wanted);
+    changeIndex.keep(State.EMPTY);
+    Replay.of(log, changeIndex);
+    return changeIndex;
   }
 
   @Override

@@ -31,7 +31,7 @@ public final class WatchJudge {
   private WatchJudge() {}
 
   public static JudgeResult judge(History history, CommittedLog log) {
-    JudgeResultBuilder sheet = new JudgeResultBuilder();
+    JudgeResultBuilder resultBuilder = new JudgeResultBuilder();
     Map<String, List<Entry>> sessions = new LinkedHashMap<>();
     for (Entry entry : history.entries()) {
       switch (entry) {
@@ -40,16 +40,16 @@ public final class WatchJudge {
         default -> {}
       }
     }
-    ChangesByRevision book =
+    ChangesByRevision changeIndex =
         ChangesByRevision.of(
             log,
             history.all(WatchMessage.class).stream()
                 .filter(WatchMessage::current)
                 .map(WatchMessage::revision)
                 .collect(Collectors.toSet()));
-    sessions.values().forEach(session -> judge(session, book, sheet));
-    sheet.count("watches", sessions.size());
-    return sheet.verdict(NAME);
+    sessions.values().forEach(session -> judge(session, changeIndex, resultBuilder));
+    resultBuilder.count("watches", sessions.size());
+    return resultBuilder.judgeResult(NAME);
   }
 
   private static List<Entry> of(Map<String, List<Entry>> sessions, String session) {
@@ -57,16 +57,16 @@ public final class WatchJudge {
   }
 
   /// Messages of an ended stream may be recorded after the next one has begun.
-  private static void judge(List<Entry> session, ChangesByRevision book, JudgeResultBuilder sheet) {
+  private static void judge(List<Entry> session, ChangesByRevision changeIndex, JudgeResultBuilder resultBuilder) {
     WatchedStream before = null;
     for (WatchOpened opened : kind(session, WatchOpened.class)) {
-      WatchedStream stream = new WatchedStream(opened, book, sheet);
+      WatchedStream stream = new WatchedStream(opened, changeIndex, resultBuilder);
       stream.follows(before);
       kind(session, WatchMessage.class).stream()
           .filter(message -> message.stream() == opened.stream())
           .forEach(stream::add);
       before = stream;
-      sheet.count("streams");
+      resultBuilder.count("streams");
     }
   }
 

@@ -22,8 +22,8 @@ public final class WatchedStream {
   public static final String CONTENTS = "watches send what the log holds";
 
   private final WatchOpened opened;
-  private final ChangesByRevision book;
-  private final JudgeResultBuilder sheet;
+  private final ChangesByRevision changeIndex;
+  private final JudgeResultBuilder resultBuilder;
 
   /// All changes up to this revision have arrived; unknown during the initial state.
   private long complete;
@@ -33,10 +33,10 @@ public final class WatchedStream {
   private final List<Endpoint> current = new ArrayList<>();
   private long partlyOf = -1;
 
-  WatchedStream(WatchOpened opened, ChangesByRevision book, JudgeResultBuilder sheet) {
+  WatchedStream(WatchOpened opened, ChangesByRevision changeIndex, JudgeResultBuilder resultBuilder) {
     this.opened = opened;
-    this.book = book;
-    this.sheet = sheet;
+    this.changeIndex = changeIndex;
+    this.resultBuilder = resultBuilder;
     this.begun = opened.afterRevision() >= 0;
     this.complete = opened.afterRevision();
   }
@@ -49,14 +49,14 @@ public final class WatchedStream {
     if (opened.afterRevision() > before.complete) {
       requireNothingBetween(before.complete, opened.afterRevision(), RESUMABLE, before.opened);
     } else if (!begun && !opened.currentFirst()) {
-      sheet.found(RESUMABLE, "it starts again without the changes in between", opened);
+      resultBuilder.found(RESUMABLE, "it starts again without the changes in between", opened);
     } else {
-      sheet.count("streams resumed");
+      resultBuilder.count("streams resumed");
     }
   }
 
   void add(WatchMessage message) {
-    sheet.count("messages");
+    resultBuilder.count("messages");
     if (message.current()) {
       current.addAll(message.endpoints());
     } else if (!begun) {
@@ -72,17 +72,17 @@ public final class WatchedStream {
   private void begin(WatchMessage message) {
     begun = true;
     if (!message.isBookmark()) {
-      sheet.found(BOOKMARK, "a watch from now on begins with a bookmark", opened, message);
+      resultBuilder.found(BOOKMARK, "a watch from now on begins with a bookmark", opened, message);
     }
     if (opened.currentFirst()) {
-      compare(current, book.stateAt(message.revision()), CONTENTS, message);
+      compare(current, changeIndex.stateAt(message.revision()), CONTENTS, message);
     }
     complete = message.revision();
   }
 
   private void bookmark(WatchMessage message) {
     if (message.revision() < complete) {
-      sheet.found(
+      resultBuilder.found(
           ORDERED, "everything up to revision %d had been sent".formatted(complete), message);
       return;
     }
@@ -91,16 +91,16 @@ public final class WatchedStream {
   }
 
   private void change(WatchMessage message) {
-    sheet.count(WatchJudge.CHANGES, message.endpoints().size());
+    resultBuilder.count(WatchJudge.CHANGES, message.endpoints().size());
     if (message.revision() <= complete) {
-      sheet.found(
+      resultBuilder.found(
           message.revision() < complete ? ORDERED : UNIQUE,
           "everything up to revision %d had been sent".formatted(complete),
           message);
       return;
     }
     if (partlyOf >= 0 && partlyOf != message.revision()) {
-      sheet.found(
+      resultBuilder.found(
           ATOMIC, "the rest of revision %d has to come first".formatted(partlyOf), opened, message);
       partly.clear();
     }
@@ -108,18 +108,18 @@ public final class WatchedStream {
     partly.addAll(message.endpoints());
     partlyOf = message.more() ? message.revision() : -1;
     if (!message.more()) {
-      compare(partly, book.at(message.revision()), ATOMIC, message);
+      compare(partly, changeIndex.at(message.revision()), ATOMIC, message);
       partly.clear();
       complete = message.revision();
     }
   }
 
   private void requireNothingBetween(long after, long upTo, String rule, Entry seen) {
-    for (var left : book.between(after, upTo).entrySet()) {
-      List<Endpoint> owed = selected(left.getValue());
-      if (!owed.isEmpty()) {
-        sheet.found(
-            rule, "revision %d was left out: %s".formatted(left.getKey(), owed), seen, opened);
+    for (var left : changeIndex.between(after, upTo).entrySet()) {
+      List<Endpoint> expectedChanges = selected(left.getValue());
+      if (!expectedChanges.isEmpty()) {
+        resultBuilder.found(
+            rule, "revision %d was left out: %s".formatted(left.getKey(), expectedChanges), seen, opened);
         return;
       }
     }
@@ -130,25 +130,25 @@ public final class WatchedStream {
       List<ChangesByRevision.Entry> log,
       String rule,
       WatchMessage message) {
-    Set<Endpoint> owed = new HashSet<>(selected(log));
+    Set<Endpoint> expectedChanges = new HashSet<>(selected(log));
     Set<String> names = new HashSet<>();
     for (Endpoint endpoint : received) {
       if (!names.add(endpoint.name())) {
-        sheet.found(UNIQUE, "%s is sent twice".formatted(endpoint.name()), message);
+        resultBuilder.found(UNIQUE, "%s is sent twice".formatted(endpoint.name()), message);
       } else if (!(message.namesOnly()
-          ? owed.removeIf(it -> it.name().equals(endpoint.name()))
-          : owed.remove(endpoint))) {
-        sheet.found(
+          ? expectedChanges.removeIf(it -> it.name().equals(endpoint.name()))
+          : expectedChanges.remove(endpoint))) {
+        resultBuilder.found(
             CONTENTS,
             "the log has something else at revision %d, or nothing: %s"
-                .formatted(message.revision(), owed),
+                .formatted(message.revision(), expectedChanges),
             message);
       }
     }
-    owed.removeIf(endpoint -> names.contains(endpoint.name()));
-    if (!owed.isEmpty()) {
-      sheet.found(
-          rule, "of revision %d is missing %s".formatted(message.revision(), owed), message);
+    expectedChanges.removeIf(endpoint -> names.contains(endpoint.name()));
+    if (!expectedChanges.isEmpty()) {
+      resultBuilder.found(
+          rule, "of revision %d is missing %s".formatted(message.revision(), expectedChanges), message);
     }
   }
 

@@ -28,7 +28,7 @@ public final class DnsChecker implements AutoCloseable {
   private static final Answer NOT_YET = new Answer.Unexpected("SERVFAIL");
   private static final int MAX_BREACHES = 20;
 
-  private record Place(String who, Question question) {}
+  private record QueryKey(String who, Question question) {}
 
   private static final class Bins {
     final List<long[]> all = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class DnsChecker implements AutoCloseable {
   private final Observer overUdp;
   private final Observer overTcp;
   private final AnswerJudge judge = new AnswerJudge();
-  private final Map<Place, Observation> latest = new HashMap<>();
+  private final Map<QueryKey, Observation> latest = new HashMap<>();
   private final Map<String, Bins> bins = new TreeMap<>();
   private final List<String> breaches = new ArrayList<>();
 
@@ -49,7 +49,7 @@ public final class DnsChecker implements AutoCloseable {
     this.overTcp = Observer.of(Zone.questions(), TCP_PACE, stopwatch, this::saw);
   }
 
-  public void welcome(NodeProcess node) {
+  public void addNode(NodeProcess node) {
     overUdp.begin(target(node, Target.Transport.UDP));
     overTcp.begin(target(node, Target.Transport.TCP));
   }
@@ -70,15 +70,15 @@ public final class DnsChecker implements AutoCloseable {
     if (notYet) {
       return;
     }
-    Place place = new Place(seen.node(), seen.question());
+    QueryKey queryKey = new QueryKey(seen.node(), seen.question());
     if (!judge.weigh(seen) && breaches.size() < MAX_BREACHES) {
-      if (latest.containsKey(place)) {
-        breaches.add(words(latest.get(place)));
+      if (latest.containsKey(queryKey)) {
+        breaches.add(words(latest.get(queryKey)));
       }
       breaches.add(words(seen) + "  <- must not be");
     }
     if (!(seen.answer() instanceof Answer.Silence)) {
-      latest.put(place, seen);
+      latest.put(queryKey, seen);
     }
   }
 
@@ -106,7 +106,7 @@ public final class DnsChecker implements AutoCloseable {
 
   /// The node's last answer for a name, over UDP.
   public synchronized Answer latest(NodeProcess node, Question question) {
-    Observation seen = latest.get(new Place(who(node, Target.Transport.UDP), question));
+    Observation seen = latest.get(new QueryKey(who(node, Target.Transport.UDP), question));
     return seen == null ? new Answer.Silence() : seen.answer();
   }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// Reads two names at a time from one node, at one consistency level.
 record Reader(
-    HoldfastClient client, Samples samples, Work work, AtomicLong acknowledged, Random chance)
+    HoldfastClient client, Samples samples, Work work, AtomicLong acknowledged, Random random)
     implements ClientLoop.Step {
 
   private static final List<String> NAMES =
@@ -19,8 +19,8 @@ record Reader(
 
   @Override
   public void run() throws InterruptedException {
-    Thread.sleep(chance.nextInt(100, 400));
-    int first = chance.nextInt(NAMES.size());
+    Thread.sleep(random.nextInt(100, 400));
+    int first = random.nextInt(NAMES.size());
     GetRecordSetsRequest request =
         GetRecordSetsRequest.newBuilder()
             .addNames(NAMES.get(first))

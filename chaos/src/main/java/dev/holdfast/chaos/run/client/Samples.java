@@ -16,7 +16,7 @@ public final class Samples {
 
   /// @param done responses, refusals included
   /// @param failed calls without a response
-  public record Stretch(long done, long failed, double p50Millis, double p99Millis) {}
+  public record Interval(long done, long failed, double p50Millis, double p99Millis) {}
 
   private static final long MAX_MICROS = 120_000_000;
 
@@ -72,10 +72,10 @@ public final class Samples {
     return all.get(index);
   }
 
-  public synchronized List<Stretch> of(Work work) {
+  public synchronized List<Interval> of(Work work) {
     return bins.get(work).stream()
         .map(bin ->
-            new Stretch(
+            new Interval(
                 bin.micros.getTotalCount(),
                 bin.failed,
                 bin.micros.getValueAtPercentile(50) / 1e3,
@@ -84,6 +84,6 @@ public final class Samples {
   }
 
   public long total(Work work) {
-    return of(work).stream().mapToLong(Stretch::done).sum();
+    return of(work).stream().mapToLong(Interval::done).sum();
   }
 }

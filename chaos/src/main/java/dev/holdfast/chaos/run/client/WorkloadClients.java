@@ -32,7 +32,7 @@ public final class WorkloadClients implements Agents {
   private final Samples samples;
   private final long seed;
   private final Backpressure backpressure = new Backpressure();
-  private final List<EnactorControl> leashes =
+  private final List<EnactorControl> controls =
       IntStream.rangeClosed(1, ENACTORS).mapToObj(i -> new EnactorControl("enactor-" + i)).toList();
   private final Gate planning = new Gate();
   private final AtomicLong acknowledged = new AtomicLong();
@@ -61,7 +61,7 @@ public final class WorkloadClients implements Agents {
         ClientLoop.start(
             "prober", new StateSumClient(keep(callers.anywhere("prober")), callers.cluster())));
     for (int i = 0; i < ENACTORS; i++) {
-      enact(i, leashes.get(i).enactorName());
+      enact(i, controls.get(i).enactorName());
     }
     for (int i = 1; i <= WRITERS; i++) {
       HoldfastClient client = keep(callers.anywhere("writer-" + i));
@@ -70,11 +70,11 @@ public final class WorkloadClients implements Agents {
               "writer-" + i,
               backpressure.slowing(new Writer(client, samples, this, i, seed, acknowledged))));
     }
-    nodes.forEach(this::welcome);
+    nodes.forEach(this::addNode);
   }
 
   /// Adds readers and a watcher for a node.
-  public void welcome(NodeProcess node) {
+  public void addNode(NodeProcess node) {
     read(node, Work.LINEARIZABLE_READS);
     read(node, Work.REVISION_READS);
     read(node, Work.LOCAL_READS);
@@ -85,10 +85,10 @@ public final class WorkloadClients implements Agents {
   private void read(NodeProcess node, Work work) {
     String name = "reader-%s-%s".formatted(node.id(), work.name().toLowerCase(Locale.ROOT));
     HoldfastClient client = keep(callers.only(name, node));
-    Random chance = new Random(seed + name.hashCode());
+    Random random = new Random(seed + name.hashCode());
     steady.add(
         ClientLoop.start(
-            name, backpressure.slowing(new Reader(client, samples, work, acknowledged, chance))));
+            name, backpressure.slowing(new Reader(client, samples, work, acknowledged, random))));
   }
 
   private void plan(int number, Gate gate) {
@@ -99,7 +99,7 @@ public final class WorkloadClients implements Agents {
   }
 
   private ClientLoop enact(int kind, String name) {
-    StepHook pace = leashes.get(kind).and(EnactorClient.timed(samples, callers.stopwatch()));
+    StepHook pace = controls.get(kind).and(EnactorClient.timed(samples, callers.stopwatch()));
     ClientLoop loop =
         ClientLoop.start(
             name,
@@ -151,14 +151,14 @@ public final class WorkloadClients implements Agents {
 
   @Override
   public List<EnactorControl> enactors() {
-    return leashes;
+    return controls;
   }
 
   @Override
   public AutoCloseable duplicate(String enactor) {
-    int kind = leashes.stream().map(EnactorControl::enactorName).toList().indexOf(enactor);
-    ClientLoop twin = enact(kind, enactor);
-    return twin::interrupt;
+    int kind = controls.stream().map(EnactorControl::enactorName).toList().indexOf(enactor);
+    ClientLoop duplicateEnactor = enact(kind, enactor);
+    return duplicateEnactor::interrupt;
   }
 
   @Override

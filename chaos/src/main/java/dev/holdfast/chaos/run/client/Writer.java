@@ -27,7 +27,7 @@ final class Writer implements ClientLoop.Step {
   private final WorkloadClients crowd;
   private final String name;
   private final List<String> names;
-  private final Random chance;
+  private final Random random;
   private final AtomicLong acknowledged;
   private long number = 1;
 
@@ -44,15 +44,15 @@ final class Writer implements ClientLoop.Step {
     this.crowd = crowd;
     this.name = "writer-" + writer;
     this.names = Zone.written(writer);
-    this.chance = new Random(seed + writer);
+    this.random = new Random(seed + writer);
     this.acknowledged = acknowledged;
   }
 
   @Override
   public void run() throws InterruptedException {
-    Thread.sleep(chance.nextInt(40, 160));
-    String at = names.get(chance.nextInt(names.size()));
-    switch (chance.nextInt(10)) {
+    Thread.sleep(random.nextInt(40, 160));
+    String at = names.get(random.nextInt(names.size()));
+    switch (random.nextInt(10)) {
       case 0 -> delete(RecordSetKey.newBuilder().setName(at).setType(Family.AAAA.name()));
       case 1 -> delete(RecordSetKey.newBuilder().setName(at));
       case 2, 3, 4 -> put(at, live(at));
@@ -70,16 +70,16 @@ final class Writer implements ClientLoop.Step {
         PutRecordSetsRequest.newBuilder()
             .setHeader(RequestHeader.newBuilder().setRequestId("%s-%d".formatted(name, number)))
             .addRecordSets(Zone.addresses(number, Family.A).setName(at));
-    if (chance.nextInt(3) == 0) {
+    if (random.nextInt(3) == 0) {
       put.addRecordSets(Zone.addresses(number, Family.AAAA).setName(at));
     }
     expected.ifPresent(live ->
         put.addPreconditions(
             Precondition.newBuilder().setName(at).setGeneration(live.getGeneration())));
-    insist(put.build());
+    retryUntilDone(put.build());
   }
 
-  private void insist(PutRecordSetsRequest put) throws InterruptedException {
+  private void retryUntilDone(PutRecordSetsRequest put) throws InterruptedException {
     while (true) {
       try {
         PutRecordSetsResponse response =

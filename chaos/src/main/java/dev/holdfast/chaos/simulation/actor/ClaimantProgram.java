@@ -17,7 +17,7 @@ final class ClaimantProgram implements Process.Program {
   public void run(Process me) {
     Client client = new Client(me);
     while (true) {
-      me.sleep(me.chance().between(100_000, 3 * me.environment().habits().thinkMicros()));
+      me.sleep(me.random().between(100_000, 3 * me.environment().behaviour().thinkMicros()));
       try {
         State seen = client.read();
         if (!seen.plans().sealedNewestFirst().isEmpty()) {
@@ -30,9 +30,9 @@ final class ClaimantProgram implements Process.Program {
   }
 
   private static void push(Process me, Client client, Plan.Sealed plan) {
-    Duration valid = Duration.ofSeconds(me.chance().between(1, 20));
+    Duration valid = Duration.ofSeconds(me.random().between(1, 20));
     client.call(new Command.ClaimEnactment(TARGET, plan.generation(), valid), "");
-    me.sleep(me.chance().skewed(0, 20_000_000));
+    me.sleep(me.random().skewed(0, 20_000_000));
     List<DomainName> written = List.copyOf(plan.contents().endpoints().keySet());
     client.call(new Command.ReportEnactment(TARGET, plan.generation(), written), "");
   }

@@ -36,7 +36,7 @@ final class Client implements StoreCalls {
   Client(Process process) {
     this.process = process;
     this.environment = process.environment();
-    this.believedLeader = process.chance().below(environment.cluster().size());
+    this.believedLeader = process.random().below(environment.cluster().size());
   }
 
   /// @throws UnreachableException if there is no response in time; it may have been applied
@@ -55,7 +55,7 @@ final class Client implements StoreCalls {
   /// Repeats one of its earlier requests, like a message queue that delivers twice.
   void repeatEarlier() {
     if (!earlier.isEmpty()) {
-      submit(process.chance().pick(earlier));
+      submit(process.random().pick(earlier));
     }
   }
 
@@ -112,26 +112,26 @@ final class Client implements StoreCalls {
     long until = process.nowMicros() + RETRY_FOR_MICROS;
     for (int attempt = 0; process.nowMicros() < until; attempt++) {
       if (attempt > 0) {
-        process.sleep(process.chance().between(MIN_PAUSE_MICROS, MAX_PAUSE_MICROS));
+        process.sleep(process.random().between(MIN_PAUSE_MICROS, MAX_PAUSE_MICROS));
       }
       Optional<Answer> answer = once(believedLeader, call, arrived);
       if (answer.isPresent()
           && (answer.get() instanceof Answer.Done || answer.get() instanceof Answer.Seen)) {
         return answer.get();
       }
-      if (answer.isPresent() && answer.get() instanceof Answer.NoRoom) {
+      if (answer.isPresent() && answer.get() instanceof Answer.NoMemory) {
         throw new UnreachableException("there is no memory for it");
       }
       if (call instanceof Call.Submit) {
         process.count(CoverageGoal.REQUEST_SENT_AGAIN);
       }
-      lookElsewhere(answer);
+      tryAnotherNode(answer);
     }
     process.count(CoverageGoal.REQUEST_GIVEN_UP);
     throw new UnreachableException("no node answered");
   }
 
-  private void lookElsewhere(Optional<Answer> answer) {
+  private void tryAnotherNode(Optional<Answer> answer) {
     OptionalInt redirect =
         answer.isPresent() && answer.get() instanceof Answer.NotHere(OptionalInt leader)
             ? leader
@@ -146,7 +146,7 @@ final class Client implements StoreCalls {
       environment
           .cluster()
           .call(
-              process.place(),
+              process.networkId(),
               node,
               call,
               answer -> {

@@ -16,12 +16,12 @@ final class EnactorProgram implements Process.Program {
 
   @Override
   public void run(Process me) {
-    ProcessBehaviour habits = me.environment().habits();
+    ProcessBehaviour behaviour = me.environment().behaviour();
     EnactorOptions options =
         EnactorOptions.DEFAULT
-            .withAtomic(habits.isAtomic())
-            .withSliceSize(habits.sliceSize())
-            .withKeepPlans(habits.keepPlans());
+            .withAtomic(behaviour.isAtomic())
+            .withSliceSize(behaviour.sliceSize())
+            .withKeepPlans(behaviour.keepPlans());
     EnactorPass pass =
         new EnactorPass(
             new SimulatedPlans(new Client(me), OPEN_OLDER_THAN), options, step -> pace(me, step));
@@ -29,7 +29,7 @@ final class EnactorProgram implements Process.Program {
     while (true) {
       try {
         walked = pass.run(walked);
-        me.sleep(me.chance().between(10_000, habits.thinkMicros()));
+        me.sleep(me.random().between(10_000, behaviour.thinkMicros()));
       } catch (UnreachableException trouble) {
         me.sleep(BACK_OFF_MICROS);
       } catch (InterruptedException impossible) {
@@ -46,9 +46,9 @@ final class EnactorProgram implements Process.Program {
     me.reached(step);
     while (me.isStarved()) {
       me.count(CoverageGoal.ENACTOR_STARVED);
-      me.sleep(me.chance().between(1, TURN_LOST_MICROS));
+      me.sleep(me.random().between(1, TURN_LOST_MICROS));
     }
-    me.sleep(me.chance().skewed(0, me.environment().habits().thinkMicros() / 4));
+    me.sleep(me.random().skewed(0, me.environment().behaviour().thinkMicros() / 4));
   }
 
   private static String words(EnactorStep step) {

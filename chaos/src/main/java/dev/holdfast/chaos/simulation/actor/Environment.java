@@ -8,12 +8,12 @@ import dev.holdfast.chaos.simulation.judge.ReferenceReplica;
 
 /// What all processes of one simulation share.
 ///
-/// @param habits how they behave in this run
+/// @param behaviour how they behave in this run
 public record Environment(
     Timeline timeline,
     Cluster cluster,
     ReferenceReplica witness,
     Tally tally,
-    EventLog story,
-    ProcessBehaviour habits,
+    EventLog eventLog,
+    ProcessBehaviour behaviour,
     PlanSources sources) {}

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 final class LargePlanProgram implements Process.Program {
 
   private static final int VALUES = 15;
-  private static final int OCTETS = 60_000;
+  private static final int BYTES = 60_000;
 
   @Override
   public void run(Process me) {
@@ -30,7 +30,7 @@ final class LargePlanProgram implements Process.Program {
       } catch (UnreachableException trouble) {
         me.log(() -> "leaves its plan open: " + trouble.getMessage());
       }
-      me.sleep(me.chance().between(1_000_000, 10_000_000));
+      me.sleep(me.random().between(1_000_000, 10_000_000));
     }
   }
 
@@ -46,9 +46,9 @@ final class LargePlanProgram implements Process.Program {
     List<Rdata> values =
         IntStream.range(0, VALUES)
             .mapToObj(i -> {
-              byte[] octets = new byte[OCTETS];
-              octets[0] = (byte) i;
-              return Rdata.of(octets);
+              byte[] bytes = new byte[BYTES];
+              bytes[0] = (byte) i;
+              return Rdata.of(bytes);
             })
             .toList();
     return RecordSets.of(new RecordSet(new RecordType(65_400), 60, values));

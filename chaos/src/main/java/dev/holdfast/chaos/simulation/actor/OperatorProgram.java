@@ -24,7 +24,7 @@ final class OperatorProgram implements Process.Program {
     Client client = new Client(me);
     found(me, client);
     while (true) {
-      me.sleep(me.chance().between(500_000, 6_000_000));
+      me.sleep(me.random().between(500_000, 6_000_000));
       try {
         act(me, client);
       } catch (UnreachableException trouble) {
@@ -58,38 +58,38 @@ final class OperatorProgram implements Process.Program {
   }
 
   private static void act(Process me, Client client) {
-    SeededRandom chance = me.chance();
-    switch (chance.below(15)) {
+    SeededRandom random = me.random();
+    switch (random.below(15)) {
       case 0, 1 -> freeze(me, client);
-      case 2, 3 -> rollBack(client, chance);
+      case 2, 3 -> rollBack(client, random);
       case 4, 11 -> setGuards(me, client);
-      case 5, 13, 14 -> retire(client, chance);
-      case 6, 7 -> remakeSpare(client, chance);
-      case 12 -> importZone(client, chance);
+      case 5, 13, 14 -> retire(client, random);
+      case 6, 7 -> remakeSpare(client, random);
+      case 12 -> importZone(client, random);
       case 8 ->
-          client.call(new Command.SetHistoryLimit(SimulatedNames.PLANNED, chance.below(4)), "");
+          client.call(new Command.SetHistoryLimit(SimulatedNames.PLANNED, random.below(4)), "");
       case 9 -> cleanUp(client);
-      default -> fillSpare(client, chance);
+      default -> fillSpare(client, random);
     }
   }
 
   /// Freezes a name or zone, and unfreezes it after a while.
   private static void freeze(Process me, Client client) {
-    SeededRandom chance = me.chance();
+    SeededRandom random = me.random();
     Command.Held held =
-        switch (chance.below(5)) {
+        switch (random.below(5)) {
           case 0 -> new Command.Held.WholeStore();
           case 1 -> new Command.Held.WholeZone(SimulatedNames.PLANNED);
-          default -> new Command.Held.Endpoints(List.of(chance.pick(SimulatedNames.planned())));
+          default -> new Command.Held.Endpoints(List.of(random.pick(SimulatedNames.planned())));
         };
     client.call(new Command.Freeze(held), "looking into it");
-    me.sleep(chance.skewed(100_000, 20_000_000));
+    me.sleep(random.skewed(100_000, 20_000_000));
     client.call(new Command.Unfreeze(held), "seen enough");
   }
 
-  private static void rollBack(Client client, SeededRandom chance) {
-    DomainName owner = chance.pick(SimulatedNames.planned());
-    boolean freeze = chance.happens(0.5);
+  private static void rollBack(Client client, SeededRandom random) {
+    DomainName owner = random.pick(SimulatedNames.planned());
+    boolean freeze = random.happens(0.5);
     client.call(
         new Command.RollBack(
             new Command.Selection.Endpoints(List.of(owner)),
@@ -104,43 +104,43 @@ final class OperatorProgram implements Process.Program {
 
   private static void setGuards(Process me, Client client) {
     GuardSettings guards =
-        me.environment().habits().guardsOnlyShare() ? onlyShare(me.chance()) : guards(me.chance());
+        me.environment().behaviour().guardsOnlyShare() ? onlyShare(me.random()) : guards(me.random());
     client.call(new Command.SetGuards(SimulatedNames.PLANNED, Optional.empty(), guards), "");
   }
 
-  private static GuardSettings onlyShare(SeededRandom chance) {
+  private static GuardSettings onlyShare(SeededRandom random) {
     GuardSettings none = GuardSettings.NONE;
     return new GuardSettings(
         none.minAddresses(),
         none.maxRemovalPercent(),
         none.velocity(),
-        OptionalInt.of(20 + chance.below(50)),
+        OptionalInt.of(20 + random.below(50)),
         none.ttlRange(),
         none.bothFamilies(),
         none.allowedNetworks());
   }
 
-  static GuardSettings guards(SeededRandom chance) {
+  static GuardSettings guards(SeededRandom random) {
     GuardSettings none = GuardSettings.NONE;
     Optional<VelocityLimit> velocity =
-        chance.happens(0.5)
+        random.happens(0.5)
             ? Optional.of(
-                new VelocityLimit(30 + chance.below(70), Duration.ofSeconds(chance.between(5, 60))))
+                new VelocityLimit(30 + random.below(70), Duration.ofSeconds(random.between(5, 60))))
             : Optional.empty();
-    boolean limitsChanges = chance.happens(0.5);
+    boolean limitsChanges = random.happens(0.5);
     GuardSettings settings =
         new GuardSettings(
-            chance.happens(0.3) ? OptionalInt.of(1 + chance.below(2)) : OptionalInt.empty(),
-            chance.happens(0.3) ? OptionalInt.of(50 + chance.below(50)) : OptionalInt.empty(),
+            random.happens(0.3) ? OptionalInt.of(1 + random.below(2)) : OptionalInt.empty(),
+            random.happens(0.3) ? OptionalInt.of(50 + random.below(50)) : OptionalInt.empty(),
             velocity,
-            limitsChanges ? OptionalInt.of(20 + chance.below(80)) : OptionalInt.empty(),
+            limitsChanges ? OptionalInt.of(20 + random.below(80)) : OptionalInt.empty(),
             none.ttlRange(),
             none.bothFamilies(),
             none.allowedNetworks(),
-            limitsChanges && chance.happens(0.5)
-                ? Optional.of(Duration.ofSeconds(chance.between(5, 60)))
+            limitsChanges && random.happens(0.5)
+                ? Optional.of(Duration.ofSeconds(random.between(5, 60)))
                 : Optional.empty());
-    return chance.happens(0.4) ? none : settings;
+    return random.happens(0.4) ? none : settings;
   }
 
   /// Cleans up, and forgets all deleted names that nothing needs.
@@ -150,9 +150,9 @@ final class OperatorProgram implements Process.Program {
   }
 
   /// Retires a name, which needs an override. Late plans may have that name.
-  private static void retire(Client client, SeededRandom chance) {
+  private static void retire(Client client, SeededRandom random) {
     DomainName owner =
-        chance.pick(chance.happens(0.5) ? SimulatedNames.DIRECT_NAMES : SimulatedNames.ofPlans());
+        random.pick(random.happens(0.5) ? SimulatedNames.DIRECT_NAMES : SimulatedNames.ofPlans());
     override(client, "never-empty", owner)
         .ifPresent(id ->
             client.call(
@@ -162,16 +162,16 @@ final class OperatorProgram implements Process.Program {
     cleanUp(client);
   }
 
-  private static void remakeSpare(Client client, SeededRandom chance) {
+  private static void remakeSpare(Client client, SeededRandom random) {
     List<Long> overrides =
         override(client, Rule.ZONE_NOT_EMPTY, SimulatedNames.SPARE).map(List::of).orElse(List.of());
     client.call(new Command.DeleteZone(SimulatedNames.SPARE, overrides), "no longer needed");
     client.call(SimulatedNames.creation(SimulatedNames.SPARE), "needed after all");
-    fillSpare(client, chance);
+    fillSpare(client, random);
   }
 
   /// Imports a new zone; another one may be deleted meanwhile.
-  private static void importZone(Client client, SeededRandom chance) {
+  private static void importZone(Client client, SeededRandom random) {
     client.call(
         new Command.DeleteZone(
             SimulatedNames.IMPORTED,
@@ -181,9 +181,9 @@ final class OperatorProgram implements Process.Program {
         "to be imported anew");
     if (client.call(new Command.OpenPlan(), "").outcome() instanceof Outcome.PlanOpened opened
         && SubmitterProgram.submit(
-            client, opened.generation(), SimulatedNames.file(chance), chance)) {
-      if (chance.happens(0.5)) {
-        remakeSpare(client, chance);
+            client, opened.generation(), SimulatedNames.file(random), random)) {
+      if (random.happens(0.5)) {
+        remakeSpare(client, random);
       }
       Command.CreateZone zone = SimulatedNames.creation(SimulatedNames.IMPORTED);
       client.call(
@@ -193,11 +193,11 @@ final class OperatorProgram implements Process.Program {
     }
   }
 
-  private static void fillSpare(Client client, SeededRandom chance) {
-    DomainName owner = chance.pick(SimulatedNames.SPARE_NAMES);
+  private static void fillSpare(Client client, SeededRandom random) {
+    DomainName owner = random.pick(SimulatedNames.SPARE_NAMES);
     client.call(
         new Command.PutRecordSets(
-            List.of(new Command.Put(owner, SimulatedNames.addresses(RecordType.A, chance))),
+            List.of(new Command.Put(owner, SimulatedNames.addresses(RecordType.A, random))),
             List.of(),
             List.of()),
         "");

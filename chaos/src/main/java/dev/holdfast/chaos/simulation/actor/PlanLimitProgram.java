@@ -25,16 +25,16 @@ final class PlanLimitProgram {
   }
 
   void fill() {
-    if (me.chance().happens(ABSENT)) {
+    if (me.random().happens(ABSENT)) {
       return;
     }
     List<DomainName> names = SimulatedNames.planned();
     for (int i = 0; i < lowered(Limit.SEALED_PLANS); i++) {
       DomainName owner = names.get(i % names.size());
       Command.Desired desired =
-          new Command.Desired(owner, SimulatedNames.contents(owner, me.chance()));
+          new Command.Desired(owner, SimulatedNames.contents(owner, me.random()));
       if (client.call(new Command.OpenPlan(), "").outcome() instanceof Outcome.PlanOpened opened) {
-        SubmitterProgram.submit(client, opened.generation(), List.of(desired), me.chance());
+        SubmitterProgram.submit(client, opened.generation(), List.of(desired), me.random());
       }
     }
     for (int i = 0; i < CALLERS * lowered(Limit.OPEN_PLANS_OF_CALLER); i++) {

@@ -59,8 +59,8 @@ public final class PlanSources {
   ///
   /// @param isPool whether the addresses follow the health of their backends
   record Entry(boolean isPool, int variant, int text) {
-    static Entry draw(SeededRandom chance) {
-      return new Entry(chance.happens(0.6), chance.below(2), chance.below(2));
+    static Entry draw(SeededRandom random) {
+      return new Entry(random.happens(0.6), random.below(2), random.below(2));
     }
 
     List<Integer> backends() {
@@ -100,7 +100,7 @@ public final class PlanSources {
   }
 
   private final Timeline timeline;
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private final List<String> planners;
   private final AsWantedOrListed judge;
 
@@ -114,19 +114,19 @@ public final class PlanSources {
   private Set<Integer> drained = Set.of();
   private boolean isFinal;
 
-  public PlanSources(Timeline timeline, ProcessBehaviour habits, SeededRandom chance, Tally tally) {
+  public PlanSources(Timeline timeline, ProcessBehaviour behaviour, SeededRandom random, Tally tally) {
     this.timeline = timeline;
-    this.chance = chance;
-    this.planners = PLANNERS.subList(0, chance.happens(0.6) ? 2 : 1);
+    this.random = random;
+    this.planners = PLANNERS.subList(0, random.happens(0.6) ? 2 : 1);
     this.judge =
         new AsWantedOrListed(
             SimulatedNames.RECONCILED,
             SimulatedNames.RECONCILED_NAMES,
             planners,
-            habits.isAtomic(),
+            behaviour.isAtomic(),
             tally);
     SortedMap<DomainName, Entry> first = new TreeMap<>();
-    SimulatedNames.RECONCILED_NAMES.forEach(owner -> first.put(owner, Entry.draw(chance)));
+    SimulatedNames.RECONCILED_NAMES.forEach(owner -> first.put(owner, Entry.draw(random)));
     write(first);
   }
 
@@ -154,11 +154,11 @@ public final class PlanSources {
     versions.add(files);
     for (String planner : planners) {
       timeline.after(
-          chance.skewed(0, MAX_DELAY_MICROS),
+          random.skewed(0, MAX_DELAY_MICROS),
           "files delivered",
           () -> delivered.merge(planner, number, Math::max));
     }
-    updateWishes();
+    updateDesiredStates();
   }
 
   /// Gives every planner the newest files. From here on planners do not restart, because a restart
@@ -219,13 +219,13 @@ public final class PlanSources {
     judge.areOut(Stream.concat(down.stream(), drained.stream()).map(PlanSources::address).toList());
   }
 
-  private void updateWishes() {
+  private void updateDesiredStates() {
     for (DomainName owner : SimulatedNames.RECONCILED_NAMES) {
       List<Optional<RecordSets>> byFiles =
           versions.stream()
               .map(files -> Optional.ofNullable(files.get(owner)).map(it -> it.contents(Set.of())))
               .toList();
-      judge.wishes(owner, byFiles, changedIn.get(owner));
+      judge.desiredStates(owner, byFiles, changedIn.get(owner));
     }
   }
 

@@ -40,12 +40,12 @@ final class PlannerProgram implements Process.Program {
     while (true) {
       Life life = new Life(me, client);
       do {
-        me.sleep(me.chance().between(10_000, MAX_PAUSE_MICROS));
+        me.sleep(me.random().between(10_000, MAX_PAUSE_MICROS));
         for (Step step : Step.values()) {
           life.take(step);
         }
         life.takenIn.ifPresent(files -> sources.judge().tookIn(me.name(), files));
-      } while (sources.isFinal() || !me.chance().happens(RESTARTS));
+      } while (sources.isFinal() || !me.random().happens(RESTARTS));
       me.count(CoverageGoal.PLANNER_RESTARTED);
       me.log(() -> "restarts");
     }
@@ -65,7 +65,7 @@ final class PlannerProgram implements Process.Program {
     Life(Process me, Client client) {
       this.me = me;
       this.sources = me.environment().sources();
-      this.checksFromMicros = me.nowMicros() + me.chance().skewed(0, FIRST_CHECKS_MICROS);
+      this.checksFromMicros = me.nowMicros() + me.random().skewed(0, FIRST_CHECKS_MICROS);
       this.planner =
           new Planner(
               new Planner.Identity(me.name(), "plans", ""),
@@ -73,7 +73,7 @@ final class PlannerProgram implements Process.Program {
               FilesHistory.NONE,
               new SimulatedHealth(me.name(), client, this::check),
               new SimulatedPlannerStore(
-                  me.name(), me.chance(), me.environment().story(), client, this::beforeCall),
+                  me.name(), me.random(), me.environment().eventLog(), client, this::beforeCall),
               this::now);
     }
 
@@ -97,11 +97,11 @@ final class PlannerProgram implements Process.Program {
     }
 
     private void beforeCall() {
-      if (me.chance().happens(STALLS)) {
-        me.sleep(me.chance().skewed(0, me.environment().habits().thinkMicros()));
+      if (me.random().happens(STALLS)) {
+        me.sleep(me.random().skewed(0, me.environment().behaviour().thinkMicros()));
       }
-      if (me.chance().happens(INTERLEAVES)) {
-        take(me.chance().pick(List.of(Step.values())));
+      if (me.random().happens(INTERLEAVES)) {
+        take(me.random().pick(List.of(Step.values())));
       }
     }
 

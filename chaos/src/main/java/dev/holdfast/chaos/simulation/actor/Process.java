@@ -18,8 +18,8 @@ public final class Process {
 
   private final Environment environment;
   private final String name;
-  private final int place;
-  private final SeededRandom chance;
+  private final int networkId;
+  private final SeededRandom random;
   private final Program program;
   private Coroutine coroutine;
   private int life;
@@ -30,12 +30,12 @@ public final class Process {
   private Optional<Class<?>> heldAt = Optional.empty();
   private long heldThereMicros;
 
-  /// @param place its number in the network
-  Process(Environment environment, String name, int place, SeededRandom chance, Program program) {
+  /// @param networkId its number in the network
+  Process(Environment environment, String name, int networkId, SeededRandom random, Program program) {
     this.environment = environment;
     this.name = name;
-    this.place = place;
-    this.chance = chance;
+    this.networkId = networkId;
+    this.random = random;
     this.program = program;
     this.coroutine = new Coroutine(() -> program.run(this));
   }
@@ -45,8 +45,8 @@ public final class Process {
   }
 
   /// Its number in the network.
-  public int place() {
-    return place;
+  public int networkId() {
+    return networkId;
   }
 
   /// How often it has restarted.
@@ -58,8 +58,8 @@ public final class Process {
     return environment;
   }
 
-  SeededRandom chance() {
-    return chance;
+  SeededRandom random() {
+    return random;
   }
 
   long nowMicros() {
@@ -67,7 +67,7 @@ public final class Process {
   }
 
   void log(Supplier<String> what) {
-    environment.story().log(name, what);
+    environment.eventLog().log(name, what);
   }
 
   void count(CoverageGoal what) {

@@ -14,14 +14,14 @@ public final class ProcessBehaviour {
   private final int keepPlans;
   private final boolean guardsOnlyShare;
 
-  public ProcessBehaviour(SeededRandom chance) {
-    this.thinkMicros = chance.between(200_000, 4_000_000);
-    this.retiring = chance.happens(0.5) ? 0 : chance.fraction() * 0.3;
-    this.abandoning = chance.happens(0.6) ? 0 : chance.fraction() * 0.4;
-    this.atomic = chance.happens(0.3);
-    this.sliceSize = 1 + chance.below(4);
-    this.keepPlans = 1 + chance.below(3);
-    this.guardsOnlyShare = chance.happens(0.15);
+  public ProcessBehaviour(SeededRandom random) {
+    this.thinkMicros = random.between(200_000, 4_000_000);
+    this.retiring = random.happens(0.5) ? 0 : random.fraction() * 0.3;
+    this.abandoning = random.happens(0.6) ? 0 : random.fraction() * 0.4;
+    this.atomic = random.happens(0.3);
+    this.sliceSize = 1 + random.below(4);
+    this.keepPlans = 1 + random.below(3);
+    this.guardsOnlyShare = random.happens(0.15);
   }
 
   /// The longest pause of a process between two actions.

@@ -56,9 +56,9 @@ public final class RecoveryCheck implements Process.Program {
     if (client.call(new Command.OpenPlan(), "").outcome() instanceof Outcome.PlanOpened opened) {
       List<Command.Desired> desired =
           SimulatedNames.planned().stream()
-              .map(owner -> new Command.Desired(owner, SimulatedNames.contents(owner, me.chance())))
+              .map(owner -> new Command.Desired(owner, SimulatedNames.contents(owner, me.random())))
               .toList();
-      if (SubmitterProgram.submit(client, opened.generation(), desired, me.chance())) {
+      if (SubmitterProgram.submit(client, opened.generation(), desired, me.random())) {
         generation = opened.generation();
         return;
       }

@@ -17,8 +17,8 @@ final class RefresherProgram implements Process.Program {
     Client client = new Client(me);
     AnswerIndex index = new AnswerIndex();
     while (true) {
-      me.sleep(me.chance().between(10_000, MAX_PAUSE_MICROS));
-      if (!me.environment().sources().isFinal() && me.chance().happens(RESTARTS)) {
+      me.sleep(me.random().between(10_000, MAX_PAUSE_MICROS));
+      if (!me.environment().sources().isFinal() && me.random().happens(RESTARTS)) {
         index = new AnswerIndex();
       }
       State state = me.environment().witness().state();

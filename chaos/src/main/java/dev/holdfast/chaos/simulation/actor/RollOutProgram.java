@@ -42,7 +42,7 @@ public final class RollOutProgram implements Process.Program {
       } catch (UnreachableException trouble) {
         me.log(() -> "tries again: no node answered");
       }
-      me.sleep(me.chance().between(100_000, 2_000_000));
+      me.sleep(me.random().between(100_000, 2_000_000));
     }
   }
 
@@ -56,16 +56,16 @@ public final class RollOutProgram implements Process.Program {
     Optional<RollOut> rollOut = zone.get().rollOut();
     if (rollOut.filter(RollOut::isRunning).isPresent()) {
       decide(me, client, rollOut.get(), state.clock());
-    } else if (rollOut.filter(RollOut::isAborted).isPresent() && me.chance().happens(0.5)) {
+    } else if (rollOut.filter(RollOut::isAborted).isPresent() && me.random().happens(0.5)) {
       client.call(new Command.ResumeRollOut(ZONE, rollOut.get().id()), "corrected");
     }
   }
 
   private static void decide(Process me, Client client, RollOut rollOut, Instant readAt) {
-    SeededRandom chance = me.chance();
+    SeededRandom random = me.random();
     long step = rollOut.stage().step();
-    me.sleep(chance.skewed(0, 3_000_000));
-    switch (chance.below(8)) {
+    me.sleep(random.skewed(0, 3_000_000));
+    switch (random.below(8)) {
       case 0 -> client.call(new Command.AbortRollOut(ZONE, rollOut.id()), "it looks wrong");
       case 1, 2, 3 -> {
         // Few runs last as long as the TTLs, so most stages pass by an override.
@@ -77,7 +77,7 @@ public final class RollOutProgram implements Process.Program {
         }
       }
       default -> {
-        GateAnswer.Verdict verdict = chance.pick(List.of(GateAnswer.Verdict.values()));
+        GateAnswer.Verdict verdict = random.pick(List.of(GateAnswer.Verdict.values()));
         Command report = new Command.ReportGate(ZONE, step, new GateAnswer(verdict, "", readAt));
         client.call(report, "");
         client.call(report, "another enactor");

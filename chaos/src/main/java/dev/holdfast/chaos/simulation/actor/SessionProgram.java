@@ -13,11 +13,11 @@ final class SessionProgram implements Process.Program {
     Client client = new Client(me);
     long seen = 0;
     while (true) {
-      me.sleep(me.chance().between(10_000, me.environment().habits().thinkMicros()));
+      me.sleep(me.random().between(10_000, me.environment().behaviour().thinkMicros()));
       try {
         Optional<State> state =
-            me.chance().happens(0.5)
-                ? client.readLocal(me.chance().below(me.environment().cluster().size()))
+            me.random().happens(0.5)
+                ? client.readLocal(me.random().below(me.environment().cluster().size()))
                 : Optional.of(client.read());
         long now = state.map(State::revision).orElse(seen);
         if (now < seen) {

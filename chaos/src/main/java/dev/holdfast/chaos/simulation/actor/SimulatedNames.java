@@ -52,13 +52,13 @@ public final class SimulatedNames {
   private static final List<Rdata> V6 =
       IntStream.range(0, ADDRESSES)
           .mapToObj(i -> {
-            byte[] octets = new byte[16];
-            octets[0] = 0x20;
-            octets[1] = 0x01;
-            octets[2] = 0x0d;
-            octets[3] = (byte) 0xb8;
-            octets[15] = (byte) (i + 1);
-            return Rdata.of(octets);
+            byte[] bytes = new byte[16];
+            bytes[0] = 0x20;
+            bytes[1] = 0x01;
+            bytes[2] = 0x0d;
+            bytes[3] = (byte) 0xb8;
+            bytes[15] = (byte) (i + 1);
+            return Rdata.of(bytes);
           })
           .toList();
 
@@ -88,52 +88,52 @@ public final class SimulatedNames {
   }
 
   /// Contents with at least one address, or an alias to a name with one.
-  static RecordSets contents(DomainName owner, SeededRandom chance) {
+  static RecordSets contents(DomainName owner, SeededRandom random) {
     return owner.equals(ALIAS)
         ? RecordSets.of(
             RecordSet.of(RecordType.CNAME, TTL_SECONDS, Rdata.of(SERVICES.getFirst().toWire())))
-        : addresses(chance);
+        : addresses(random);
   }
 
-  private static RecordSets addresses(SeededRandom chance) {
+  private static RecordSets addresses(SeededRandom random) {
     List<RecordSet> sets = new ArrayList<>();
-    if (chance.happens(0.9)) {
-      sets.add(addresses(RecordType.A, V4, chance));
+    if (random.happens(0.9)) {
+      sets.add(addresses(RecordType.A, V4, random));
     }
-    if (sets.isEmpty() || chance.happens(0.4)) {
-      sets.add(addresses(RecordType.AAAA, V6, chance));
+    if (sets.isEmpty() || random.happens(0.4)) {
+      sets.add(addresses(RecordType.AAAA, V6, random));
     }
     return RecordSets.of(sets);
   }
 
   /// Some addresses of one family.
-  static RecordSet addresses(RecordType type, SeededRandom chance) {
-    return addresses(type, type.equals(RecordType.A) ? V4 : V6, chance);
+  static RecordSet addresses(RecordType type, SeededRandom random) {
+    return addresses(type, type.equals(RecordType.A) ? V4 : V6, random);
   }
 
-  private static RecordSet addresses(RecordType type, List<Rdata> pool, SeededRandom chance) {
-    int count = 1 + chance.below(4);
+  private static RecordSet addresses(RecordType type, List<Rdata> pool, SeededRandom random) {
+    int count = 1 + random.below(4);
     // Mostly from the same few, so that changes often remove some addresses and rarely all.
-    int first = chance.below(chance.happens(0.7) ? OFTEN_FIRST : pool.size());
+    int first = random.below(random.happens(0.7) ? OFTEN_FIRST : pool.size());
     List<Rdata> values =
         IntStream.range(0, count).mapToObj(i -> pool.get((first + i) % pool.size())).toList();
     return new RecordSet(type, TTL_SECONDS, values);
   }
 
   /// The contents of a file for the imported zone.
-  static List<Command.Desired> file(SeededRandom chance) {
+  static List<Command.Desired> file(SeededRandom random) {
     RecordSets apex = creation(IMPORTED).apex();
     return List.of(
         new Command.Desired(IMPORTED, apex),
-        new Command.Desired(DomainName.of("y1.import.test."), addresses(chance)));
+        new Command.Desired(DomainName.of("y1.import.test."), addresses(random)));
   }
 
   /// A text that may exceed the size limit of a name together with its other records.
-  static RecordSet text(SeededRandom chance) {
-    byte[] octets = new byte[1 + (int) chance.between(1, 255)];
-    octets[0] = (byte) (octets.length - 1);
-    Arrays.fill(octets, 1, octets.length, (byte) 'x');
-    return RecordSet.of(RecordType.TXT, TTL_SECONDS, Rdata.of(octets));
+  static RecordSet text(SeededRandom random) {
+    byte[] bytes = new byte[1 + (int) random.between(1, 255)];
+    bytes[0] = (byte) (bytes.length - 1);
+    Arrays.fill(bytes, 1, bytes.length, (byte) 'x');
+    return RecordSet.of(RecordType.TXT, TTL_SECONDS, Rdata.of(bytes));
   }
 
   public static Command.CreateZone creation(DomainName zone) {

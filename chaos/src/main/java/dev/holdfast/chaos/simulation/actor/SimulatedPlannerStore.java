@@ -36,8 +36,8 @@ import java.util.stream.Collectors;
 /// The store of a planner, on top of the simulated store.
 public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
   private final String name;
-  private final SeededRandom chance;
-  private final EventLog story;
+  private final SeededRandom random;
+  private final EventLog eventLog;
   private final StoreCalls client;
   private final Runnable beforeCall;
   private final DefinitionFeed feed = new DefinitionFeed();
@@ -48,10 +48,10 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
   private boolean storesSources;
 
   public SimulatedPlannerStore(
-      String name, SeededRandom chance, EventLog story, StoreCalls client, Runnable beforeCall) {
+      String name, SeededRandom random, EventLog eventLog, StoreCalls client, Runnable beforeCall) {
     this.name = name;
-    this.chance = chance;
-    this.story = story;
+    this.random = random;
+    this.eventLog = eventLog;
     this.client = client;
     this.beforeCall = beforeCall;
   }
@@ -97,7 +97,7 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
   public Opened open(PlanOrigin origin, String reason) {
     Reply reply = send(new Command.OpenPlan(Optional.of(origin)), reason);
     long generation = ((Outcome.PlanOpened) accepted(reply.outcome())).generation();
-    story.log(name, () -> "has opened plan %d: %s".formatted(generation, origin));
+    eventLog.log(name, () -> "has opened plan %d: %s".formatted(generation, origin));
     return new Opened(generation, reply.revision());
   }
 
@@ -177,10 +177,10 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
 
   @Override
   public long seal(long generation, List<Command.Desired> desired, String reason, Offer offer) {
-    story.log(name, () -> "writes plan %d: %s".formatted(generation, desired));
+    eventLog.log(name, () -> "writes plan %d: %s".formatted(generation, desired));
     Reply reply =
         SubmitterProgram.stageAndSeal(
-            it -> send(it, ""), generation, desired, Optional.of(withKey(offer)), chance);
+            it -> send(it, ""), generation, desired, Optional.of(withKey(offer)), random);
     if (reply.outcome().refusals().stream()
         .anyMatch(
             it -> it.rule().equals(Rule.STALE_FILES) || it.rule().equals(Rule.OTHER_SOURCE))) {

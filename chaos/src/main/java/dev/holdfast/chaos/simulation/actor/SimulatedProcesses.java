@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 public final class SimulatedProcesses {
 
   /// Smaller numbers in the network belong to nodes.
-  private static final int FIRST_PLACE = 100;
+  private static final int FIRST_NETWORK_ID = 100;
 
   private record Role(String name, Process.Program program) {}
 
@@ -49,7 +49,7 @@ public final class SimulatedProcesses {
   }
 
   public static boolean isEnactor(Process process) {
-    return process.place() < FIRST_PLACE + ENACTORS;
+    return process.networkId() < FIRST_NETWORK_ID + ENACTORS;
   }
 
   /// Whether it is an enactor or a planner. These go on after the faults have ended.
@@ -57,47 +57,47 @@ public final class SimulatedProcesses {
     return isEnactor(process) || PlanSources.PLANNERS.contains(process.name());
   }
 
-  public static List<Process> of(Environment environment, SeededRandom chance) {
+  public static List<Process> of(Environment environment, SeededRandom random) {
     List<Process> processes = new ArrayList<>();
     for (Role role : ROLES) {
       processes.add(
           new Process(
               environment,
               role.name(),
-              FIRST_PLACE + processes.size(),
-              chance.fork(role.name()),
+              FIRST_NETWORK_ID + processes.size(),
+              random.fork(role.name()),
               role.program()));
     }
     return processes;
   }
 
   /// The process that publishes a plan for all endpoints at the end, when only a quorum is left.
-  public static Process rescuer(
-      Environment environment, SeededRandom chance, RecoveryCheck rescue) {
+  public static Process recoveryProcess(
+      Environment environment, SeededRandom random, RecoveryCheck recoveryCheck) {
     return new Process(
-        environment, "rescuer", FIRST_PLACE + ROLES.size(), chance.fork("rescuer"), rescue);
+        environment, "rescuer", FIRST_NETWORK_ID + ROLES.size(), random.fork("rescuer"), recoveryCheck);
   }
 
   /// The process that plays the gate and the operator of rollouts.
   public static Process stager(
-      Environment environment, SeededRandom chance, RollOutProgram program) {
+      Environment environment, SeededRandom random, RollOutProgram program) {
     return new Process(
-        environment, "stager", FIRST_PLACE + ROLES.size() + 2, chance.fork("stager"), program);
+        environment, "stager", FIRST_NETWORK_ID + ROLES.size() + 2, random.fork("stager"), program);
   }
 
   /// The process that proposes the leader's refreshes.
-  public static Process refresher(Environment environment, SeededRandom chance) {
+  public static Process refresher(Environment environment, SeededRandom random) {
     return new Process(
         environment,
         "refresher",
-        FIRST_PLACE + ROLES.size() + 3,
-        chance.fork("refresher"),
+        FIRST_NETWORK_ID + ROLES.size() + 3,
+        random.fork("refresher"),
         new RefresherProgram());
   }
 
   /// The process that lifts what holds the planners back at the end.
-  public static Process clearer(Environment environment, SeededRandom chance, Clearance clearance) {
+  public static Process clearer(Environment environment, SeededRandom random, Clearance clearance) {
     return new Process(
-        environment, "clearer", FIRST_PLACE + ROLES.size() + 1, chance.fork("clearer"), clearance);
+        environment, "clearer", FIRST_NETWORK_ID + ROLES.size() + 1, random.fork("clearer"), clearance);
   }
 }

@@ -23,7 +23,7 @@ public final class SubmitterProgram implements Process.Program {
   public void run(Process me) {
     Client client = new Client(me);
     while (true) {
-      me.sleep(me.chance().between(10_000, me.environment().habits().thinkMicros()));
+      me.sleep(me.random().between(10_000, me.environment().behaviour().thinkMicros()));
       try {
         if (client.call(new Command.OpenPlan(), "").outcome() instanceof Outcome.PlanOpened plan) {
           write(me, client, plan.generation());
@@ -35,27 +35,27 @@ public final class SubmitterProgram implements Process.Program {
   }
 
   private static void write(Process me, Client client, long generation) {
-    ProcessBehaviour habits = me.environment().habits();
-    me.sleep(me.chance().skewed(0, 4 * habits.thinkMicros()));
-    if (me.chance().happens(habits.abandoning())) {
+    ProcessBehaviour behaviour = me.environment().behaviour();
+    me.sleep(me.random().skewed(0, 4 * behaviour.thinkMicros()));
+    if (me.random().happens(behaviour.abandoning())) {
       me.count(CoverageGoal.PLAN_ABANDONED);
       me.log(() -> "leaves plan %d open".formatted(generation));
     } else {
-      submit(client, generation, desired(me), me.chance());
+      submit(client, generation, desired(me), me.random());
     }
   }
 
   /// Contents for most endpoints; some may be retired.
   private static List<Command.Desired> desired(Process me) {
-    SeededRandom chance = me.chance();
-    double naming = chance.happens(0.6) ? 1 : 0.3 + 0.7 * chance.fraction();
+    SeededRandom random = me.random();
+    double naming = random.happens(0.6) ? 1 : 0.3 + 0.7 * random.fraction();
     List<Command.Desired> desired = new ArrayList<>();
     for (DomainName owner : SimulatedNames.ofPlans()) {
-      if (chance.happens(naming)) {
-        boolean retired = chance.happens(me.environment().habits().retiring());
+      if (random.happens(naming)) {
+        boolean retired = random.happens(me.environment().behaviour().retiring());
         desired.add(
             new Command.Desired(
-                owner, retired ? RecordSets.NONE : SimulatedNames.contents(owner, chance)));
+                owner, retired ? RecordSets.NONE : SimulatedNames.contents(owner, random)));
       }
     }
     return desired;
@@ -63,8 +63,8 @@ public final class SubmitterProgram implements Process.Program {
 
   /// Stages and seals a plan; returns whether it is sealed.
   public static boolean submit(
-      StoreCalls client, long generation, List<Command.Desired> desired, SeededRandom chance) {
-    return stageAndSeal(it -> client.call(it, ""), generation, desired, Optional.empty(), chance)
+      StoreCalls client, long generation, List<Command.Desired> desired, SeededRandom random) {
+    return stageAndSeal(it -> client.call(it, ""), generation, desired, Optional.empty(), random)
             .outcome()
         instanceof Outcome.PlanSealed;
   }
@@ -75,14 +75,14 @@ public final class SubmitterProgram implements Process.Program {
       long generation,
       List<Command.Desired> desired,
       Optional<Offer> offer,
-      SeededRandom chance) {
+      SeededRandom random) {
     PlanContents contents = PlanContents.NONE;
     for (Command.Desired one : desired) {
       contents = contents.with(one.owner(), one.contents());
     }
     int chunk = 0;
     for (int from = 0; from < desired.size(); chunk++) {
-      int to = Math.min(desired.size(), from + 1 + chance.below(MAX_CHUNK));
+      int to = Math.min(desired.size(), from + 1 + random.below(MAX_CHUNK));
       Command stage =
           new Command.StageRecordSets(generation, chunk, List.copyOf(desired.subList(from, to)));
       Reply staged = call.apply(stage);

@@ -20,12 +20,12 @@ final class WriterProgram implements Process.Program {
   public void run(Process me) {
     Client client = new Client(me);
     while (true) {
-      me.sleep(me.chance().between(10_000, me.environment().habits().thinkMicros()));
+      me.sleep(me.random().between(10_000, me.environment().behaviour().thinkMicros()));
       try {
-        if (me.chance().happens(REPEATED)) {
+        if (me.random().happens(REPEATED)) {
           client.repeatEarlier();
         } else {
-          client.call(next(me.chance(), client), "");
+          client.call(next(me.random(), client), "");
         }
       } catch (UnreachableException trouble) {
         me.log(() -> "gives a write up: no node answered");
@@ -33,22 +33,22 @@ final class WriterProgram implements Process.Program {
     }
   }
 
-  private static Command next(SeededRandom chance, Client client) {
-    DomainName owner = chance.pick(SimulatedNames.DIRECT_NAMES);
-    RecordType type = chance.happens(0.7) ? RecordType.A : RecordType.AAAA;
-    if (chance.happens(0.15)) {
+  private static Command next(SeededRandom random, Client client) {
+    DomainName owner = random.pick(SimulatedNames.DIRECT_NAMES);
+    RecordType type = random.happens(0.7) ? RecordType.A : RecordType.AAAA;
+    if (random.happens(0.15)) {
       return new Command.DeleteRecordSets(
           List.of(new Command.Deletion(owner, Optional.of(type))), List.of(), List.of());
     }
     RecordSet set =
-        chance.happens(TEXT) ? SimulatedNames.text(chance) : SimulatedNames.addresses(type, chance);
+        random.happens(TEXT) ? SimulatedNames.text(random) : SimulatedNames.addresses(type, random);
     Command.Put put = new Command.Put(owner, set);
-    if (chance.happens(0.25)) {
+    if (random.happens(0.25)) {
       return transaction(owner, put, client.read());
     }
     return new Command.PutRecordSets(
         List.of(put),
-        chance.happens(0.5) ? List.of(expectation(owner, client.read())) : List.of(),
+        random.happens(0.5) ? List.of(expectation(owner, client.read())) : List.of(),
         List.of());
   }
 

@@ -23,7 +23,7 @@ public sealed interface Answer {
   record NotHere(OptionalInt leader) implements Answer {}
 
   /// A node has too little memory for the request.
-  record NoRoom() implements Answer {}
+  record NoMemory() implements Answer {}
 
   /// The request may take effect or not.
   record Unknown() implements Answer {}

@@ -32,7 +32,7 @@ public final class Cluster {
   private final Timeline timeline;
   private final Network network;
   private final Tally tally;
-  private final EventLog story;
+  private final EventLog eventLog;
   private final ClusterListener audience;
   private final Rules rules;
   private final int snapshotAfter;
@@ -53,21 +53,21 @@ public final class Cluster {
       Timeline timeline,
       Network network,
       Tally tally,
-      EventLog story,
+      EventLog eventLog,
       ClusterListener audience,
       Rules rules,
       int snapshotAfter,
-      SeededRandom chance) {
+      SeededRandom random) {
     this.timeline = timeline;
     this.network = network;
     this.tally = tally;
-    this.story = story;
+    this.eventLog = eventLog;
     this.audience = audience;
     this.rules = rules;
     this.snapshotAfter = snapshotAfter;
-    this.syncMostMicros = chance.happens(0.5) ? 4_000 : chance.between(4_000, 500_000);
+    this.syncMostMicros = random.happens(0.5) ? 4_000 : random.between(4_000, 500_000);
     this.smallestHeap =
-        plansMayBeLarge(rules) && chance.fork("heap").happens(LITTLE_MEMORY)
+        plansMayBeLarge(rules) && random.fork("heap").happens(LITTLE_MEMORY)
             ? Optional.of(SMALL_HEAP)
             : Optional.empty();
     this.withoutVote = new boolean[size];
@@ -77,7 +77,7 @@ public final class Cluster {
     this.voters = namesOfVoters();
     this.members =
         IntStream.range(0, size)
-            .mapToObj(id -> new Member(this, id, chance.fork("node " + id)))
+            .mapToObj(id -> new Member(this, id, random.fork("node " + id)))
             .toList();
   }
 
@@ -112,17 +112,17 @@ public final class Cluster {
         .toList();
   }
 
-  /// Sends a call from `place` to a node, and the answer back. Either may be lost.
-  public void call(int place, int node, Call call, Consumer<Answer> caller) {
+  /// Sends a call from `networkId` to a node, and the answer back. Either may be lost.
+  public void call(int networkId, int node, Call call, Consumer<Answer> caller) {
     network.send(
-        place,
+        networkId,
         node,
         "call",
         () ->
             member(node)
                 .take(
                     call,
-                    answer -> network.send(node, place, "answer", () -> caller.accept(answer))));
+                    answer -> network.send(node, networkId, "answer", () -> caller.accept(answer))));
   }
 
   Timeline timeline() {
@@ -137,8 +137,8 @@ public final class Cluster {
     return tally;
   }
 
-  EventLog story() {
-    return story;
+  EventLog eventLog() {
+    return eventLog;
   }
 
   ClusterListener audience() {
@@ -203,7 +203,7 @@ public final class Cluster {
     if (withoutVote[id] && match >= voteFromIndex[id] && term >= voteFromTerm[id]) {
       withoutVote[id] = false;
       voters = namesOfVoters();
-      story.log(member(id).name(), () -> "has a vote again");
+      eventLog.log(member(id).name(), () -> "has a vote again");
     }
   }
 
@@ -211,7 +211,7 @@ public final class Cluster {
     committed = Math.max(committed, record.index());
     tally.count(CoverageGoal.ENTRY_COMMITTED);
     timeline.mark(record.index());
-    timeline.mark(Arrays.hashCode(record.octets()));
+    timeline.mark(Arrays.hashCode(record.bytes()));
     audience.committed(leader, record);
   }
 }

@@ -94,7 +94,7 @@ final class Consensus {
     } else if (now >= deadline && member.hasVote()) {
       stand();
     }
-    member.looksAtItself();
+    member.checkSelf();
     member.after(TICK_MICROS, "raft tick", this::tick);
   }
 
@@ -104,7 +104,7 @@ final class Consensus {
 
   private void putOff() {
     deadline =
-        member.nowMicros() + member.chance().between(MIN_ELECTION_MICROS, MAX_ELECTION_MICROS);
+        member.nowMicros() + member.random().between(MIN_ELECTION_MICROS, MAX_ELECTION_MICROS);
   }
 
   private void stand() {
@@ -212,8 +212,8 @@ final class Consensus {
   // The log.
 
   /// Appends an entry to the leader's log, and returns its index.
-  long propose(byte[] octets) {
-    LogRecord record = new LogRecord(disk.last() + 1, disk.term(), octets);
+  long propose(byte[] bytes) {
+    LogRecord record = new LogRecord(disk.last() + 1, disk.term(), bytes);
     disk.append(record);
     sync();
     appendToAll();

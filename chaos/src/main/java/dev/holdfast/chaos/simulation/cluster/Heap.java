@@ -31,7 +31,7 @@ final class Heap {
     this.member = member;
     this.most = most;
     this.budget = new HeapBudget(member::state);
-    most.ifPresent(octets -> budget.members(Map.of(member.name(), octets)));
+    most.ifPresent(bytes -> budget.members(Map.of(member.name(), bytes)));
   }
 
   /// Reserves memory for a request until its caller has an answer; empty if there is not enough.
@@ -60,7 +60,7 @@ final class Heap {
 
   /// @throws IllegalStateException if the state exceeds the heap
   void applied(LogRecord record, State state) {
-    if (most.isPresent() && record.octets().length >= LARGE) {
+    if (most.isPresent() && record.bytes().length >= LARGE) {
       long needed = OWN + StateHeap.of(state);
       if (needed > most.get()) {
         throw new IllegalStateException(

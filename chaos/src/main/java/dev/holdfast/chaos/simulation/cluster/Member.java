@@ -18,7 +18,7 @@ public final class Member {
 
   private final Cluster cluster;
   private final int id;
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private Disk disk = new Disk();
   private Consensus consensus;
   private StateReplica copy;
@@ -31,12 +31,12 @@ public final class Member {
   private final ProcessLifetime life;
   private boolean wiped;
 
-  Member(Cluster cluster, int id, SeededRandom chance) {
+  Member(Cluster cluster, int id, SeededRandom random) {
     this.cluster = cluster;
     this.id = id;
-    this.chance = chance;
+    this.random = random;
     this.clock = new WallClock(this, cluster.timeline(), cluster.audience());
-    this.pace = new NodeSpeed(chance, cluster.syncMostMicros());
+    this.pace = new NodeSpeed(random, cluster.syncMostMicros());
     this.life = new ProcessLifetime(cluster.timeline(), this::diskFull);
     begin();
   }
@@ -91,7 +91,7 @@ public final class Member {
       tally(CoverageGoal.POWER_CUT);
       log(() -> "loses power");
       life.end();
-      disk.cutPower(chance);
+      disk.cutPower(random);
     }
   }
 
@@ -222,15 +222,15 @@ public final class Member {
   }
 
   int logEntriesKept() {
-    return chance.below(cluster.snapshotAfter());
+    return random.below(cluster.snapshotAfter());
   }
 
   long nowMicros() {
     return cluster.timeline().nowMicros();
   }
 
-  SeededRandom chance() {
-    return chance;
+  SeededRandom random() {
+    return random;
   }
 
   // Messages.
@@ -287,7 +287,7 @@ public final class Member {
   }
 
   void log(Supplier<String> what) {
-    cluster.story().log(name(), what);
+    cluster.eventLog().log(name(), what);
   }
 
   // For the parts of a node.
@@ -357,7 +357,7 @@ public final class Member {
     return copy.durableIndex();
   }
 
-  void looksAtItself() {
+  void checkSelf() {
     dns.look();
     heap.look();
   }

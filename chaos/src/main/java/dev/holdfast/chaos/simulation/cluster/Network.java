@@ -11,37 +11,37 @@ import java.util.Set;
 /// arrive twice, and a cut connection delivers nothing.
 public final class Network {
 
-  private record Way(int from, int to) {}
+  private record Direction(int from, int to) {}
 
   private final Timeline timeline;
   private final Tally tally;
-  private final SeededRandom chance;
-  private final Set<Way> cut = new HashSet<>();
+  private final SeededRandom random;
+  private final Set<Direction> cut = new HashSet<>();
   private double loss;
   private double duplication;
   private long slownessMicros;
 
-  public Network(Timeline timeline, Tally tally, SeededRandom chance) {
+  public Network(Timeline timeline, Tally tally, SeededRandom random) {
     this.timeline = timeline;
     this.tally = tally;
-    this.chance = chance;
+    this.random = random;
   }
 
   /// Sends a message; `delivery` runs when it arrives, if it does.
   public void send(int from, int to, String label, Runnable delivery) {
-    if (chance.happens(loss)) {
+    if (random.happens(loss)) {
       tally.count(CoverageGoal.MESSAGE_LOST);
       return;
     }
     carry(from, to, label, delivery);
-    if (chance.happens(duplication)) {
+    if (random.happens(duplication)) {
       tally.count(CoverageGoal.MESSAGE_TWICE);
       carry(from, to, label, delivery);
     }
   }
 
   private void carry(int from, int to, String label, Runnable delivery) {
-    long delay = chance.skewed(100, 5_000) + chance.skewed(0, slownessMicros);
+    long delay = random.skewed(100, 5_000) + random.skewed(0, slownessMicros);
     timeline.after(
         delay,
         label,
@@ -55,16 +55,16 @@ public final class Network {
   }
 
   public boolean isCut(int from, int to) {
-    return !cut.isEmpty() && cut.contains(new Way(from, to));
+    return !cut.isEmpty() && cut.contains(new Direction(from, to));
   }
 
   /// Drops everything from one place to the other from here on.
   public void cut(int from, int to) {
-    cut.add(new Way(from, to));
+    cut.add(new Direction(from, to));
   }
 
   public void join(int from, int to) {
-    cut.remove(new Way(from, to));
+    cut.remove(new Direction(from, to));
   }
 
   /// Ends all cuts, losses, repetitions and extra delays.

@@ -5,13 +5,13 @@ import dev.holdfast.chaos.simulation.engine.SeededRandom;
 /// The speed of one node's disk and of its apply thread.
 public final class NodeSpeed {
 
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private final long syncMostMicros;
   private long slowDiskMicros;
   private long slowApplyMicros;
 
-  NodeSpeed(SeededRandom chance, long syncMostMicros) {
-    this.chance = chance;
+  NodeSpeed(SeededRandom random, long syncMostMicros) {
+    this.random = random;
     this.syncMostMicros = syncMostMicros;
   }
 
@@ -29,10 +29,10 @@ public final class NodeSpeed {
   }
 
   long syncMicros() {
-    return chance.skewed(300, syncMostMicros) + chance.skewed(0, slowDiskMicros);
+    return random.skewed(300, syncMostMicros) + random.skewed(0, slowDiskMicros);
   }
 
   long applyMicros() {
-    return 50 + chance.skewed(0, slowApplyMicros);
+    return 50 + random.skewed(0, slowApplyMicros);
   }
 }

@@ -82,7 +82,7 @@ final class RequestHandler {
     Optional<Consumer<Answer>> admitted = member.heap().admit(request, encoded, caller);
     if (admitted.isEmpty()) {
       member.tally(CoverageGoal.MEMORY_SHORT);
-      caller.accept(new Answer.NoRoom());
+      caller.accept(new Answer.NoMemory());
       return;
     }
     waiting.add(new Waiting(encoded, admitted.get()));

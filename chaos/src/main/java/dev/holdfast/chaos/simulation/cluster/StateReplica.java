@@ -107,7 +107,7 @@ final class StateReplica {
 
   void load(SnapshotRecord snapshot) {
     state =
-        StateReader.read(new ByteArrayInputStream(snapshot.octets()))
+        StateReader.read(new ByteArrayInputStream(snapshot.bytes()))
             .with(member.cluster().rules());
     index = snapshot.index();
     member.time().reached(state.clock());
@@ -116,7 +116,7 @@ final class StateReplica {
   }
 
   Applied apply(LogRecord record) {
-    LogEntry entry = LogEntry.decode(ByteBuffer.wrap(record.octets()));
+    LogEntry entry = LogEntry.decode(ByteBuffer.wrap(record.bytes()));
     State before = state;
     List<Step> steps = new ArrayList<>(entry.requests().size());
     for (Request request : entry.requests()) {
@@ -163,7 +163,7 @@ final class StateReplica {
     } catch (IOException impossible) {
       throw new UncheckedIOException("nothing is written here that could fail", impossible);
     }
-    if (!disk.hasRoomFor(out.size())) {
+    if (!disk.hasSpaceFor(out.size())) {
       member.log(() -> "has no room for a snapshot");
       return;
     }

@@ -28,10 +28,10 @@ public final class Disk {
   private Optional<SnapshotRecord> snapshot = Optional.empty();
   private long mark;
   private long syncedMark;
-  private long octets;
+  private long usedBytes;
 
   /// The total space for the node's files; other files use the rest.
-  private long room = Long.MAX_VALUE;
+  private long capacity = Long.MAX_VALUE;
 
   private DirectoryState directory = new DirectoryState(0, "", 0, -1);
   private final Map<Integer, DirectoryState> seen = new TreeMap<>();
@@ -50,7 +50,7 @@ public final class Disk {
     copy.snapshot = snapshot;
     copy.mark = mark;
     copy.syncedMark = syncedMark;
-    copy.octets = octets;
+    copy.usedBytes = usedBytes;
     copy.directory = directory;
     copy.seen.putAll(seen);
     return copy;
@@ -83,26 +83,26 @@ public final class Disk {
 
   /// Fills the disk with other files up to this much free space.
   public void leave(long free) {
-    room = octets + free;
+    capacity = usedBytes + free;
   }
 
   public void leaveAll() {
-    room = Long.MAX_VALUE;
+    capacity = Long.MAX_VALUE;
   }
 
   public boolean isFull() {
-    return octets + SMALL_FILE > room;
+    return usedBytes + SMALL_FILE > capacity;
   }
 
-  public boolean hasRoomFor(long more) {
-    return octets + more <= room;
+  public boolean hasSpaceFor(long more) {
+    return usedBytes + more <= capacity;
   }
 
   private void take(long more) {
-    if (!hasRoomFor(more)) {
+    if (!hasSpaceFor(more)) {
       throw new DiskFullException();
     }
-    octets += more;
+    usedBytes += more;
   }
 
   public long term() {
@@ -158,7 +158,7 @@ public final class Disk {
       throw new IllegalStateException(
           "entry %d does not follow %d".formatted(record.index(), last()));
     }
-    take(record.octets().length);
+    take(record.bytes().length);
     log.add(record);
   }
 
@@ -170,7 +170,7 @@ public final class Disk {
 
   private void drop(int from, int to) {
     List<LogRecord> dropped = log.subList(from, to);
-    dropped.forEach(record -> octets -= record.octets().length);
+    dropped.forEach(record -> usedBytes -= record.bytes().length);
     dropped.clear();
   }
 
@@ -214,8 +214,8 @@ public final class Disk {
 
   /// The old snapshot is deleted when the new one is complete.
   private void replace(SnapshotRecord newer) {
-    take(newer.octets().length);
-    octets -= snapshot.map(older -> older.octets().length).orElse(0);
+    take(newer.bytes().length);
+    usedBytes -= snapshot.map(older -> older.bytes().length).orElse(0);
     snapshot = Optional.of(newer);
   }
 
@@ -232,12 +232,12 @@ public final class Disk {
 
   /// Keeps the synced part of the log, and any sectors of the rest. The log then ends where the
   /// node's next start would cut it off.
-  public void cutPower(SeededRandom chance) {
-    long whole = chance.between(synced, last());
-    mark = chance.between(syncedMark, mark);
+  public void cutPower(SeededRandom random) {
+    long whole = random.between(synced, last());
+    mark = random.between(syncedMark, mark);
     syncedMark = mark;
     if (whole < last()) {
-      SeededRandom sectors = chance.fork("sectors after entry %d of %d".formatted(whole, last()));
+      SeededRandom sectors = random.fork("sectors after entry %d of %d".formatted(whole, last()));
       long kept = InterruptedWrite.lastKept(after(synced, log.size()), whole + 1, mark, sectors);
       drop((int) (kept - base), log.size());
     }

@@ -37,7 +37,7 @@ final class InterruptedWrite {
   /// @param applied the applied index on the disk
   /// @throws dev.holdfast.replica.storage.StorageException if the node would refuse to start
   static long lastKept(
-      List<LogRecord> unsynced, long firstLost, long applied, SeededRandom chance) {
+      List<LogRecord> unsynced, long firstLost, long applied, SeededRandom random) {
     long first = unsynced.getFirst().index();
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     file.writeBytes(HEADER);
@@ -47,7 +47,7 @@ final class InterruptedWrite {
       if (record.index() == firstLost) {
         // Either the entry's first sector is lost, or the one with the beginning of its checksum.
         int last = (file.size() + frame.length - Integer.BYTES - 1) / SECTOR_BYTES * SECTOR_BYTES;
-        lostFrom = chance.happens(0.5) ? file.size() : Math.max(file.size(), last);
+        lostFrom = random.happens(0.5) ? file.size() : Math.max(file.size(), last);
       }
       if (record.index() - firstLost < MAX_ENTRIES) {
         file.writeBytes(frame);
@@ -56,7 +56,7 @@ final class InterruptedWrite {
     byte[] content = Arrays.copyOf(file.toByteArray(), file.size() + SECTOR_BYTES);
     for (int from = lostFrom; from < file.size(); ) {
       int to = (from / SECTOR_BYTES + 1) * SECTOR_BYTES;
-      if (from == lostFrom || chance.happens(0.5)) {
+      if (from == lostFrom || random.happens(0.5)) {
         Arrays.fill(content, from, to, (byte) 0);
       }
       from = to;
@@ -66,7 +66,7 @@ final class InterruptedWrite {
 
   /// The length of the entry, the entry, and the checksum of both.
   private static byte[] frame(LogRecord record) {
-    byte[] data = encoded(out -> out.writeByteArray(LOG_DATA, record.octets()));
+    byte[] data = encoded(out -> out.writeByteArray(LOG_DATA, record.bytes()));
     byte[] entry =
         encoded(out -> {
           out.writeUInt64(TERM, record.term());

@@ -4,5 +4,5 @@ package dev.holdfast.chaos.simulation.disk;
 ///
 /// @param index of the last log entry in it
 /// @param term of that entry
-/// @param octets the state, as [dev.holdfast.replica.codec.StateWriter] writes it
-public record SnapshotRecord(long index, long term, byte[] octets) {}
+/// @param bytes the state, as [dev.holdfast.replica.codec.StateWriter] writes it
+public record SnapshotRecord(long index, long term, byte[] bytes) {}

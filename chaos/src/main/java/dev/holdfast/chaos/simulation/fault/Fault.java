@@ -8,8 +8,8 @@ package dev.holdfast.chaos.simulation.fault;
 public record Fault(long atMicros, Kind kind, int where, long forMicros, long strength) {
 
   /// The same fault at another node or process.
-  Fault at(int place) {
-    return new Fault(atMicros, kind, place, forMicros, strength);
+  Fault at(int networkId) {
+    return new Fault(atMicros, kind, networkId, forMicros, strength);
   }
 
   /// Whether it affects a process, and not a node or the network.

@@ -24,16 +24,16 @@ public final class Injector {
   private final Cluster cluster;
   private final List<Process> processes;
   private final Tally tally;
-  private final EventLog story;
+  private final EventLog eventLog;
   private boolean stopped;
 
   public Injector(
-      Timeline timeline, Cluster cluster, List<Process> processes, Tally tally, EventLog story) {
+      Timeline timeline, Cluster cluster, List<Process> processes, Tally tally, EventLog eventLog) {
     this.timeline = timeline;
     this.cluster = cluster;
     this.processes = processes;
     this.tally = tally;
-    this.story = story;
+    this.eventLog = eventLog;
   }
 
   /// Injects and undoes nothing from here on.
@@ -50,7 +50,7 @@ public final class Injector {
     if (stopped) {
       return;
     }
-    story.log("fault", () -> fault.words(name(fault)));
+    eventLog.log("fault", () -> fault.words(name(fault)));
     if (fault.kind().isOfProcess()) {
       toProcess(fault, processes.get(fault.where()));
     } else {
@@ -102,14 +102,14 @@ public final class Injector {
   private void cutOff(Fault fault, Process process) {
     tally.count(CoverageGoal.PARTITION);
     for (Member node : cluster.members()) {
-      both(node.id(), process.place(), cluster.network()::cut);
+      both(node.id(), process.networkId(), cluster.network()::cut);
     }
     after(
         fault,
         () ->
             cluster
                 .members()
-                .forEach(node -> both(node.id(), process.place(), cluster.network()::join)));
+                .forEach(node -> both(node.id(), process.networkId(), cluster.network()::join)));
   }
 
   private static void both(int one, int other, BiConsumer<Integer, Integer> what) {
@@ -213,7 +213,7 @@ public final class Injector {
     }
     if (callersToo) {
       for (Process process : processes) {
-        both(node.id(), process.place(), what);
+        both(node.id(), process.networkId(), what);
       }
     }
   }

@@ -36,31 +36,31 @@ public record Schedule(long seed, long safetyMicros, List<Fault> faults, Set<Str
   /// @param processes their number
   /// @param enactors the numbers of the enactors
   public static Schedule of(long seed, int nodes, int processes, List<Integer> enactors) {
-    SeededRandom chance = new SeededRandom(seed).fork("schedule");
-    long safety = chance.between(20_000_000, 60_000_000);
-    Map<Kind, Double> weights = weights(chance);
+    SeededRandom random = new SeededRandom(seed).fork("schedule");
+    long safety = random.between(20_000_000, 60_000_000);
+    Map<Kind, Double> weights = weights(random);
     double total = weights.values().stream().mapToDouble(Double::doubleValue).sum();
-    long meanGap = chance.between(200_000, 3_000_000);
+    long meanGap = random.between(200_000, 3_000_000);
     OptionalInt onlyClock =
-        chance.happens(ONE_CLOCK) ? OptionalInt.of(chance.below(nodes)) : OptionalInt.empty();
+        random.happens(ONE_CLOCK) ? OptionalInt.of(random.below(nodes)) : OptionalInt.empty();
     List<Fault> faults = new ArrayList<>();
-    for (long at = chance.skewed(0, 10_000_000);
+    for (long at = random.skewed(0, 10_000_000);
         at < safety && total > 0;
-        at += chance.between(1, 2 * meanGap)) {
-      Kind kind = pick(weights, chance.fraction() * total);
-      Fault drawn = draw(at, kind, nodes, processes, enactors, chance);
+        at += random.between(1, 2 * meanGap)) {
+      Kind kind = pick(weights, random.fraction() * total);
+      Fault drawn = draw(at, kind, nodes, processes, enactors, random);
       faults.add(
           kind.isOfClock() && onlyClock.isPresent() ? drawn.at(onlyClock.getAsInt()) : drawn);
     }
     return new Schedule(seed, safety, faults, Set.of());
   }
 
-  private static Map<Kind, Double> weights(SeededRandom chance) {
+  private static Map<Kind, Double> weights(SeededRandom random) {
     Map<Kind, Double> weights = new EnumMap<>(Kind.class);
     for (Kind kind : Kind.values()) {
-      double weight = chance.fraction();
+      double weight = random.fraction();
       boolean favoured = kind.isOfEnactor();
-      weights.put(kind, chance.happens(favoured ? KIND_ABSENT / 3 : KIND_ABSENT) ? 0 : weight);
+      weights.put(kind, random.happens(favoured ? KIND_ABSENT / 3 : KIND_ABSENT) ? 0 : weight);
     }
     return weights;
   }
@@ -81,28 +81,28 @@ public record Schedule(long seed, long safetyMicros, List<Fault> faults, Set<Str
   }
 
   private static Fault draw(
-      long at, Kind kind, int nodes, int processes, List<Integer> enactors, SeededRandom chance) {
+      long at, Kind kind, int nodes, int processes, List<Integer> enactors, SeededRandom random) {
     int where =
         kind.isOfEnactor()
-            ? chance.pick(enactors)
-            : chance.below(kind.isOfProcess() ? processes : nodes);
-    long forMicros = chance.skewed(MIN_MICROS, MAX_MICROS);
+            ? random.pick(enactors)
+            : random.below(kind.isOfProcess() ? processes : nodes);
+    long forMicros = random.skewed(MIN_MICROS, MAX_MICROS);
     long strength =
         switch (kind) {
-          case LOSE_MESSAGES, REPEAT_MESSAGES -> chance.between(1, 50);
-          case SLOW_NETWORK, SLOW_DISK, SLOW_APPLY -> chance.skewed(5, 2_000);
-          case JUMP_CLOCK, MISTUNE_CLOCK -> wrongBy(chance);
-          case FILL_DISK -> chance.skewed(0, 100_000);
-          case LET_TIME_PASS -> chance.skewed(30, 3_600);
+          case LOSE_MESSAGES, REPEAT_MESSAGES -> random.between(1, 50);
+          case SLOW_NETWORK, SLOW_DISK, SLOW_APPLY -> random.skewed(5, 2_000);
+          case JUMP_CLOCK, MISTUNE_CLOCK -> wrongBy(random);
+          case FILL_DISK -> random.skewed(0, 100_000);
+          case LET_TIME_PASS -> random.skewed(30, 3_600);
           default -> 0;
         };
     return new Fault(at, kind, where, forMicros, strength);
   }
 
   /// Seconds, hours or a day, ahead or behind.
-  private static long wrongBy(SeededRandom chance) {
-    long most = chance.pick(List.of(20L, 7_200L, DAY));
-    return chance.between(-most, most);
+  private static long wrongBy(SeededRandom random) {
+    long most = random.pick(List.of(20L, 7_200L, DAY));
+    return random.between(-most, most);
   }
 
   public Schedule with(List<Fault> fewer) {

@@ -48,15 +48,15 @@ public final class AsWantedOrListed implements CommandListener {
 
   /// What a person has left of one record type.
   ///
-  /// @param wishes all that planners may have asked for at that time. The edit may stay only while
+  /// @param desiredStates all that planners may have asked for at that time. The edit may stay only while
   ///   the wish is one of them
-  private record HandEdit(Optional<RecordSet> left, Set<RecordSets> wishes) {}
+  private record ManualEdit(Optional<RecordSet> left, Set<RecordSets> desiredStates) {}
 
   private record Undone(RecordType type, Optional<RecordSet> value) {}
 
   private static final class Name {
     /// Empty while the files lack the name.
-    private Optional<RecordSets> wish = Optional.empty();
+    private Optional<RecordSets> desiredState = Optional.empty();
 
     /// The number of the files that last changed its entry.
     private int changedIn;
@@ -65,15 +65,15 @@ public final class AsWantedOrListed implements CommandListener {
     private boolean hasRested;
 
     /// The wishes since it was last at rest.
-    private final Set<RecordSets> wishes = new HashSet<>();
+    private final Set<RecordSets> desiredStates = new HashSet<>();
 
     /// The last edit of each type, and earlier ones that a planner's plan may still bring back.
-    private final Map<RecordType, List<HandEdit>> edits = new HashMap<>();
+    private final Map<RecordType, List<ManualEdit>> edits = new HashMap<>();
 
     /// The values that rollbacks keep from it, until a planner changes their record set.
     private final Set<Undone> keptOut = new HashSet<>();
 
-    private boolean isLastWriteByHand;
+    private boolean isLastWriteManual;
 
     /// Whether a plan of a planner has ever been live at it.
     private boolean wasPlanned;
@@ -112,14 +112,14 @@ public final class AsWantedOrListed implements CommandListener {
   ///
   /// @param byFiles what each version of the files asks for, in their order
   /// @param changedIn the number of the files that last changed the name's entry
-  public void wishes(DomainName owner, List<Optional<RecordSets>> byFiles, int changedIn) {
+  public void desiredStates(DomainName owner, List<Optional<RecordSets>> byFiles, int changedIn) {
     Name name = names.get(owner);
-    name.hasRested &= name.wish.equals(byFiles.getLast()) && name.changedIn == changedIn;
-    name.wish = byFiles.getLast();
+    name.hasRested &= name.desiredState.equals(byFiles.getLast()) && name.changedIn == changedIn;
+    name.desiredState = byFiles.getLast();
     name.changedIn = changedIn;
     byFiles
         .subList(Collections.min(takenIn.values()), byFiles.size())
-        .forEach(wish -> wish.ifPresent(name.wishes::add));
+        .forEach(desiredState -> desiredState.ifPresent(name.desiredStates::add));
   }
 
   /// These addresses are dead or drained from here on, and no others.
@@ -147,7 +147,7 @@ public final class AsWantedOrListed implements CommandListener {
       if (!name.hasRested && isAtRest(before, was, name)) {
         name.hasRested = true;
         name.edits.clear();
-        name.wishes.retainAll(Set.of(wanted(was)));
+        name.desiredStates.retainAll(Set.of(wanted(was)));
       }
       if (was.zone().isPresent() && was.generation() != is.generation()) {
         written(name, was, is, before, request.command());
@@ -187,8 +187,8 @@ public final class AsWantedOrListed implements CommandListener {
   }
 
   private boolean isAtRest(State state, NameState live, Name name) {
-    return !name.isLastWriteByHand
-        && name.wish.equals(Optional.of(wanted(live)))
+    return !name.isLastWriteManual
+        && name.desiredState.equals(Optional.of(wanted(live)))
         && takenIn.values().stream().allMatch(files -> files >= name.changedIn)
         && waiting(state, live).findAny().isEmpty()
         && state.plans().open().stream()
@@ -210,16 +210,16 @@ public final class AsWantedOrListed implements CommandListener {
     // After the abort of a rollout, planners rightly ask for their files again.
     name.hasRested &=
         !(command instanceof Command.AbortRollOut || command instanceof Command.ReportGate);
-    name.isLastWriteByHand =
+    name.isLastWriteManual =
         before.plans().find(is.generation()).filter(this::isOfPlanner).isEmpty();
-    if (!name.isLastWriteByHand) {
+    if (!name.isLastWriteManual) {
       name.wasPlanned = true;
       name.keptOut.removeIf(it -> !wanted(was).find(it.type()).equals(wanted(is).find(it.type())));
     } else if (!name.wasPlanned) {
       // A name that is as the files say needs no plan, so what it had may have been their wish.
-      name.wishes.add(wanted(was));
+      name.desiredStates.add(wanted(was));
     }
-    if (name.isLastWriteByHand) {
+    if (name.isLastWriteManual) {
       for (RecordType type : TYPES) {
         Optional<RecordSet> left = wanted(is).find(type);
         if (command instanceof Command.RollBack && !left.equals(wanted(was).find(type))) {
@@ -229,11 +229,11 @@ public final class AsWantedOrListed implements CommandListener {
         }
         // A rollback also holds back values that have not reached the name yet.
         if (command instanceof Command.RollBack || !left.equals(wanted(was).find(type))) {
-          List<HandEdit> edits = name.edits.computeIfAbsent(type, _ -> new ArrayList<>());
+          List<ManualEdit> edits = name.edits.computeIfAbsent(type, _ -> new ArrayList<>());
           if (!canBeOvertaken(before, is)) {
             edits.clear();
           }
-          edits.add(new HandEdit(left, Set.copyOf(name.wishes)));
+          edits.add(new ManualEdit(left, Set.copyOf(name.desiredStates)));
         }
       }
     } else if (name.hasRested && !wanted(was).equals(wanted(is))) {
@@ -277,7 +277,7 @@ public final class AsWantedOrListed implements CommandListener {
                   .formatted(
                       owner,
                       wanted(live),
-                      names.get(owner).wish.map(RecordSets::toString).orElse("no plan"),
+                      names.get(owner).desiredState.map(RecordSets::toString).orElse("no plan"),
                       waiting(state, live).map(Plan.Sealed::generation).toList(),
                       planner,
                       listed.map(Drift.Cause::name).orElse("nothing")));
@@ -307,14 +307,14 @@ public final class AsWantedOrListed implements CommandListener {
     if (waiting(state, live).findAny().isPresent() && !isHeldBack(state, live)) {
       return false;
     }
-    if (name.wish.isEmpty()) {
+    if (name.desiredState.isEmpty()) {
       return listed.isEmpty() && next.equals(wanted(live));
     }
     if (listed.isEmpty()) {
-      return next.equals(name.wish.get());
+      return next.equals(name.desiredState.get());
     }
     return switch (listed.get()) {
-      case CHANGED_BY_HAND -> differsByHand(live, next, name);
+      case CHANGED_BY_HAND -> differsManually(live, next, name);
       case NOT_PROPOSED -> refused.contains(planner);
       // In the end all planners have the same valid files, and results for all backends.
       case REMOVAL_LIMITED, NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR, LOOKUP_FAILED -> false;
@@ -322,29 +322,29 @@ public final class AsWantedOrListed implements CommandListener {
   }
 
   /// A waiting plan states the files, although the store will keep the edits beside it.
-  private static boolean differsByHand(NameState stored, RecordSets next, Name name) {
+  private static boolean differsManually(NameState stored, RecordSets next, Name name) {
     RecordSets live = wanted(stored);
-    RecordSets wish = name.wish.orElseThrow();
+    RecordSets desiredState = name.desiredState.orElseThrow();
     // A put can give a pool the TTL of plain addresses.
     boolean hasUnwantedPool =
         !stored.definition().isEmpty()
-            && wish.find(RecordType.A).orElseThrow().ttlSeconds() != POOL_TTL_SECONDS;
+            && desiredState.find(RecordType.A).orElseThrow().ttlSeconds() != POOL_TTL_SECONDS;
     List<RecordType> edited =
         TYPES.stream()
             .filter(type ->
-                !live.find(type).equals(wish.find(type))
+                !live.find(type).equals(desiredState.find(type))
                     || hasUnwantedPool && type.equals(RecordType.A))
             .filter(type ->
-                name.keptOut.contains(new Undone(type, wish.find(type)))
+                name.keptOut.contains(new Undone(type, desiredState.find(type)))
                     || name.edits.getOrDefault(type, List.of()).stream()
                         .anyMatch(edit ->
                             edit.left().equals(live.find(type))
-                                && edit.wishes().stream()
-                                    .anyMatch(it -> it.find(type).equals(wish.find(type)))))
+                                && edit.desiredStates().stream()
+                                    .anyMatch(it -> it.find(type).equals(desiredState.find(type)))))
             .toList();
     return !edited.isEmpty()
         && TYPES.stream()
-            .allMatch(type -> edited.contains(type) || next.find(type).equals(wish.find(type)));
+            .allMatch(type -> edited.contains(type) || next.find(type).equals(desiredState.find(type)));
   }
 
   /// Whether a pool answers with its good addresses and no others. Each run ends without freezes

@@ -95,7 +95,7 @@ public final class ReferenceReplica implements ClusterListener {
   public void committed(Member leader, LogRecord record) {
     if (record.index() <= last()) {
       LogRecord known = at(record.index()).record();
-      if (known.term() != record.term() || !Arrays.equals(known.octets(), record.octets())) {
+      if (known.term() != record.term() || !Arrays.equals(known.bytes(), record.bytes())) {
         throw new BreachException(
             "committed stays committed",
             "%s commits another entry at %d".formatted(leader.name(), record.index()));
@@ -111,7 +111,7 @@ public final class ReferenceReplica implements ClusterListener {
           "committed stays committed",
           "entry %d is committed after %d".formatted(record.index(), last()));
     }
-    LogEntry entry = LogEntry.decode(ByteBuffer.wrap(record.octets()));
+    LogEntry entry = LogEntry.decode(ByteBuffer.wrap(record.bytes()));
     List<Step> steps = new ArrayList<>(entry.requests().size());
     for (Request request : entry.requests()) {
       State before = state;
@@ -232,7 +232,7 @@ public final class ReferenceReplica implements ClusterListener {
 
   @Override
   public void answersAnew(Member node) {
-    copies.look(node);
+    copies.checkAnswers(node);
   }
 
   @Override

@@ -20,8 +20,8 @@ final class ReplicasAgree {
   private static final int COMPARED_EVERY = 16;
 
   /// A node's last answer for a name.
-  private record Said(long generation, boolean address, long revision) {
-    private static final Said NOTHING = new Said(0, false, 0);
+  private record LastAnswer(long generation, boolean address, long revision) {
+    private static final LastAnswer NOTHING = new LastAnswer(0, false, 0);
   }
 
   /// A state and its checksum. The next checksum is computed from the changes alone.
@@ -37,8 +37,8 @@ final class ReplicasAgree {
   private final ReferenceReplica witness;
   private final NeverEmpty neverEmpty;
   private final Tally tally;
-  private final Map<Integer, Map<DomainName, Said>> said = new HashMap<>();
-  private final Map<Integer, Zones> looked = new HashMap<>();
+  private final Map<Integer, Map<DomainName, LastAnswer>> lastAnswers = new HashMap<>();
+  private final Map<Integer, Zones> checkedZones = new HashMap<>();
   private final Map<Integer, Summed> summed = new HashMap<>();
   private final Map<Long, StateSum> witnessSums = new HashMap<>();
   private Summed witnessSummed = Summed.NOTHING;
@@ -118,22 +118,22 @@ final class ReplicasAgree {
   void replaced(Member node) {
     summed.remove(node.id());
     compare(node);
-    look(node);
+    checkAnswers(node);
   }
 
   /// Only a node that lost its disk may return to older answers.
   void restarted(Member node, boolean wiped) {
-    looked.remove(node.id());
+    checkedZones.remove(node.id());
     if (wiped) {
-      said.remove(node.id());
+      lastAnswers.remove(node.id());
     }
     replaced(node);
   }
 
   /// Checks a node's answers for every name, whenever they may have changed.
-  void look(Member node) {
+  void checkAnswers(Member node) {
     Zones zones = node.durable().zones();
-    if (looked.put(node.id(), zones) != zones) {
+    if (checkedZones.put(node.id(), zones) != zones) {
       names.forEach(name -> judge(node, name));
     }
   }
@@ -148,10 +148,10 @@ final class ReplicasAgree {
     long generation = Answers.generation(zones, name);
     boolean address = Answers.hasAddress(zones, name);
     long revision = node.durable().revision();
-    Map<DomainName, Said> ofNode = said.computeIfAbsent(node.id(), _ -> new HashMap<>());
-    Said before = ofNode.getOrDefault(name, Said.NOTHING);
+    Map<DomainName, LastAnswer> ofNode = lastAnswers.computeIfAbsent(node.id(), _ -> new HashMap<>());
+    LastAnswer before = ofNode.getOrDefault(name, LastAnswer.NOTHING);
     // A name without a zone has no generation; its last one counts again when the zone returns.
-    ofNode.put(name, new Said(Math.max(generation, before.generation()), address, revision));
+    ofNode.put(name, new LastAnswer(Math.max(generation, before.generation()), address, revision));
     if (generation != 0 && generation < before.generation()) {
       throw new BreachException(
           "forward only",

@@ -41,8 +41,8 @@ public final class SnapshotsAgree {
   public boolean judge(State before, Request request, Instant stamp, Step step) {
     int occurrence = seen.merge(request.command().getClass(), 1, Integer::sum);
     // The sample has its own random numbers, so it does not change what a seed plays.
-    var chance = new SplittableRandom(31 * stamp.toEpochMilli() + before.revision());
-    if (chance.nextInt(RARITY * occurrence) != 0) {
+    var random = new SplittableRandom(31 * stamp.toEpochMilli() + before.revision());
+    if (random.nextInt(RARITY * occurrence) != 0) {
       return false;
     }
     Step ofCopy = Protocol.apply(fromSnapshot(before), request, stamp);

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 /// that ends at the first refusal. All jobs of an hour run side by side.
 final class Programs {
 
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private final List<String> services = new ArrayList<>();
   private int lastValue;
 
-  Programs(SeededRandom chance) {
-    this.chance = chance;
+  Programs(SeededRandom random) {
+    this.random = random;
   }
 
   /// The names on which clients rely, unlike challenges and leases.
@@ -40,15 +40,15 @@ final class Programs {
 
   List<List<Update>> jobsOfAnHour(Zones live) {
     List<List<Update>> jobs = new ArrayList<>();
-    Layout.names("_acme-challenge.server%d", chance.below(8))
+    Layout.names("_acme-challenge.server%d", random.below(8))
         .forEach(it -> jobs.add(certificate(it)));
-    Layout.names("pc%d.dhcp", chance.below(8))
+    Layout.names("pc%d.dhcp", random.below(8))
         .forEach(it -> jobs.add(lease(it, live.contents(it).isEmpty())));
-    if (chance.happens(0.7)) {
+    if (random.happens(0.7)) {
       jobs.addAll(terraform(live));
     }
     jobs.add(externalDns(live));
-    jobs.add(List.of(Update.put(Situation.MOVE, chance.pick(Layout.SERVERS), a(++lastValue))));
+    jobs.add(List.of(Update.put(Situation.MOVE, random.pick(Layout.SERVERS), a(++lastValue))));
     return jobs;
   }
 
@@ -69,10 +69,10 @@ final class Programs {
     if (isNew) {
       job.add(Update.put(LEASE, owner, addressOfAnyFamily(), Layout.DHCID));
     }
-    for (int renewals = chance.below(4); renewals > 0; renewals--) {
+    for (int renewals = random.below(4); renewals > 0; renewals--) {
       job.add(Update.put(LEASE, owner, addressOfAnyFamily()));
     }
-    if (chance.happens(0.7)) {
+    if (random.happens(0.7)) {
       job.add(Update.delete(LEASE, owner, RecordType.A));
       job.add(Update.delete(LEASE, owner, RecordType.AAAA));
       job.add(Update.delete(LEASE, List.of(owner)));
@@ -81,7 +81,7 @@ final class Programs {
   }
 
   private RecordSet addressOfAnyFamily() {
-    return chance.happens(0.5) ? a(++lastValue) : aaaa(++lastValue);
+    return random.happens(0.5) ? a(++lastValue) : aaaa(++lastValue);
   }
 
   /// Terraform gives each of its record sets a new TTL.
@@ -114,9 +114,9 @@ final class Programs {
                 new Command.Put(names.getLast(), txt(0))),
             List.of()));
     if (!services.isEmpty()) {
-      String service = chance.pick(services);
+      String service = random.pick(services);
       job.add(Update.put(Situation.MOVE, Layout.name(service), a(++lastValue), aaaa(++lastValue)));
-      if (chance.happens(0.5)) {
+      if (random.happens(0.5)) {
         job.add(Update.delete(Situation.ENDED_SERVICE, namesOf(service)));
       }
     }

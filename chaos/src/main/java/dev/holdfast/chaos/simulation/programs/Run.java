@@ -26,18 +26,18 @@ final class Run implements Scenario.Play<Situation> {
   /// The faulty script's addresses begin above all that the programs use.
   private static final int FIRST_WRONG_ADDRESS = 30_000;
 
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private final Programs programs;
   private final Timeline timeline = new Timeline();
-  private final EventLog story;
+  private final EventLog eventLog;
   private final Map<Situation, Long> counts = new EnumMap<>(Situation.class);
   private final SnapshotsAgree snapshots = new SnapshotsAgree();
   private State state = State.EMPTY;
 
   Run(long seed, boolean isLogged) {
-    this.chance = new SeededRandom(seed);
-    this.programs = new Programs(chance.fork("programs"));
-    this.story = new EventLog(timeline, isLogged);
+    this.random = new SeededRandom(seed);
+    this.programs = new Programs(random.fork("programs"));
+    this.eventLog = new EventLog(timeline, isLogged);
   }
 
   @Override
@@ -46,8 +46,8 @@ final class Run implements Scenario.Play<Situation> {
   }
 
   @Override
-  public List<EventLog.Line> story() {
-    return story.lines();
+  public List<EventLog.Line> eventLog() {
+    return eventLog.lines();
   }
 
   @Override
@@ -55,11 +55,11 @@ final class Run implements Scenario.Play<Situation> {
     Layout.setUp().forEach(this::operate);
     for (int hour = 0; hour < HOURS; hour++) {
       createMissingNames();
-      boolean isCalm = chance.happens(0.4);
+      boolean isCalm = random.happens(0.4);
       List<List<Update>> jobs = new ArrayList<>(programs.jobsOfAnHour(state.zones()));
       if (!isCalm) {
         jobs.addAll(
-            chance
+            random
                 .pick(List.of(FaultyScript.values()))
                 .jobs(state.zones(), Layout.a(FIRST_WRONG_ADDRESS + hour)));
       }
@@ -85,9 +85,9 @@ final class Run implements Scenario.Play<Situation> {
 
   /// Short gaps let one job end before the next begins. With long ones, all deletions come first.
   private void work(List<List<Update>> jobs, HourJudge judge) {
-    int gapSeconds = chance.pick(List.of(1, 30, 200));
+    int gapSeconds = random.pick(List.of(1, 30, 200));
     for (List<Update> job : jobs) {
-      schedule(job, chance.below(200), gapSeconds, judge);
+      schedule(job, random.below(200), gapSeconds, judge);
     }
     boolean isBusy = true;
     while (isBusy) {
@@ -106,7 +106,7 @@ final class Run implements Scenario.Play<Situation> {
         () -> {
           Update update = job.getFirst();
           List<Refusal> refusals = apply(update.command(state));
-          story.log(
+          eventLog.log(
               update.purpose().name(),
               () ->
                   "puts %s, deletes %s, refusals %s"
@@ -115,7 +115,7 @@ final class Run implements Scenario.Play<Situation> {
             judge.accepted(update, state);
             schedule(
                 job.subList(1, job.size()),
-                gapSeconds + chance.below(gapSeconds),
+                gapSeconds + random.below(gapSeconds),
                 gapSeconds,
                 judge);
           } else {

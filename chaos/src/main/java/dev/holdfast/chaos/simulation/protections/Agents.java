@@ -43,7 +43,7 @@ final class Agents {
 
   private final World world;
   private final Store store;
-  private final SeededRandom chance;
+  private final SeededRandom random;
 
   private final Runnable beforeWrite;
   private final List<PlannerProcess> planners = new ArrayList<>();
@@ -78,11 +78,11 @@ final class Agents {
       Store store,
       int plannerCount,
       int sliceSize,
-      SeededRandom chance,
+      SeededRandom random,
       Runnable beforeWrite) {
     this.world = world;
     this.store = store;
-    this.chance = chance;
+    this.random = random;
     this.beforeWrite = beforeWrite;
     for (int left = plannerCount; left > 0; left--) {
       planners.add(new PlannerProcess(new Reporter("planner-" + left, "planner-" + left)));
@@ -142,7 +142,7 @@ final class Agents {
   }
 
   int somePlanner() {
-    return chance.below(planners.size());
+    return random.below(planners.size());
   }
 
   /// @param number counted from 0
@@ -209,9 +209,9 @@ final class Agents {
 
   /// Lets one agent take one step.
   void step() {
-    switch (chance.below(5)) {
-      case 0 -> chance.pick(planners).plan(chance.happens(0.8));
-      case 1 -> chance.pick(planners).check();
+    switch (random.below(5)) {
+      case 0 -> random.pick(planners).plan(random.happens(0.8));
+      case 1 -> random.pick(planners).check();
       case 2 -> enact();
       case 3 -> retire();
       default -> refresh();
@@ -310,7 +310,7 @@ final class Agents {
               () -> directory,
               FilesHistory.NONE,
               checks,
-              new SimulatedPlannerStore(name, chance, EventLog.OFF, calls, () -> {}),
+              new SimulatedPlannerStore(name, random, EventLog.OFF, calls, () -> {}),
               world::now);
     }
 

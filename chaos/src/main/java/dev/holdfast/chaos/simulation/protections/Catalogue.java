@@ -106,55 +106,55 @@ final class Catalogue {
   }
 
   /// A new entry for this name.
-  static SortedMap<RecordType, Stated> entry(DomainName owner, SeededRandom chance) {
+  static SortedMap<RecordType, Stated> entry(DomainName owner, SeededRandom random) {
     SortedMap<RecordType, Stated> entry = new TreeMap<>();
     if (owner.equals(PAIR.getFirst())) {
       entry.put(RecordType.CNAME, Stated.Fixed.of(60, List.of(PAIR.getLast().toString())));
       return entry;
     }
     if (CNAMES.contains(owner)) {
-      entry.put(RecordType.CNAME, cname(chance));
+      entry.put(RecordType.CNAME, cname(random));
       return entry;
     }
     if (OF_HOSTS.contains(owner)) {
       entry.put(
           RecordType.A,
           Stated.Fixed.of(
-              60, servers(RecordType.A, 1 + OF_HOSTS.indexOf(owner), 2 + chance.below(2))));
-    } else if (FRONTS.contains(owner) && chance.happens(0.7)) {
-      Stated alias = new Stated.Alias(chance.pick(TARGETS));
+              60, servers(RecordType.A, 1 + OF_HOSTS.indexOf(owner), 2 + random.below(2))));
+    } else if (FRONTS.contains(owner) && random.happens(0.7)) {
+      Stated alias = new Stated.Alias(random.pick(TARGETS));
       FAMILIES.forEach(family -> entry.put(family, alias));
-    } else if (chance.happens(0.15)) {
-      entry.put(RecordType.A, fixed(chance));
+    } else if (random.happens(0.15)) {
+      entry.put(RecordType.A, fixed(random));
     } else {
-      int shape = chance.below(8);
-      Stated.Policy policy = policy(chance);
-      boolean isWeighted = chance.happens(WEIGHTED);
-      for (RecordType family : FAMILIES.subList(0, chance.happens(0.25) ? 2 : 1)) {
+      int shape = random.below(8);
+      Stated.Policy policy = policy(random);
+      boolean isWeighted = random.happens(WEIGHTED);
+      for (RecordType family : FAMILIES.subList(0, random.happens(0.25) ? 2 : 1)) {
         entry.put(family, pooled(family, shape, policy, isWeighted));
       }
     }
     if (ZONES.contains(owner)) {
       entry.put(RecordType.NS, new Stated.Kept());
     }
-    if (chance.happens(0.3)) {
-      entry.put(RecordType.TXT, chance.happens(0.5) ? new Stated.Kept() : text(chance));
+    if (random.happens(0.3)) {
+      entry.put(RecordType.TXT, random.happens(0.5) ? new Stated.Kept() : text(random));
     }
     return entry;
   }
 
-  static Stated.Fixed fixed(SeededRandom chance) {
-    return Stated.Fixed.of(60, servers(RecordType.A, 1, 2 + chance.below(3)));
+  static Stated.Fixed fixed(SeededRandom random) {
+    return Stated.Fixed.of(60, servers(RecordType.A, 1, 2 + random.below(3)));
   }
 
-  static Stated.Fixed text(SeededRandom chance) {
-    return Stated.Fixed.of(60, List.of("\"v" + chance.below(2) + "\""));
+  static Stated.Fixed text(SeededRandom random) {
+    return Stated.Fixed.of(60, List.of("\"v" + random.below(2) + "\""));
   }
 
-  private static Stated.Policy policy(SeededRandom chance) {
-    return chance.happens(0.3)
+  private static Stated.Policy policy(SeededRandom random) {
+    return random.happens(0.3)
         ? Stated.Policy.FAIL_OPEN
-        : chance.pick(List.of(Stated.Policy.values()));
+        : random.pick(List.of(Stated.Policy.values()));
   }
 
   /// Most shapes begin at the first site, so that the guards on removals allow most edits. The
@@ -195,10 +195,10 @@ final class Catalogue {
     return record;
   }
 
-  private static Stated cname(SeededRandom chance) {
-    return chance.happens(0.3)
-        ? Stated.Fixed.of(60, List.of(TARGETS.get(chance.below(2))))
-        : cnamePool(chance.below(3), policy(chance), chance.happens(WEIGHTED));
+  private static Stated cname(SeededRandom random) {
+    return random.happens(0.3)
+        ? Stated.Fixed.of(60, List.of(TARGETS.get(random.below(2))))
+        : cnamePool(random.below(3), policy(random), random.happens(WEIGHTED));
   }
 
   private static Stated cnamePool(int shape, Stated.Policy policy, boolean isWeighted) {

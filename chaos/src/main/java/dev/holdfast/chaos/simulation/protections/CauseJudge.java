@@ -25,12 +25,12 @@ final class CauseJudge {
   private record Known(Optional<Boolean> isDown, World.Drained drained) {}
 
   /// @param awaited the checks without a fresh verdict, if a drain may be waiting for them
-  private record Grounds(List<Known> values, GuardSettings guards, List<Probe> awaited) {}
+  private record Inputs(List<Known> values, GuardSettings guards, List<Probe> awaited) {}
 
   private final World world;
 
   /// A name is missing from the time of a cause until its answer has followed.
-  private final Map<DomainName, Grounds> settled = new HashMap<>();
+  private final Map<DomainName, Inputs> settled = new HashMap<>();
 
   /// The values that were drained at the last write of each name. The store trusts these.
   private final Map<DomainName, List<String>> keptOut = new HashMap<>();
@@ -43,12 +43,12 @@ final class CauseJudge {
   void settle(View view) {
     for (View.Name name : view.names().values()) {
       if (!world.isFrozen(name.owner())) {
-        settled.put(name.owner(), grounds(view, name));
+        settled.put(name.owner(), inputs(view, name));
       }
     }
   }
 
-  private Grounds grounds(View view, View.Name name) {
+  private Inputs inputs(View view, View.Name name) {
     DomainName owner = name.owner();
     List<Known> values = new ArrayList<>();
     List<Probe> probes = new ArrayList<>();
@@ -66,7 +66,7 @@ final class CauseJudge {
         });
     boolean hasDrain = values.stream().anyMatch(it -> it.drained != World.Drained.NO);
     probes.removeIf(probe -> !hasDrain || world.ballots().isFresh(owner, probe));
-    return new Grounds(values, world.guards(owner), probes);
+    return new Inputs(values, world.guards(owner), probes);
   }
 
   void judge(Act act) {
@@ -76,7 +76,7 @@ final class CauseJudge {
       if (!act.editedTypes(owner).isEmpty()) {
         settled.remove(owner);
       } else if (name.pooled().keySet().stream().anyMatch(type -> !name.answersAs(was, type))) {
-        Grounds earlier = settled.remove(owner);
+        Inputs earlier = settled.remove(owner);
         if (earlier != null) {
           judgeChange(act.after(), was, name, earlier);
         }
@@ -95,8 +95,8 @@ final class CauseJudge {
     }
   }
 
-  private void judgeChange(View view, View.Name was, View.Name name, Grounds earlier) {
-    Grounds present = grounds(view, name);
+  private void judgeChange(View view, View.Name was, View.Name name, Inputs earlier) {
+    Inputs present = inputs(view, name);
     if (isOnlyDrainedMore(earlier.values, present.values)
         && present.awaited.containsAll(earlier.awaited)) {
       judgeDrain(was, name);

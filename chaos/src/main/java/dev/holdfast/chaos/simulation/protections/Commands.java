@@ -43,13 +43,13 @@ final class Commands {
 
   private final World world;
   private final Store store;
-  private final SeededRandom chance;
+  private final SeededRandom random;
 
-  /// @param chance divides plans into chunks
-  Commands(World world, Store store, SeededRandom chance) {
+  /// @param random divides plans into chunks
+  Commands(World world, Store store, SeededRandom random) {
     this.world = world;
     this.store = store;
-    this.chance = chance;
+    this.random = random;
   }
 
   Outcome send(Command command) {
@@ -182,7 +182,7 @@ final class Commands {
         && send(new Command.OpenPlan(Optional.of(origin)))
             instanceof Outcome.PlanOpened(long generation)) {
       store.opened(generation, files, true, false);
-      SubmitterProgram.submit(store.calls(CALLER, () -> {}, _ -> {}), generation, desired, chance);
+      SubmitterProgram.submit(store.calls(CALLER, () -> {}, _ -> {}), generation, desired, random);
     }
   }
 }

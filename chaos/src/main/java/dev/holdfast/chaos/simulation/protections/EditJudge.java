@@ -37,7 +37,7 @@ final class EditJudge {
   private final Map<Slot, Optional<Stated>> orEarlier = new HashMap<>();
 
   private final Map<Slot, Planned> planned = new LinkedHashMap<>();
-  private final Set<Slot> byHand = new HashSet<>();
+  private final Set<Slot> manuallyChanged = new HashSet<>();
 
   EditJudge(World world, Chronicle chronicle) {
     this.chronicle = chronicle;
@@ -45,12 +45,12 @@ final class EditJudge {
   }
 
   /// Whether a person has written this record set after the last plan of a planner that changed it.
-  boolean isByHand(DomainName owner, RecordType type) {
-    return byHand.contains(new Slot(owner, type));
+  boolean isManualChange(DomainName owner, RecordType type) {
+    return manuallyChanged.contains(new Slot(owner, type));
   }
 
-  boolean isByHand(DomainName owner) {
-    return byHand.stream().anyMatch(slot -> slot.owner().equals(owner));
+  boolean isManualChange(DomainName owner) {
+    return manuallyChanged.stream().anyMatch(slot -> slot.owner().equals(owner));
   }
 
   /// Whether a running rollout has changed this record set, so that its gate sees the present
@@ -195,9 +195,9 @@ final class EditJudge {
     }
     if (act.isEnactment() && !act.plan().orElseThrow().isManual()
         || act.retired().contains(slot.owner())) {
-      byHand.remove(slot);
+      manuallyChanged.remove(slot);
     } else {
-      byHand.add(slot);
+      manuallyChanged.add(slot);
     }
   }
 

@@ -214,7 +214,7 @@ final class LimitJudge {
               && files
                   .differences(view.at(owner))
                   .equals(View.differences(view.at(owner).wanted(), replaced.get(owner).wanted))
-              && !edits.isByHand(owner)
+              && !edits.isManualChange(owner)
               && Slot.at(owner).stream().noneMatch(slot -> holds.mayHold(slot, files))
               && !givenBack.contains(owner)
               && !waitsForPerson.test(owner)
@@ -315,7 +315,7 @@ final class LimitJudge {
     return plan.files().differences(view.at(owner)).stream()
             .anyMatch(type ->
                 atOpening.contains(type)
-                    && !edits.isByHand(owner, type)
+                    && !edits.isManualChange(owner, type)
                     && !holds.mayHold(new Slot(owner, type), plan.files()))
         && !isReturn(plan.openedAt(), owner, plan.files().entries().get(owner));
   }

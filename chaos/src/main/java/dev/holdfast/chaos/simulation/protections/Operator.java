@@ -42,28 +42,28 @@ final class Operator {
   private final Store store;
   private final Agents agents;
   private final Commands commands;
-  private final SeededRandom chance;
-  private final EventLog story;
+  private final SeededRandom random;
+  private final EventLog eventLog;
   private final List<PlanFiles> versions = new ArrayList<>();
   private final List<Runnable> actions = new ArrayList<>();
 
   /// Most actions concern these names, so that they meet.
   private final List<DomainName> favourites;
 
-  Operator(World world, Store store, Agents agents, SeededRandom chance, EventLog story) {
+  Operator(World world, Store store, Agents agents, SeededRandom random, EventLog eventLog) {
     this.world = world;
     this.store = store;
     this.agents = agents;
-    this.commands = new Commands(world, store, chance);
-    this.chance = chance;
-    this.story = story;
-    this.favourites = Stream.generate(() -> chance.pick(Catalogue.EDITABLE)).limit(4).toList();
+    this.commands = new Commands(world, store, random);
+    this.random = random;
+    this.eventLog = eventLog;
+    this.favourites = Stream.generate(() -> random.pick(Catalogue.EDITABLE)).limit(4).toList();
     List<Runnable> frequent = List.of(this::editFiles, this::changeHealth, this::moveRollOut);
     List<Runnable> others =
         List.of(
             this::revertFiles,
-            this::editByHand,
-            this::editByHand,
+            this::editManually,
+            this::editManually,
             this::rollBack,
             this::giveBack,
             this::submit,
@@ -75,8 +75,8 @@ final class Operator {
             this::override,
             this::disturb,
             this::letTimePass);
-    frequent.forEach(action -> actions.addAll(Collections.nCopies(1 + chance.below(5), action)));
-    others.forEach(action -> actions.addAll(Collections.nCopies(chance.below(3), action)));
+    frequent.forEach(action -> actions.addAll(Collections.nCopies(1 + random.below(5), action)));
+    others.forEach(action -> actions.addAll(Collections.nCopies(random.below(3), action)));
   }
 
   PlanFiles files() {
@@ -86,7 +86,7 @@ final class Operator {
   void createZones() {
     Catalogue.ZONES.forEach(zone -> commands.send(SimulatedNames.creation(zone)));
     PlanFiles first = new PlanFiles(new TreeMap<>());
-    Catalogue.FIRST.forEach(owner -> first.entries().put(owner, Catalogue.entry(owner, chance)));
+    Catalogue.FIRST.forEach(owner -> first.entries().put(owner, Catalogue.entry(owner, random)));
     publish(first);
   }
 
@@ -94,7 +94,7 @@ final class Operator {
   /// one protection, which would hide the faults of the rest.
   void protectZones() {
     for (DomainName zone : Catalogue.ZONES) {
-      int kind = chance.below(10);
+      int kind = random.below(10);
       commands.setGuards(
           zone,
           kind == 0 ? OptionalInt.of(2) : OptionalInt.empty(),
@@ -115,7 +115,7 @@ final class Operator {
             .filter(owner ->
                 owner.isBelow(Catalogue.SHOP)
                     && files().entries().get(owner).get(RecordType.A) instanceof Stated.Pooled)
-            .limit(3 + chance.below(2))
+            .limit(3 + random.below(2))
             .toList();
     if (owners.isEmpty()) {
       return;
@@ -127,13 +127,13 @@ final class Operator {
     actions.addAll(
         List.of(
             this::moveRollOut,
-            () -> commands.put(chance.pick(owners), RecordType.TXT, Catalogue.text(chance))));
+            () -> commands.put(random.pick(owners), RecordType.TXT, Catalogue.text(random))));
   }
 
   /// Adds the [Catalogue#PAIR] to the files.
   void addPair() {
     PlanFiles next = files().copy();
-    Catalogue.PAIR.forEach(owner -> next.entries().put(owner, Catalogue.entry(owner, chance)));
+    Catalogue.PAIR.forEach(owner -> next.entries().put(owner, Catalogue.entry(owner, random)));
     publish(next);
   }
 
@@ -143,39 +143,39 @@ final class Operator {
     List<Runnable> others = List.copyOf(actions);
     actions.clear();
     actions.addAll(
-        Collections.nCopies(chance.pick(List.of(0, 2, 6)), () -> chance.pick(others).run()));
-    actions.addAll(Collections.nCopies(2 + chance.below(2), this::removeName));
+        Collections.nCopies(random.pick(List.of(0, 2, 6)), () -> random.pick(others).run()));
+    actions.addAll(Collections.nCopies(2 + random.below(2), this::removeName));
     actions.addAll(
         Collections.nCopies(
-            8, () -> world.pass(Duration.ofSeconds(chance.pick(List.of(11, 11, 21, 61))))));
+            8, () -> world.pass(Duration.ofSeconds(random.pick(List.of(11, 11, 21, 61))))));
     actions.addAll(List.of(this::restoreNames, this::advanceRollOuts, this::disturbDelivery));
     Stream.<Runnable>of(
             this::truncateFiles, this::changePermission, this::moveNameServer, this::disturb)
         .forEach(action ->
-            actions.addAll(Collections.nCopies(chance.pick(List.of(0, 0, 1, 3)), action)));
-    Catalogue.ZONES.stream().filter(_ -> chance.happens(0.9)).forEach(this::allowRetiring);
+            actions.addAll(Collections.nCopies(random.pick(List.of(0, 0, 1, 3)), action)));
+    Catalogue.ZONES.stream().filter(_ -> random.happens(0.9)).forEach(this::allowRetiring);
   }
 
   /// From here on, most actions disturb planners and backends.
   void concentrateOnPlanners() {
-    PlannerFaults faults = new PlannerFaults(world, agents, chance, story);
+    PlannerFaults faults = new PlannerFaults(world, agents, random, eventLog);
     List<Runnable> others = List.copyOf(actions);
     actions.clear();
     actions.addAll(
-        Collections.nCopies(chance.pick(List.of(1, 2, 6)), () -> chance.pick(others).run()));
+        Collections.nCopies(random.pick(List.of(1, 2, 6)), () -> random.pick(others).run()));
     actions.addAll(Collections.nCopies(5, faults::disturb));
     actions.addAll(Collections.nCopies(3, faults::letPlannersReport));
     actions.addAll(Collections.nCopies(3, this::changeHealth));
     Stream.<Runnable>of(
             this::drainOrUndrain, this::editSchedule, this::restore, this::submitWithoutAddresses)
         .forEach(action ->
-            actions.addAll(Collections.nCopies(chance.pick(List.of(0, 0, 1, 2)), action)));
-    if (chance.happens(0.3)) {
+            actions.addAll(Collections.nCopies(random.pick(List.of(0, 0, 1, 2)), action)));
+    if (random.happens(0.3)) {
       agents.enableAccess();
       actions.addAll(Collections.nCopies(4, faults::changeRole));
     }
-    if (chance.happens(0.6)) {
-      commands.allowFailingClosed(chance.happens(0.7) ? Catalogue.ZONES : favourites);
+    if (random.happens(0.6)) {
+      commands.allowFailingClosed(random.happens(0.7) ? Catalogue.ZONES : favourites);
     }
   }
 
@@ -184,48 +184,48 @@ final class Operator {
     List<DomainName> owners =
         Stream.concat(
                 favourites.stream(),
-                Stream.generate(() -> chance.pick(Catalogue.SERVICES)).limit(3))
+                Stream.generate(() -> random.pick(Catalogue.SERVICES)).limit(3))
             .distinct()
             .toList();
     List<Runnable> others = List.copyOf(actions);
     actions.clear();
-    actions.addAll(new Responder(store, commands, chance, owners).actions());
+    actions.addAll(new Responder(store, commands, random, owners).actions());
     actions.addAll(
-        Collections.nCopies(chance.pick(List.of(1, 3, 8)), () -> chance.pick(others).run()));
+        Collections.nCopies(random.pick(List.of(1, 3, 8)), () -> random.pick(others).run()));
     actions.addAll(Collections.nCopies(5, () -> commitAlike(owners)));
     actions.addAll(Collections.nCopies(3, this::moveRollOut));
     actions.addAll(List.of(this::changeHealth, this::changeHealth, this::revertFiles));
-    Catalogue.ZONES.stream().filter(_ -> chance.happens(0.7)).forEach(commands::setStages);
+    Catalogue.ZONES.stream().filter(_ -> random.happens(0.7)).forEach(commands::setStages);
   }
 
   /// Gives several names the same addresses, the same text, or both.
   private void commitAlike(List<DomainName> owners) {
     PlanFiles next = files().copy();
     Map<RecordType, Stated> change = new TreeMap<>();
-    if (chance.happens(0.7)) {
-      change.put(RecordType.A, Catalogue.entry(Catalogue.WILDCARD, chance).get(RecordType.A));
+    if (random.happens(0.7)) {
+      change.put(RecordType.A, Catalogue.entry(Catalogue.WILDCARD, random).get(RecordType.A));
     }
-    if (change.isEmpty() || chance.happens(0.3)) {
-      change.put(RecordType.TXT, Catalogue.text(chance));
+    if (change.isEmpty() || random.happens(0.3)) {
+      change.put(RecordType.TXT, Catalogue.text(random));
     }
     for (DomainName owner : owners) {
       if (Catalogue.SERVICES.contains(owner)
           && next.entries().containsKey(owner)
-          && chance.happens(0.8)) {
+          && random.happens(0.8)) {
         SortedMap<RecordType, Stated> entry = new TreeMap<>(next.entries().get(owner));
         entry.putAll(change);
         next.entries().put(owner, entry);
       }
     }
     publish(next);
-    if (chance.happens(0.6)) {
+    if (random.happens(0.6)) {
       agents.round();
     }
   }
 
   private void editSchedule() {
     PlanFiles next = files().copy();
-    for (DomainName owner : chance.happens(0.5) ? Set.of(someName()) : files().entries().keySet()) {
+    for (DomainName owner : random.happens(0.5) ? Set.of(someName()) : files().entries().keySet()) {
       if (next.entries().containsKey(owner)) {
         changePools(next, owner, Stated.Pooled::withOtherSchedule);
       }
@@ -236,7 +236,7 @@ final class Operator {
 
   private void restore() {
     if (agents.areIdle()) {
-      story.log(Commands.CALLER, () -> "restores a backup");
+      eventLog.log(Commands.CALLER, () -> "restores a backup");
       world.count(Situation.RESTORED);
       store.restore();
     }
@@ -251,18 +251,18 @@ final class Operator {
           && !Catalogue.ZONES.contains(name.owner())) {
         faulty
             .entries()
-            .put(name.owner(), new TreeMap<>(Map.of(RecordType.TXT, Catalogue.text(chance))));
+            .put(name.owner(), new TreeMap<>(Map.of(RecordType.TXT, Catalogue.text(random))));
       }
     }
     commands.submit(faulty, _ -> true);
   }
 
   private void allowRetiring(DomainName zone) {
-    commands.allowRetiring(zone, 1 + chance.below(3));
+    commands.allowRetiring(zone, 1 + random.below(3));
   }
 
   private void changePermission() {
-    if (chance.happens(0.2)) {
+    if (random.happens(0.2)) {
       commands.send(new Command.SetRetirement(someZone(), Optional.empty()));
     } else {
       allowRetiring(someZone());
@@ -270,7 +270,7 @@ final class Operator {
   }
 
   private void removeName() {
-    remove(List.of(chance.pick(chance.happens(0.4) ? favourites : Catalogue.ALL)));
+    remove(List.of(random.pick(random.happens(0.4) ? favourites : Catalogue.ALL)));
   }
 
   private void truncateFiles() {
@@ -278,7 +278,7 @@ final class Operator {
     remove(
         files().entries().reversed().keySet().stream()
             .filter(owner -> owner.isBelow(zone))
-            .limit(chance.skewed(2, Catalogue.ALL.size()))
+            .limit(random.skewed(2, Catalogue.ALL.size()))
             .toList());
   }
 
@@ -310,29 +310,29 @@ final class Operator {
   }
 
   private void disturbDelivery() {
-    boolean losesFiles = chance.happens(0.4);
-    story.log(
+    boolean losesFiles = random.happens(0.4);
+    eventLog.log(
         "world", () -> losesFiles ? "a planner loses its files" : "a planner gets no newer files");
     agents.interruptDelivery(agents.somePlanner(), losesFiles);
   }
 
   void act() {
-    chance.pick(actions).run();
+    random.pick(actions).run();
   }
 
   private DomainName someName() {
-    return chance.pick(chance.happens(0.7) ? favourites : Catalogue.EDITABLE);
+    return random.pick(random.happens(0.7) ? favourites : Catalogue.EDITABLE);
   }
 
   private DomainName someZone() {
-    return chance.happens(0.75) ? Catalogue.SHOP : Catalogue.BRAND;
+    return random.happens(0.75) ? Catalogue.SHOP : Catalogue.BRAND;
   }
 
   private void publish(PlanFiles files) {
     for (DomainName owner : Catalogue.ALL) {
       if (!versions.isEmpty()
           && !Objects.equals(files.entries().get(owner), files().entries().get(owner))) {
-        story.log(
+        eventLog.log(
             Commands.CALLER,
             () ->
                 "writes the entry %s: %s"
@@ -346,20 +346,20 @@ final class Operator {
   private void editFiles() {
     PlanFiles next = files().copy();
     List<DomainName> owners =
-        chance.happens(0.05)
+        random.happens(0.05)
             ? Catalogue.BELOW_WILDCARD
             : Stream.generate(this::someName)
-                .limit(chance.pick(List.of(1, 1, 1, 2, 2, 3, 4, 9)))
+                .limit(random.pick(List.of(1, 1, 1, 2, 2, 3, 4, 9)))
                 .toList();
-    int kind = chance.below(10);
-    String path = chance.happens(0.4) ? Catalogue.MISSPELT_PATH : chance.pick(Catalogue.PATHS);
+    int kind = random.below(10);
+    String path = random.happens(0.4) ? Catalogue.MISSPELT_PATH : random.pick(Catalogue.PATHS);
     for (DomainName owner : owners) {
       if (kind < 2 && next.entries().containsKey(owner)) {
         changePath(next, owner, path);
       } else if (kind == 2 && owners.size() == 1) {
         next.entries().remove(owner);
       } else {
-        next.entries().put(owner, Catalogue.entry(owner, chance));
+        next.entries().put(owner, Catalogue.entry(owner, random));
       }
     }
     publish(next);
@@ -382,33 +382,33 @@ final class Operator {
   }
 
   private <T> T recent(List<T> all) {
-    return all.get(all.size() - 1 - (int) chance.skewed(0, all.size()));
+    return all.get(all.size() - 1 - (int) random.skewed(0, all.size()));
   }
 
   private int someSite() {
-    return chance.happens(0.4) ? 1 : 1 + chance.below(Catalogue.SITES);
+    return random.happens(0.4) ? 1 : 1 + random.below(Catalogue.SITES);
   }
 
   private void changeHealth() {
     SortedSet<String> dead = world.dead();
     int site = someSite();
-    int server = 1 + chance.below(Catalogue.SERVERS);
-    switch (chance.below(10)) {
+    int server = 1 + random.below(Catalogue.SERVERS);
+    switch (random.below(10)) {
       case 0 -> dead.clear();
-      case 1, 2 -> dead.removeIf(_ -> chance.happens(0.5));
+      case 1, 2 -> dead.removeIf(_ -> random.happens(0.5));
       case 3 ->
           Catalogue.FAMILIES.forEach(
               family -> dead.addAll(Catalogue.servers(family, site, Catalogue.SERVERS)));
-      case 4 -> dead.add(chance.pick(Catalogue.HOSTS));
-      case 5 -> dead.add(Catalogue.address(chance.pick(Catalogue.FAMILIES), site, server));
+      case 4 -> dead.add(random.pick(Catalogue.HOSTS));
+      case 5 -> dead.add(Catalogue.address(random.pick(Catalogue.FAMILIES), site, server));
       case 6 -> {
         world.moveCdn(site);
-        story.log("world", () -> "%s moves to site %d".formatted(Catalogue.CDN, site));
+        eventLog.log("world", () -> "%s moves to site %d".formatted(Catalogue.CDN, site));
       }
       default ->
           Catalogue.FAMILIES.forEach(family -> dead.add(Catalogue.address(family, site, server)));
     }
-    story.log("world", () -> "dead: " + dead);
+    eventLog.log("world", () -> "dead: " + dead);
   }
 
   private void moveRollOut() {
@@ -416,7 +416,7 @@ final class Operator {
     commands
         .rollOut(zone)
         .ifPresent(rollOut -> {
-          switch (chance.below(6)) {
+          switch (random.below(6)) {
             case 0 -> commands.send(new Command.AbortRollOut(zone, rollOut.id()));
             case 1 -> commands.reportGate(zone, rollOut, GateAnswer.Verdict.FAILED);
             default -> commands.advance(zone, rollOut);
@@ -424,28 +424,28 @@ final class Operator {
         });
   }
 
-  private void editByHand() {
+  private void editManually() {
     DomainName owner = someName();
     View.Name name = store.view().at(owner);
     if (name.addresses().isEmpty() && !name.pooled().containsKey(RecordType.A)) {
       return;
     }
-    switch (chance.below(6)) {
+    switch (random.below(6)) {
       case 0 -> commands.deleteText(owner);
-      case 1 -> commands.put(owner, RecordType.A, Catalogue.fixed(chance));
+      case 1 -> commands.put(owner, RecordType.A, Catalogue.fixed(random));
       case 2 ->
           commands.put(
               Catalogue.zoneOf(owner),
               RecordType.NS,
-              Stated.Fixed.of(60, List.of("ns" + chance.below(3) + ".invalid.")));
-      default -> commands.put(owner, RecordType.TXT, Catalogue.text(chance));
+              Stated.Fixed.of(60, List.of("ns" + random.below(3) + ".invalid.")));
+      default -> commands.put(owner, RecordType.TXT, Catalogue.text(random));
     }
   }
 
   private void rollBack() {
     List<Long> plans = store.enacted();
     Command.Selection selection =
-        plans.isEmpty() || chance.happens(0.3)
+        plans.isEmpty() || random.happens(0.3)
             ? new Command.Selection.Endpoints(List.of(someName()))
             : new Command.Selection.LiveFrom(recent(plans));
     commands.rollBack(selection);
@@ -463,7 +463,7 @@ final class Operator {
 
   private void abandon() {
     store.state().plans().sealedNewestFirst().stream()
-        .skip(chance.below(2))
+        .skip(random.below(2))
         .findFirst()
         .ifPresent(plan -> commands.send(new Command.AbandonPlan(plan.generation())));
   }
@@ -471,24 +471,24 @@ final class Operator {
   private void drainOrUndrain() {
     List<Long> drains = world.drains();
     commands.send(
-        chance.below(3) < drains.size() ? new Command.Undrain(chance.pick(drains)) : someDrain());
+        random.below(3) < drains.size() ? new Command.Undrain(random.pick(drains)) : someDrain());
   }
 
   /// Two servers of the first site fail while a third is being drained, so that a guard has to
   /// choose which address it keeps.
   private void failDuringMaintenance() {
-    int drained = 1 + chance.below(Catalogue.SERVERS);
+    int drained = 1 + random.below(Catalogue.SERVERS);
     commands.send(drain(1, drained));
     for (int next = drained; next < drained + 2; next++) {
       int server = 1 + next % Catalogue.SERVERS;
       Catalogue.FAMILIES.forEach(family -> world.dead().add(Catalogue.address(family, 1, server)));
     }
-    story.log("world", () -> "dead: " + world.dead());
+    eventLog.log("world", () -> "dead: " + world.dead());
   }
 
   /// The drain of one server or of a whole site.
   Command.Drain someDrain() {
-    return drain(someSite(), chance.below(Catalogue.SERVERS));
+    return drain(someSite(), random.below(Catalogue.SERVERS));
   }
 
   /// @param server 0 for the whole site
@@ -500,27 +500,27 @@ final class Operator {
             .toList();
     return new Command.Drain(
         networks,
-        List.of(chance.happens(0.7) ? new Scope.WholeStore() : new Scope.OneZone(someZone())),
-        chance.happens(0.3)
-            ? Optional.of(Duration.ofSeconds(chance.between(10, 600)))
+        List.of(random.happens(0.7) ? new Scope.WholeStore() : new Scope.OneZone(someZone())),
+        random.happens(0.3)
+            ? Optional.of(Duration.ofSeconds(random.between(10, 600)))
             : Optional.empty(),
-        chance.happens(0.2));
+        random.happens(0.2));
   }
 
   private void freezeOrUnfreeze() {
-    if (chance.below(2) < world.freezes().size()) {
-      commands.send(new Command.Unfreeze(chance.pick(world.freezes())));
+    if (random.below(2) < world.freezes().size()) {
+      commands.send(new Command.Unfreeze(random.pick(world.freezes())));
     } else {
       commands.send(
           new Command.Freeze(
-              chance.happens(0.2)
+              random.happens(0.2)
                   ? new Command.Held.WholeZone(someZone())
                   : new Command.Held.Endpoints(List.of(someName()))));
     }
   }
 
   private void override() {
-    switch (chance.below(5)) {
+    switch (random.below(5)) {
       case 0 -> commands.grant(List.of(RollOutPolicy.RULE), List.of(someZone()), 1);
       case 1 -> commands.grant(GUARDS_OF_NAMES, favourites, 1);
       default -> commands.grant(List.of(MaxEndpointsChanged.RULE), List.of(someZone()), 1);
@@ -528,24 +528,24 @@ final class Operator {
   }
 
   private void disturb() {
-    switch (chance.below(4)) {
+    switch (random.below(4)) {
       case 0 -> {
-        story.log(Commands.CALLER, () -> "breaks the files");
+        eventLog.log(Commands.CALLER, () -> "breaks the files");
         agents.breakFiles();
       }
       case 1 -> {
-        story.log(Commands.CALLER, () -> "changes the leader");
+        eventLog.log(Commands.CALLER, () -> "changes the leader");
         store.changeLeader();
       }
       default -> {
-        story.log(Commands.CALLER, () -> "restarts a planner");
+        eventLog.log(Commands.CALLER, () -> "restarts a planner");
         agents.restartPlanner();
       }
     }
   }
 
   private void letTimePass() {
-    world.pass(Duration.ofMinutes(chance.pick(List.of(2, 30, 62))));
+    world.pass(Duration.ofMinutes(random.pick(List.of(2, 30, 62))));
   }
 
   /// Does what the manual asks of an operator who wants the newest files everywhere. The rollout
@@ -553,7 +553,7 @@ final class Operator {
   ///
   /// @param givesBack whether to end rollbacks and manual changes too
   void clearTheWay(boolean givesBack) {
-    story.log(Commands.CALLER, () -> "clears the way for the newest files");
+    eventLog.log(Commands.CALLER, () -> "clears the way for the newest files");
     agents.publish(files());
     agents.repairPlanners();
     world.freezes().forEach(held -> commands.send(new Command.Unfreeze(held)));

@@ -13,14 +13,14 @@ import java.util.Set;
 final class PlannerFaults {
   private final World world;
   private final Agents agents;
-  private final SeededRandom chance;
-  private final EventLog story;
+  private final SeededRandom random;
+  private final EventLog eventLog;
 
-  PlannerFaults(World world, Agents agents, SeededRandom chance, EventLog story) {
+  PlannerFaults(World world, Agents agents, SeededRandom random, EventLog eventLog) {
     this.world = world;
     this.agents = agents;
-    this.chance = chance;
-    this.story = story;
+    this.random = random;
+    this.eventLog = eventLog;
   }
 
   /// Begins or ends one fault.
@@ -29,7 +29,7 @@ final class PlannerFaults {
     if (planner.isBusy()) {
       return;
     }
-    int kind = chance.below(10);
+    int kind = random.below(10);
     if (planner.isPaused() && kind < 6) {
       note(planner, Situation.PLANNER_WOKEN, "wakes up");
       planner.wake();
@@ -54,14 +54,14 @@ final class PlannerFaults {
     if (!planner.isBusy()) {
       world.count(Situation.ROLE_CHANGED);
       planner.toggleRole(
-          chance.happens(0.5) ? Scope.STORE : new Scope.OneZone(chance.pick(Catalogue.ZONES)));
+          random.happens(0.5) ? Scope.STORE : new Scope.OneZone(random.pick(Catalogue.ZONES)));
     }
   }
 
   private void changeSight(Agents.PlannerProcess planner) {
     Set<String> unreachable = world.unreachable(planner.caller());
     if (unreachable.isEmpty()) {
-      int sites = chance.pick(List.of(1, Catalogue.SITES));
+      int sites = random.pick(List.of(1, Catalogue.SITES));
       for (int site = 1; site <= sites; site++) {
         for (RecordType family : Catalogue.FAMILIES) {
           unreachable.addAll(Catalogue.servers(family, site, Catalogue.SERVERS));
@@ -71,18 +71,18 @@ final class PlannerFaults {
       note(planner, Situation.PLANNER_BLINDED, "cannot reach the sites up to " + sites);
     } else {
       unreachable.clear();
-      story.log(planner.caller(), () -> "reaches all sites again");
+      eventLog.log(planner.caller(), () -> "reaches all sites again");
     }
   }
 
   private void note(Agents.PlannerProcess planner, Situation situation, String words) {
     world.count(situation);
-    story.log(planner.caller(), () -> words);
+    eventLog.log(planner.caller(), () -> words);
   }
 
   /// Lets up to a few minutes pass, in which the planners that run keep reporting.
   void letPlannersReport() {
     agents.keepChecking(
-        1 + chance.below(6), Duration.ofSeconds(chance.pick(List.of(15, 15, 15, 35))));
+        1 + random.below(6), Duration.ofSeconds(random.pick(List.of(15, 15, 15, 35))));
   }
 }

@@ -15,20 +15,20 @@ import java.util.stream.Stream;
 final class Responder {
   private final Store store;
   private final Commands commands;
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private final List<DomainName> names;
 
   /// @param names those that the wrong commits change
-  Responder(Store store, Commands commands, SeededRandom chance, List<DomainName> names) {
+  Responder(Store store, Commands commands, SeededRandom random, List<DomainName> names) {
     this.store = store;
     this.commands = commands;
-    this.chance = chance;
+    this.random = random;
     this.names = names;
   }
 
   List<Runnable> actions() {
     List<Runnable> actions =
-        new ArrayList<>(Collections.nCopies(3 + chance.below(4), this::rollBack));
+        new ArrayList<>(Collections.nCopies(3 + random.below(4), this::rollBack));
     Stream.<Runnable>of(
             this::repeatAnswer,
             this::repeatAnswer,
@@ -36,7 +36,7 @@ final class Responder {
             commands::unfreezeNames,
             this::submitAgain,
             this::cleanUp)
-        .forEach(action -> actions.addAll(Collections.nCopies(chance.below(3), action)));
+        .forEach(action -> actions.addAll(Collections.nCopies(random.below(3), action)));
     return actions;
   }
 
@@ -48,40 +48,40 @@ final class Responder {
             .filter(it -> it.plan().atOpening().serves(Catalogue.WILDCARD))
             .toList()
             .reversed();
-    return plans.stream().skip(chance.pick(List.of(0, 0, 0, 1, 1, 2))).findFirst();
+    return plans.stream().skip(random.pick(List.of(0, 0, 0, 1, 1, 2))).findFirst();
   }
 
   private void rollBack() {
     Command.Selection selection =
         somePlan()
-            .filter(_ -> chance.happens(0.6))
+            .filter(_ -> random.happens(0.6))
             .<Command.Selection>map(it -> new Command.Selection.LiveFrom(it.plan().generation()))
-            .orElseGet(() -> new Command.Selection.Endpoints(List.of(chance.pick(names))));
+            .orElseGet(() -> new Command.Selection.Endpoints(List.of(random.pick(names))));
     commands.rollBack(
         selection,
-        Optional.of(chance.pick(List.of(RecordType.A, RecordType.TXT)))
-            .filter(_ -> chance.happens(0.25)),
-        chance.happens(0.6));
+        Optional.of(random.pick(List.of(RecordType.A, RecordType.TXT)))
+            .filter(_ -> random.happens(0.25)),
+        random.happens(0.6));
   }
 
   private void repeatAnswer() {
-    DomainName owner = chance.pick(chance.happens(0.7) ? names : Catalogue.FIRST);
+    DomainName owner = random.pick(random.happens(0.7) ? names : Catalogue.FIRST);
     Set<String> answer = store.view().at(owner).answer(RecordType.A, Stated.Client.ELSEWHERE);
     if (!answer.isEmpty()) {
       commands.put(
           owner,
           RecordType.A,
-          Stated.Fixed.of(chance.pick(List.of(5, 30)), answer),
-          chance.happens(0.4));
+          Stated.Fixed.of(random.pick(List.of(5, 30)), answer),
+          random.happens(0.4));
     }
   }
 
   private void giveBack() {
     commands.send(
         somePlan()
-            .filter(_ -> chance.happens(0.5))
+            .filter(_ -> random.happens(0.5))
             .map(it -> new Command.GiveBack(List.of(), it.plan().generation()))
-            .orElseGet(() -> new Command.GiveBack(List.of(chance.pick(names)))));
+            .orElseGet(() -> new Command.GiveBack(List.of(random.pick(names)))));
   }
 
   private void submitAgain() {

@@ -18,8 +18,8 @@ final class Run implements Scenario.Play<Situation> {
   private static final int MAX_GATES = 20;
   private static final double LATE_WRITES = 0.1;
 
-  private final SeededRandom chance;
-  private final EventLog story;
+  private final SeededRandom random;
+  private final EventLog eventLog;
   private final World world;
   private final Store store;
   private final Agents agents;
@@ -42,15 +42,15 @@ final class Run implements Scenario.Play<Situation> {
   /// @param isLogged whether to keep a log of events
   Run(long seed, boolean isLogged) {
     Timeline timeline = new Timeline();
-    this.chance = new SeededRandom(seed);
+    this.random = new SeededRandom(seed);
     this.undoes = seed % Protections.UNDO_EVERY == 0;
     this.hasOneEdit = !undoes && seed % 7 == 0;
     this.retiresNames = !undoes && !hasOneEdit && seed % 3 == 0;
     this.disturbsPlanners = !undoes && !hasOneEdit && seed % 3 == 2;
-    this.story = new EventLog(timeline, isLogged);
+    this.eventLog = new EventLog(timeline, isLogged);
     this.world = new World(timeline);
-    this.store = new Store(world, story);
-    SeededRandom ofAgents = chance.fork("agents");
+    this.store = new Store(world, eventLog);
+    SeededRandom ofAgents = random.fork("agents");
     int planners =
         1
             + (retiresNames || disturbsPlanners
@@ -58,7 +58,7 @@ final class Run implements Scenario.Play<Situation> {
                 : ofAgents.pick(List.of(0, 0, 1)));
     int sliceSize = ofAgents.pick(List.of(3, 1000, 1000));
     this.agents = new Agents(world, store, planners, sliceSize, ofAgents, this::beforeWrite);
-    this.operator = new Operator(world, store, agents, chance.fork("operator"), story);
+    this.operator = new Operator(world, store, agents, random.fork("operator"), eventLog);
   }
 
   @Override
@@ -67,8 +67,8 @@ final class Run implements Scenario.Play<Situation> {
   }
 
   @Override
-  public List<EventLog.Line> story() {
-    return story.lines();
+  public List<EventLog.Line> eventLog() {
+    return eventLog.lines();
   }
 
   Store store() {
@@ -87,7 +87,7 @@ final class Run implements Scenario.Play<Situation> {
     agents.rest();
     store.enacted().clear();
     // The guards on removals keep names from failing closed, and the budget leaves little to undo.
-    if (!(disturbsPlanners || undoes) || chance.happens(undoes ? 0.3 : 0.5)) {
+    if (!(disturbsPlanners || undoes) || random.happens(undoes ? 0.3 : 0.5)) {
       operator.protectZones();
     }
     if (hasOneEdit) {
@@ -105,12 +105,12 @@ final class Run implements Scenario.Play<Situation> {
             : disturbsPlanners || undoes ? 2 * MAX_ACTIONS : MAX_ACTIONS;
     for (int period = 0; period < PERIODS; period++) {
       isDisturbed = true;
-      for (int left = chance.below(mostActions); left >= 0; left--) {
+      for (int left = random.below(mostActions); left >= 0; left--) {
         act();
       }
       isDisturbed = false;
       agents.rest();
-      if (chance.happens(0.2)) {
+      if (random.happens(0.2)) {
         store.drainWithPreview(operator.someDrain());
       }
     }
@@ -142,17 +142,17 @@ final class Run implements Scenario.Play<Situation> {
   private void act() {
     operator.act();
     world.pass(Duration.ofSeconds(1));
-    if (chance.happens(0.4)) {
+    if (random.happens(0.4)) {
       agents.round();
     } else {
-      while (chance.happens(0.6)) {
+      while (random.happens(0.6)) {
         agents.step();
       }
     }
   }
 
   private void beforeWrite() {
-    if (isDisturbed && chance.happens(LATE_WRITES)) {
+    if (isDisturbed && random.happens(LATE_WRITES)) {
       act();
     }
   }

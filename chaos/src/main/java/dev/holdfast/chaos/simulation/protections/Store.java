@@ -44,7 +44,7 @@ import java.util.function.Consumer;
 final class Store {
 
   private final World world;
-  private final EventLog story;
+  private final EventLog eventLog;
   private final Chronicle chronicle = new Chronicle();
   private final HoldJudge holds = new HoldJudge(chronicle);
   private final UndoJudge undos;
@@ -78,9 +78,9 @@ final class Store {
   /// The names from which the leader has made its last refresh.
   private View viewOfLeader = View.EMPTY;
 
-  Store(World world, EventLog story) {
+  Store(World world, EventLog eventLog) {
     this.world = world;
-    this.story = story;
+    this.eventLog = eventLog;
     this.edits = new EditJudge(world, chronicle);
     this.undos = new UndoJudge(world, chronicle, edits);
     this.puts = new PutJudge(world, chronicle);
@@ -195,7 +195,7 @@ final class Store {
             overridesOf(command.enactedPlan()));
     view = next;
     observer.accept(state);
-    story.log(caller, () -> words(act));
+    eventLog.log(caller, () -> words(act));
     world.count(Situation.COMMAND);
     events += isEvent(act) ? 1 : 0;
     world.follow(command, act.outcome());
@@ -237,7 +237,7 @@ final class Store {
         act.command() instanceof Command.GrantRole || act.command() instanceof Command.RevokeRole;
     verdicts.judge(
         state.verdicts(),
-        new VerdictJudge.Occasion(
+        new VerdictJudge.StepEvents(
             accepted,
             changesRoles,
             act.command() instanceof Command.Refresh ? viewOfLeader : view,
@@ -257,7 +257,7 @@ final class Store {
     limits.forEach(LimitJudge::restored);
     verdicts.judge(
         state.verdicts(),
-        new VerdictJudge.Occasion(Optional.empty(), false, view, state.revision()));
+        new VerdictJudge.StepEvents(Optional.empty(), false, view, state.revision()));
   }
 
   private static boolean isEvent(Act act) {

@@ -95,7 +95,7 @@ final class UndoJudge {
         plan.isManual()
             ? !chronicle.isDeleted(plan)
                 && act.before().at(slot.owner()).fence() < plan.generation()
-            : !edits.isByHand(slot.owner(), slot.type())
+            : !edits.isManualChange(slot.owner(), slot.type())
                 && chronicle.editsSince(sealed, slot).isEmpty()
                 && !chronicle.isDeleted(plan);
     if (isToCome

@@ -25,7 +25,7 @@ final class VerdictJudge {
   /// What has happened in a step.
   ///
   /// @param report the one that the store has accepted in this step
-  record Occasion(Optional<Reports.Part> report, boolean changesRoles, View view, long revision) {}
+  record StepEvents(Optional<Reports.Part> report, boolean changesRoles, View view, long revision) {}
 
   private final World world;
   private final Map<Reporter, Duration> spanAtInheritance = new HashMap<>();
@@ -35,11 +35,11 @@ final class VerdictJudge {
     this.world = world;
   }
 
-  void judge(Verdicts stored, Occasion occasion) {
+  void judge(Verdicts stored, StepEvents stepEvents) {
     Set<String> checks =
-        new LinkedHashSet<>(occasion.changesRoles ? stored.byCheck().keySet() : Set.of());
+        new LinkedHashSet<>(stepEvents.changesRoles ? stored.byCheck().keySet() : Set.of());
     seen.byCheck().differences(stored.byCheck(), (check, _, _) -> checks.add(check));
-    occasion.report.ifPresent(
+    stepEvents.report.ifPresent(
         part -> part.removed().forEach(probe -> checks.add(Checks.key(probe))));
 
     for (DomainName zone : Catalogue.ZONES) {
@@ -50,14 +50,14 @@ final class VerdictJudge {
         Optional<Ballot> ballot = stored.ballot(check, caller -> world.mayPlan(caller, zone));
         next.put(
             probe,
-            new Difference(zone, probe, occasion, origin(zone, probe, ballot, occasion))
+            new Difference(zone, probe, stepEvents, origin(zone, probe, ballot, stepEvents))
                 .judged(ballot));
       }
       next.forEach(
           (probe, count) -> world.ballots().at(zone).compute(probe, (_, _) -> count.orElse(null)));
     }
     seen = stored;
-    occasion.report.ifPresent(part -> judgeUnconfirmed(part.planner()));
+    stepEvents.report.ifPresent(part -> judgeUnconfirmed(part.planner()));
   }
 
   /// A planner that has reported for a minute after an expiry has no vote on a check that it does
@@ -88,8 +88,8 @@ final class VerdictJudge {
   /// zone shares the ballot that its new set of callers has at other names. If it had no count, it
   /// can take any ballot of these callers.
   private Optional<Ballots.Count> origin(
-      DomainName zone, Probe probe, Optional<Ballot> ballot, Occasion occasion) {
-    if (!occasion.changesRoles || ballot.isEmpty()) {
+      DomainName zone, Probe probe, Optional<Ballot> ballot, StepEvents stepEvents) {
+    if (!stepEvents.changesRoles || ballot.isEmpty()) {
       return world.ballots().count(zone, probe);
     }
     List<String> callers = ballot.get().callers();
@@ -138,14 +138,14 @@ final class VerdictJudge {
   private final class Difference {
     private final DomainName zone;
     private final Probe probe;
-    private final Occasion occasion;
+    private final StepEvents stepEvents;
     private final Optional<Ballots.Count> before;
     private final Map<Reporter, BackendResult> votes = new LinkedHashMap<>();
 
-    Difference(DomainName zone, Probe probe, Occasion occasion, Optional<Ballots.Count> before) {
+    Difference(DomainName zone, Probe probe, StepEvents stepEvents, Optional<Ballots.Count> before) {
       this.zone = zone;
       this.probe = probe;
-      this.occasion = occasion;
+      this.stepEvents = stepEvents;
       this.before = before;
     }
 
@@ -181,17 +181,17 @@ final class VerdictJudge {
           before
               .filter(it -> lost.isEmpty() && it.verdict().isDown() == verdict.isDown())
               .map(Ballots.Count::changed)
-              .orElse(occasion.revision);
+              .orElse(stepEvents.revision);
       return Optional.of(new Ballots.Count(verdict, votes, changed));
     }
 
     private void judgeEnd(Ballots.Count last) {
       boolean isNeeded =
-          occasion.changesRoles
+          stepEvents.changesRoles
               ? last.votes().keySet().stream().anyMatch(it -> world.mayPlan(it.caller(), zone))
               : world.reports().has(probe)
-                  || occasion.view.uses(zone, probe)
-                  || occasion.view.uses(zone, probe.sibling())
+                  || stepEvents.view.uses(zone, probe)
+                  || stepEvents.view.uses(zone, probe.sibling())
                       && !world.ballots().at(zone).containsKey(probe.sibling());
       if (isNeeded) {
         throw broken("a verdict is forgotten while it is needed", last.verdict());
@@ -222,7 +222,7 @@ final class VerdictJudge {
     }
 
     private boolean withdraws(Reporter planner) {
-      return occasion
+      return stepEvents
           .report
           .filter(it -> it.planner().equals(planner) && it.removed().contains(probe))
           .isPresent();
@@ -238,7 +238,7 @@ final class VerdictJudge {
               .anyMatch(
                   witness -> reports.silence(planner, witness).compareTo(Reports.MINUTE) >= 0);
       boolean isUnconfirmed =
-          occasion.report.filter(it -> it.planner().equals(planner)).isPresent()
+          stepEvents.report.filter(it -> it.planner().equals(planner)).isPresent()
               && !reports.of(planner).containsKey(probe)
               && reports.span(planner).compareTo(Reports.MINUTE) >= 0;
       if (!isOutlasted && !isUnconfirmed) {

@@ -32,16 +32,16 @@ final class Agents {
   final List<Machine> machines = new ArrayList<>();
   private final World world;
   private final Store store;
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private final List<Agent> enactors = new ArrayList<>();
   private final List<Agent> jobs = new ArrayList<>();
   private final Agent leader;
 
   /// @param sliceSize how many names an enactor writes in one command
-  Agents(World world, Store store, int sliceSize, SeededRandom chance) {
+  Agents(World world, Store store, int sliceSize, SeededRandom random) {
     this.world = world;
     this.store = store;
-    this.chance = chance;
+    this.random = random;
     for (String name : List.of("enactor-1", "enactor-2")) {
       Caller caller = caller(name);
       EnactorPass pass =
@@ -73,7 +73,7 @@ final class Agents {
             isOfEarlierRelease,
             world,
             store,
-            chance));
+            random));
     return machines.getLast();
   }
 
@@ -95,12 +95,12 @@ final class Agents {
                         files.directory,
                         files.repository.newClone(),
                         new SimulatedPlannerStore(
-                            caller.name, chance, EventLog.OFF, caller, () -> {}),
+                            caller.name, random, EventLog.OFF, caller, () -> {}),
                         world::now)
                     .refused()
                     .forEach(_ -> world.count(Situation.JOB_REFUSED));
               } catch (PlannerStore.NotAcceptedException failure) {
-                world.story().log(caller.name, () -> "fails: " + failure.getMessage());
+                world.eventLog().log(caller.name, () -> "fails: " + failure.getMessage());
               }
             }));
     return jobs.getLast();
@@ -138,7 +138,7 @@ final class Agents {
   /// Runs the agents until nothing changes any more, and has that state judged. Paused ones stay
   /// paused, and no clone pulls.
   void rest() {
-    world.story().log("judge", () -> "lets the agents come to rest");
+    world.eventLog().log("judge", () -> "lets the agents come to rest");
     for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
       if (rounds > MAX_ROUNDS) {
         throw Property.PROGRESS.broken("the agents do not come to rest", rounds + " rounds");

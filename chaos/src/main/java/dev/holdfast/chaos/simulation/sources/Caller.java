@@ -61,7 +61,7 @@ final class Caller implements StoreCalls {
       work.run();
     } catch (ReplyLostException _) {
       world.count(Situation.REPLY_LOST);
-      world.story().log(name, () -> "gets no reply");
+      world.eventLog().log(name, () -> "gets no reply");
     } catch (InterruptedException impossible) {
       throw new IllegalStateException("nobody interrupts an agent here", impossible);
     }
@@ -104,9 +104,9 @@ final class Caller implements StoreCalls {
   private void mayPause() {
     if (--callsUntilPause == 0) {
       world.count(Situation.PAUSE);
-      world.story().log(name, () -> "pauses");
+      world.eventLog().log(name, () -> "pauses");
       unfinished.orElseThrow().pause();
-      world.story().log(name, () -> "continues");
+      world.eventLog().log(name, () -> "continues");
     }
   }
 

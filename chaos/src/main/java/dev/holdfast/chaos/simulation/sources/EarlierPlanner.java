@@ -26,14 +26,14 @@ import java.util.function.Supplier;
 final class EarlierPlanner {
   private final Caller caller;
   private final Supplier<Snapshot> directory;
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private FilesVersion version = FilesVersion.UNKNOWN;
   private final Map<Snapshot, Long> digests = new HashMap<>();
 
-  EarlierPlanner(Caller caller, Supplier<Snapshot> directory, SeededRandom chance) {
+  EarlierPlanner(Caller caller, Supplier<Snapshot> directory, SeededRandom random) {
     this.caller = caller;
     this.directory = directory;
-    this.chance = chance;
+    this.random = random;
   }
 
   void step() {
@@ -51,7 +51,7 @@ final class EarlierPlanner {
       List<Command.Desired> desired = differences(files);
       if (desired.isEmpty()
           || !directory.get().equals(files)
-          || !SubmitterProgram.submit(caller, generation, desired, chance)) {
+          || !SubmitterProgram.submit(caller, generation, desired, random)) {
         caller.call(new Command.AbandonPlan(generation), "");
       }
     }

@@ -85,8 +85,8 @@ final class Layout {
         RecordSet.of(RecordType.A, TTL_SECONDS, Rdata.of(new byte[] {127, 9, 0, (byte) number})));
   }
 
-  static RecordSets someAddress(SeededRandom chance) {
-    return address(1 + chance.below(ADDRESSES));
+  static RecordSets someAddress(SeededRandom random) {
+    return address(1 + random.below(ADDRESSES));
   }
 
   static String text(RecordSets contents) {
@@ -113,16 +113,16 @@ final class Layout {
   }
 
   /// @param mayShare whether the files may have [#SHARED]
-  void edit(SortedMap<DomainName, RecordSets> files, boolean mayShare, SeededRandom chance) {
-    switch (chance.below(8)) {
-      case 0, 1 -> renameHost(files, chance.below(pointers.size()));
+  void edit(SortedMap<DomainName, RecordSets> files, boolean mayShare, SeededRandom random) {
+    switch (random.below(8)) {
+      case 0, 1 -> renameHost(files, random.below(pointers.size()));
       case 2 -> swapWildcard(files);
       case 3, 4 ->
           addOrRemove(
               files,
-              mayShare && chance.happens(0.7) ? SHARED : chance.pick(optional),
-              someAddress(chance));
-      default -> files.put(chance.pick(lasting), someAddress(chance));
+              mayShare && random.happens(0.7) ? SHARED : random.pick(optional),
+              someAddress(random));
+      default -> files.put(random.pick(lasting), someAddress(random));
     }
   }
 

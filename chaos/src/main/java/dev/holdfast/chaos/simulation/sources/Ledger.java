@@ -17,14 +17,14 @@ import java.util.Set;
 /// @param known all versions that have been the head
 /// @param accepted the versions that an operator has accepted since the head last changed
 /// @param written for each name, the files whose plan has changed it last
-/// @param byHand the names that a person has written
+/// @param manuallyChanged the names that a person has written
 /// @param liveWithout for how long a head that lacks the name has been fully applied
 record Ledger(
     SequencedMap<Part, Integer> heads,
     Set<Version> known,
     Set<Version> accepted,
     Map<DomainName, Origin> written,
-    Set<DomainName> byHand,
+    Set<DomainName> manuallyChanged,
     Map<DomainName, Duration> liveWithout) {
 
   /// The files of one team in one zone.
@@ -69,7 +69,7 @@ record Ledger(
         new HashSet<>(known),
         new HashSet<>(accepted),
         new HashMap<>(written),
-        new HashSet<>(byHand),
+        new HashSet<>(manuallyChanged),
         new HashMap<>(liveWithout));
   }
 }

@@ -14,7 +14,7 @@ final class Machine {
   final Repository repository;
   private final World world;
   private final Store store;
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private final FilesHistory history;
   private Caller caller;
   private Caller.Work planning;
@@ -32,11 +32,11 @@ final class Machine {
       boolean isOfEarlierRelease,
       World world,
       Store store,
-      SeededRandom chance) {
+      SeededRandom random) {
     this.repository = repository;
     this.world = world;
     this.store = store;
-    this.chance = chance;
+    this.random = random;
     this.history = repository.newClone();
     this.isOfEarlierRelease = isOfEarlierRelease;
     start(name);
@@ -48,16 +48,16 @@ final class Machine {
             name, world, store, command -> hasOpenedPlan |= command instanceof Command.OpenPlan);
     store.readings().started(name);
     if (isOfEarlierRelease) {
-      planning = new EarlierPlanner(caller, this::look, chance)::step;
+      planning = new EarlierPlanner(caller, this::poll, random)::step;
       return;
     }
     Planner planner =
         new Planner(
             new Planner.Identity(name, "plans", repository.team.source()),
-            () -> look().directory,
+            () -> poll().directory,
             history,
             new SimulatedHealth(name, caller, _ -> List.of()),
-            new SimulatedPlannerStore(name, chance, EventLog.OFF, caller, () -> {}),
+            new SimulatedPlannerStore(name, random, EventLog.OFF, caller, () -> {}),
             world::now);
     planner.followHealth();
     planning =
@@ -67,7 +67,7 @@ final class Machine {
         };
   }
 
-  private Snapshot look() {
+  private Snapshot poll() {
     if (!hasOpenedPlan) {
       caller.workFrom(files());
       store.readings().read(caller.name, files());
@@ -112,14 +112,14 @@ final class Machine {
   void checkOut(int next) {
     if (next != position) {
       position = next;
-      world.story().log(caller.name, () -> "gets " + files());
+      world.eventLog().log(caller.name, () -> "gets " + files());
     }
   }
 
   /// @param isRenamed whether the planner gets a new name, as in a container
   void restart(boolean isRenamed) {
     String name = caller.name + (isRenamed ? "x" : "");
-    world.story().log(caller.name, () -> "restarts as " + name);
+    world.eventLog().log(caller.name, () -> "restarts as " + name);
     caller.kill();
     start(name);
   }
@@ -128,7 +128,7 @@ final class Machine {
     if (isOfEarlierRelease) {
       isOfEarlierRelease = false;
       world.count(Situation.UPGRADE);
-      world.story().log(caller.name, () -> "is upgraded");
+      world.eventLog().log(caller.name, () -> "is upgraded");
       restart(false);
     }
   }

@@ -129,7 +129,7 @@ final class NameJudge {
   /// decides them.
   private List<DomainName> outstanding(State state, Ledger.Part part) {
     return ledger.head(part).orElseThrow().differences(state, part.zone()).stream()
-        .filter(owner -> !owner.equals(Layout.SHARED) && !ledger.byHand().contains(owner))
+        .filter(owner -> !owner.equals(Layout.SHARED) && !ledger.manuallyChanged().contains(owner))
         .toList();
   }
 

@@ -23,20 +23,20 @@ final class People {
   private final Agents agents;
   private final Operator operator;
   private final List<Repository> repositories;
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private final List<Runnable> actions = new ArrayList<>();
 
   People(
-      World world, Store store, Agents agents, List<Repository> repositories, SeededRandom chance) {
+      World world, Store store, Agents agents, List<Repository> repositories, SeededRandom random) {
     this.world = world;
     this.store = store;
     this.agents = agents;
     this.operator = new Operator(world, store);
     this.repositories = repositories;
-    this.chance = chance;
+    this.random = random;
     Stream.<Runnable>of(
             this::commit, this::deliver, this::deliver, this::stepSomeAgent, agents::round)
-        .forEach(action -> actions.addAll(Collections.nCopies(2 + chance.below(4), action)));
+        .forEach(action -> actions.addAll(Collections.nCopies(2 + random.below(4), action)));
     Stream.<Runnable>of(
             () -> someRepository().revert(),
             this::forcePush,
@@ -46,12 +46,12 @@ final class People {
             this::accept,
             this::hold,
             this::abandon,
-            this::editByHand,
+            this::editManually,
             this::rollBack,
             this::backUpOrRestore,
             this::letTimePass)
         .forEach(action ->
-            actions.addAll(Collections.nCopies(chance.pick(List.of(0, 0, 1, 3)), action)));
+            actions.addAll(Collections.nCopies(random.pick(List.of(0, 0, 1, 3)), action)));
     if (!store.state().has(Feature.SOURCES)) {
       actions.addAll(Collections.nCopies(3, this::upgrade));
     }
@@ -64,19 +64,19 @@ final class People {
             3,
             () ->
                 operator.moveRollOut(
-                    chance.happens(0.4) ? GateAnswer.Verdict.FAILED : GateAnswer.Verdict.PASSED)));
+                    random.happens(0.4) ? GateAnswer.Verdict.FAILED : GateAnswer.Verdict.PASSED)));
   }
 
   void act() {
-    chance.pick(actions).run();
+    random.pick(actions).run();
   }
 
   private Repository someRepository() {
-    return chance.pick(repositories);
+    return random.pick(repositories);
   }
 
   private Optional<Machine> someMachine() {
-    return Optional.of(agents.machines).filter(it -> !it.isEmpty()).map(chance::pick);
+    return Optional.of(agents.machines).filter(it -> !it.isEmpty()).map(random::pick);
   }
 
   private Snapshot recent(Repository repository) {
@@ -84,7 +84,7 @@ final class People {
   }
 
   private int before(int position) {
-    return Math.max(0, position - 1 - (int) chance.skewed(0, position));
+    return Math.max(0, position - 1 - (int) random.skewed(0, position));
   }
 
   /// Teams that share a name need `--source`, as the drift would tell them.
@@ -94,14 +94,14 @@ final class People {
         repositories.stream().noneMatch(it -> it.team.source().isEmpty())
             && agents.machines.stream().noneMatch(Machine::isOfEarlierRelease);
     repository.commit(files -> {
-      for (int left = chance.pick(List.of(0, 1, 1, 1, 2, 3)); left > 0; left--) {
-        repository.team.layout().edit(files, mayShare, chance);
+      for (int left = random.pick(List.of(0, 1, 1, 1, 2, 3)); left > 0; left--) {
+        repository.team.layout().edit(files, mayShare, random);
       }
     });
   }
 
   private void forcePush() {
-    someRepository().forceBack(1 + chance.below(2));
+    someRepository().forceBack(1 + random.below(2));
   }
 
   private void deliver() {
@@ -111,26 +111,26 @@ final class People {
       step(agents.job(repository.tip()));
       return;
     }
-    Machine machine = chance.pick(machines);
+    Machine machine = random.pick(machines);
     machine.checkOut(
-        chance.happens(0.7)
+        random.happens(0.7)
             ? repository.lastPosition()
-            : (int) chance.between(machine.position(), repository.lastPosition()));
-    if (chance.happens(0.7)) {
+            : (int) random.between(machine.position(), repository.lastPosition()));
+    if (random.happens(0.7)) {
       step(new Agents.Agent(machine.caller(), machine::work));
     }
   }
 
   private void stepSomeAgent() {
-    step(chance.pick(agents.all()));
+    step(random.pick(agents.all()));
   }
 
   private void step(Agents.Agent agent) {
     Caller caller = agent.caller();
-    switch (chance.below(10)) {
-      case 0, 1 -> caller.takeUntil(1 + chance.below(10), true, agent.work());
-      case 2, 3 -> caller.takeUntil(1 + chance.below(3), false, agent.work());
-      case 4 -> caller.takeWithLoss(1 + chance.below(4), agent.work());
+    switch (random.below(10)) {
+      case 0, 1 -> caller.takeUntil(1 + random.below(10), true, agent.work());
+      case 2, 3 -> caller.takeUntil(1 + random.below(3), false, agent.work());
+      case 4 -> caller.takeWithLoss(1 + random.below(4), agent.work());
       default -> {
         if (caller.isPaused()) {
           caller.resume();
@@ -142,7 +142,7 @@ final class People {
   }
 
   private void restart() {
-    someMachine().ifPresent(it -> it.restart(chance.happens(0.3)));
+    someMachine().ifPresent(it -> it.restart(random.happens(0.3)));
   }
 
   private void replaceClone() {
@@ -150,8 +150,8 @@ final class People {
         .ifPresent(machine -> {
           world.count(Situation.OLD_CLONE);
           machine.checkOut(before(machine.position()));
-          if (chance.happens(0.7)) {
-            machine.restart(chance.happens(0.5));
+          if (random.happens(0.7)) {
+            machine.restart(random.happens(0.5));
           }
         });
   }
@@ -168,11 +168,11 @@ final class People {
   }
 
   private DomainName someName() {
-    return chance.pick(someRepository().team.layout().names);
+    return random.pick(someRepository().team.layout().names);
   }
 
   private void hold() {
-    switch (chance.below(5)) {
+    switch (random.below(5)) {
       case 0 -> operator.liftFreezesAndGuard();
       case 1 -> operator.guard(OptionalInt.of(1));
       default -> operator.freeze(someName());
@@ -181,16 +181,16 @@ final class People {
 
   private void abandon() {
     store.state().plans().sealedNewestFirst().stream()
-        .skip(chance.pick(List.of(0, 0, 1)))
+        .skip(random.pick(List.of(0, 0, 1)))
         .findFirst()
         .ifPresent(plan -> operator.send(new Command.AbandonPlan(plan.generation())));
   }
 
-  private void editByHand() {
+  private void editManually() {
     Repository repository = someRepository();
-    DomainName owner = chance.pick(repository.team.layout().names);
+    DomainName owner = random.pick(repository.team.layout().names);
     RecordSets earlier = recent(repository).at(owner);
-    switch (chance.below(5)) {
+    switch (random.below(5)) {
       case 0 -> operator.send(new Command.GiveBack(Layout.ALL));
       case 1 ->
           Optional.of(owner)
@@ -209,14 +209,14 @@ final class People {
     DomainName owner = someName();
     if (!store.state().zones().contents(owner).isEmpty()) {
       operator.rollBack(
-          chance.happens(0.5)
+          random.happens(0.5)
               ? new Command.Selection.Endpoints(List.of(owner))
               : new Command.Selection.LiveFrom(store.state().zones().at(owner).generation()));
     }
   }
 
   private void backUpOrRestore() {
-    if (chance.happens(0.5)) {
+    if (random.happens(0.5)) {
       store.backUp();
     } else {
       store.restore();
@@ -224,12 +224,12 @@ final class People {
   }
 
   private void letTimePass() {
-    world.pass(Duration.ofSeconds(chance.pick(List.of(11, 21, 61))));
+    world.pass(Duration.ofSeconds(random.pick(List.of(11, 21, 61))));
   }
 
   /// The manual asks for the nodes first, and some people begin with a planner.
   private void upgrade() {
-    if (store.state().has(Feature.SOURCES) || chance.happens(0.2)) {
+    if (store.state().has(Feature.SOURCES) || random.happens(0.2)) {
       someMachine().ifPresent(Machine::upgrade);
     } else {
       store.upgrade();

@@ -27,13 +27,13 @@ import java.util.stream.Stream;
 final class Repository {
   final Team team;
   private final World world;
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private final List<Snapshot> pushes = new ArrayList<>();
 
-  Repository(Team team, World world, SeededRandom chance) {
+  Repository(Team team, World world, SeededRandom random) {
     this.team = team;
     this.world = world;
-    this.chance = chance;
+    this.random = random;
     pushes.add(snapshot(Optional.empty(), team.layout().firstFiles()));
   }
 
@@ -90,7 +90,7 @@ final class Repository {
 
   private void push(Snapshot next) {
     world
-        .story()
+        .eventLog()
         .log(
             team.toString(),
             () ->
@@ -112,7 +112,7 @@ final class Repository {
           case GIT_WITH_WRONG_CLOCKS ->
               checkout(
                   number,
-                  world.now().minusSeconds(chance.between(0, Duration.ofDays(1).toSeconds())));
+                  world.now().minusSeconds(random.between(0, Duration.ofDays(1).toSeconds())));
           case NUMBERS -> Checkout.of(number + 1L);
           case NONE -> Checkout.NONE;
         };
@@ -122,7 +122,7 @@ final class Repository {
   private Checkout checkout(int number, Instant time) {
     return Checkout.of(
         new Commit(
-            HexFormat.of().toHexDigits(chance.next()).repeat(4),
+            HexFormat.of().toHexDigits(random.next()).repeat(4),
             time,
             team.toString(),
             "Change " + number));
@@ -132,7 +132,7 @@ final class Repository {
   FilesHistory newClone() {
     return team.usesGit()
         ? new Clone(
-            team.order() == Team.Order.SHALLOW_GIT && chance.happens(0.7), chance.happens(0.3))
+            team.order() == Team.Order.SHALLOW_GIT && random.happens(0.7), random.happens(0.3))
         : FilesHistory.NONE;
   }
 

@@ -18,7 +18,7 @@ final class Run implements Scenario.Play<Situation> {
   private static final int MAX_ACTIONS = 30;
   private static final int MAX_GATES = 20;
 
-  private final SeededRandom chance;
+  private final SeededRandom random;
   private final World world;
   private final Store store;
   private final Agents agents;
@@ -27,12 +27,12 @@ final class Run implements Scenario.Play<Situation> {
   private final boolean isUpgrade;
 
   Run(long seed, boolean isLogged) {
-    this.chance = new SeededRandom(seed);
+    this.random = new SeededRandom(seed);
     this.isUpgrade = seed % 5 == 0;
     this.world = new World(isLogged);
     this.store = new Store(world, isUpgrade ? Feature.SOURCES.format() - 1 : Formats.NEWEST);
     this.agents =
-        new Agents(world, store, chance.pick(List.of(2, 1000, 1000)), chance.fork("agents"));
+        new Agents(world, store, random.pick(List.of(2, 1000, 1000)), random.fork("agents"));
     this.operator = new Operator(world, store);
   }
 
@@ -42,8 +42,8 @@ final class Run implements Scenario.Play<Situation> {
   }
 
   @Override
-  public List<EventLog.Line> story() {
-    return world.story().lines();
+  public List<EventLog.Line> eventLog() {
+    return world.eventLog().lines();
   }
 
   @Override
@@ -59,12 +59,12 @@ final class Run implements Scenario.Play<Situation> {
 
   private void begin() {
     operator.createZones();
-    boolean namesSources = chance.happens(0.5);
+    boolean namesSources = random.happens(0.5);
     addTeam(Layout.RED, namesSources);
-    if (chance.happens(0.3)) {
+    if (random.happens(0.3)) {
       addTeam(Layout.BLUE, namesSources);
     }
-    if (isUpgrade || chance.happens(0.8)) {
+    if (isUpgrade || random.happens(0.8)) {
       deliverAll();
       agents.round();
     }
@@ -72,12 +72,12 @@ final class Run implements Scenario.Play<Situation> {
 
   private void addTeam(Layout layout, boolean namesSource) {
     Team team =
-        new Team(layout, chance.pick(List.of(Team.Order.values())), namesSource ? layout.team : "");
-    Repository repository = new Repository(team, world, chance.fork(layout.team));
+        new Team(layout, random.pick(List.of(Team.Order.values())), namesSource ? layout.team : "");
+    Repository repository = new Repository(team, world, random.fork(layout.team));
     repositories.add(repository);
-    int planners = (int) chance.between(namesSource && !isUpgrade ? 0 : 1, 3);
+    int planners = (int) random.between(namesSource && !isUpgrade ? 0 : 1, 3);
     world
-        .story()
+        .eventLog()
         .log(
             layout.team,
             () -> "has %d planners, and its order is %s".formatted(planners, team.order()));
@@ -87,14 +87,14 @@ final class Run implements Scenario.Play<Situation> {
   }
 
   private void disturb() {
-    People people = new People(world, store, agents, repositories, chance.fork("people"));
-    if (chance.happens(0.15)) {
+    People people = new People(world, store, agents, repositories, random.fork("people"));
+    if (random.happens(0.15)) {
       people.useStages();
     }
     for (int period = 0; period < PERIODS; period++) {
-      for (int left = chance.below(MAX_ACTIONS); left >= 0; left--) {
+      for (int left = random.below(MAX_ACTIONS); left >= 0; left--) {
         people.act();
-        world.pass(Duration.ofSeconds(chance.below(2)));
+        world.pass(Duration.ofSeconds(random.below(2)));
       }
       agents.rest();
     }
@@ -138,7 +138,7 @@ final class Run implements Scenario.Play<Situation> {
   }
 
   private void clearTheWay() {
-    world.story().log("operator", () -> "clears the way for the newest files");
+    world.eventLog().log("operator", () -> "clears the way for the newest files");
     agents.all().forEach(it -> it.caller().resume());
     store.upgrade();
     agents.machines.forEach(Machine::upgrade);

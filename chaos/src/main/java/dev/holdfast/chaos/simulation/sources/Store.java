@@ -79,13 +79,13 @@ final class Store {
 
   void upgrade() {
     if (!state.has(Feature.SOURCES)) {
-      world.story().log("store", () -> "reaches the newest format");
+      world.eventLog().log("store", () -> "reaches the newest format");
       state = Protocol.reaching(state, Formats.NEWEST);
     }
   }
 
   void backUp() {
-    world.story().log("store", () -> "is backed up");
+    world.eventLog().log("store", () -> "is backed up");
     noteTime(state);
     backup = Optional.of(new Backup(state.at(world.now()), ledger.copy()));
   }
@@ -93,7 +93,7 @@ final class Store {
   /// Restores the last backup, at most once. The agents keep running.
   void restore() {
     backup.ifPresent(saved -> {
-      world.story().log("store", () -> "is restored");
+      world.eventLog().log("store", () -> "is restored");
       world.count(Situation.RESTORE);
       begin(
           Protocol.reaching(
@@ -129,7 +129,7 @@ final class Store {
         || !(command instanceof Command.ReportPlanner
             || command instanceof Command.ReportOrphans)) {
       world
-          .story()
+          .eventLog()
           .log(
               caller,
               () ->
@@ -186,7 +186,7 @@ final class Store {
       if (command instanceof Command.EnactPlan enact) {
         order.enacted(enact.generation(), owner, state.zones().contents(owner));
       } else if (command instanceof Command.PutRecordSets) {
-        ledger.byHand().add(owner);
+        ledger.manuallyChanged().add(owner);
       }
     }
     if (!changed.isEmpty()) {

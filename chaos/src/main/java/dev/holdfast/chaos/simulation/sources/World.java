@@ -11,10 +11,10 @@ import java.util.Map;
 final class World {
   private final Timeline timeline = new Timeline();
   private final Map<Situation, Long> counts = new EnumMap<>(Situation.class);
-  private final EventLog story;
+  private final EventLog eventLog;
 
   World(boolean isLogged) {
-    this.story = new EventLog(timeline, isLogged);
+    this.eventLog = new EventLog(timeline, isLogged);
   }
 
   Instant now() {
@@ -34,7 +34,7 @@ final class World {
     return counts;
   }
 
-  EventLog story() {
-    return story;
+  EventLog eventLog() {
+    return eventLog;
   }
 }

@@ -46,7 +46,7 @@ class ApplyBenchmarksIT {
   void theStoreDoesNotGrowWithTheNumberOfDeletedNames() throws IOException {
     List<Deletions.Row> rows = Deletions.measure(TestSize.choose(100_000, 200_000));
 
-    assertThat(rows.getLast().octets()).isLessThan(rows.get(1).octets() * 11 / 10);
+    assertThat(rows.getLast().bytes()).isLessThan(rows.get(1).bytes() * 11 / 10);
   }
 
   @Test

@@ -35,7 +35,7 @@ public final class Deletions {
   private static final DomainName PARENT = LoadedStore.below("jobs");
 
   /// The greatest values since the last row.
-  record Row(int deletions, long octets, long queryNanos) {}
+  record Row(int deletions, long bytes, long queryNanos) {}
 
   private Deletions() {}
 
@@ -45,7 +45,7 @@ public final class Deletions {
       System.out.print(
           Table.row(
               "" + row.deletions(),
-              row.octets() / 1024 + " KiB",
+              row.bytes() / 1024 + " KiB",
               row.queryNanos() / 1_000 + " µs"));
     }
   }
@@ -53,18 +53,18 @@ public final class Deletions {
   static List<Row> measure(int deletions) throws IOException {
     LoadedStore store = LoadedStore.of(1_000);
     List<Row> rows = new ArrayList<>();
-    long octets = 0;
+    long bytes = 0;
     long nanos = 0;
     for (int done = BATCH; done <= deletions; done += BATCH) {
       createAndDelete(store, done);
       // The store is at its largest just before it forgets names, at each multiple of 10 000.
       if (done / BATCH % 10 == 9) {
-        octets = Math.max(octets, size(store.state()));
+        bytes = Math.max(bytes, size(store.state()));
         nanos = Math.max(nanos, queryNanos(store.state()));
       }
       if (done % (deletions / ROWS) == 0) {
-        rows.add(new Row(done, octets, nanos));
-        octets = 0;
+        rows.add(new Row(done, bytes, nanos));
+        bytes = 0;
         nanos = 0;
       }
     }

@@ -132,11 +132,11 @@ final class LoadedStore {
   }
 
   /// Four addresses that differ for each endpoint and version.
-  static RecordSet addresses(RecordType type, int octets, int endpoint, int version) {
+  static RecordSet addresses(RecordType type, int bytes, int endpoint, int version) {
     Random random = new Random(31L * endpoint + version);
     Rdata[] values = new Rdata[4];
     for (int i = 0; i < values.length; i++) {
-      byte[] address = new byte[octets];
+      byte[] address = new byte[bytes];
       random.nextBytes(address);
       address[0] = (byte) i;
       values[i] = Rdata.of(address);

@@ -27,7 +27,7 @@ public final class RatisAlone {
   private static final int STARTS = 3;
   private static final int IN_FLIGHT = 256;
   private static final int PLAN = 10_000;
-  private static final int RECORD_SET_OCTETS = 64;
+  private static final int RECORD_SET_BYTES = 64;
   private static final Duration WARM_UP = Duration.ofSeconds(60);
   private static final Duration MEASURED = Duration.ofSeconds(6);
   private static final Duration FIRST = Duration.ofSeconds(15);
@@ -78,12 +78,12 @@ public final class RatisAlone {
         "the bytes of 10 000 record sets",
         "/s",
         PLAN / seconds(() -> sendPlan(ratis)),
-        PLAN / seconds(() -> etcd.transact(new Values(RECORD_SET_OCTETS), PLAN)));
+        PLAN / seconds(() -> etcd.transact(new Values(RECORD_SET_BYTES), PLAN)));
   }
 
   /// A plan takes at least four entries in turn: to open, to stage, to seal and to enact it.
   private static void sendPlan(EtcdTarget ratis) {
-    for (String entry : List.of("", "x".repeat(PLAN * RECORD_SET_OCTETS), "", "")) {
+    for (String entry : List.of("", "x".repeat(PLAN * RECORD_SET_BYTES), "", "")) {
       if (ratis.call(Work.WRITE, 0, entry) != Result.DONE) {
         throw new WrongResultException("an entry of a plan was not committed");
       }

@@ -30,8 +30,8 @@ class IncidentReportTest {
 
   private static void assertFails(IncidentReport report, String... words) {
     assertThat(report.passed()).isFalse();
-    assertThat(report.findings())
-        .filteredOn(finding -> !finding.passed())
+    assertThat(report.criteria())
+        .filteredOn(criterion -> !criterion.passed())
         .singleElement()
         .extracting(Criterion::sentence)
         .asString()

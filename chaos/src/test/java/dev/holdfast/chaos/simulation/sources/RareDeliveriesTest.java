@@ -23,10 +23,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// each script with the bug that it must find.
 @ExtendWith(QuietAgents.class)
 public class RareDeliveriesTest {
-  private final SeededRandom chance = new SeededRandom(0);
+  private final SeededRandom random = new SeededRandom(0);
   private final World world = new World(false);
   private final Store store = new Store(world, Formats.NEWEST);
-  private final Agents agents = new Agents(world, store, 1000, chance);
+  private final Agents agents = new Agents(world, store, 1000, random);
   private final Operator operator = new Operator(world, store);
   private Repository red;
 
@@ -226,7 +226,7 @@ public class RareDeliveriesTest {
   }
 
   private Repository repository(Layout layout, Team.Order order, String source) {
-    return new Repository(new Team(layout, order, source), world, chance);
+    return new Repository(new Team(layout, order, source), world, random);
   }
 
   private void begin(Team.Order order, int planners) {

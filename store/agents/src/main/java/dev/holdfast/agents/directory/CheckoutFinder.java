@@ -38,10 +38,10 @@ final class CheckoutFinder implements AutoCloseable {
 
   private record Numbered(long number, Optional<GitDirectory> gitDirectory) implements Origin {}
 
-  /// @param place the real path of the plan files
-  private record Cloned(GitRepository repository, String head, Path place) implements Origin {}
+  /// @param planPath the real path of the plan files
+  private record Cloned(GitRepository repository, String head, Path planPath) implements Origin {}
 
-  private record Undecided(CheckoutResult finding) implements Origin {}
+  private record Undecided(CheckoutResult checkoutResult) implements Origin {}
 
   /// @param isUnordered whether all files have no order, also those that will be read later
   /// @param zones is empty if `isUnordered`
@@ -58,9 +58,9 @@ final class CheckoutFinder implements AutoCloseable {
   private final Duration settle;
   private final InstantSource clock;
   private final Map<DomainName, Map<Path, DiskFile>> hashed = new HashMap<>();
-  private ZonePaths places;
+  private ZonePaths zonePaths;
 
-  /// The files of a configuration that are known to give the layout of `places`.
+  /// The files of a configuration that are known to give the layout of `zonePaths`.
   private Map<Path, DiskFile> configuration = Map.of();
 
   private Optional<GitRepository> repository = Optional.empty();
@@ -75,7 +75,7 @@ final class CheckoutFinder implements AutoCloseable {
     this.source = source;
     this.settle = settle;
     this.clock = clock;
-    this.places = new ZonePaths(PlanLayout.ofDirectory(source));
+    this.zonePaths = new ZonePaths(PlanLayout.ofDirectory(source));
   }
 
   /// See [FilesHistory#location]. Any thread may call it.
@@ -95,8 +95,8 @@ final class CheckoutFinder implements AutoCloseable {
       Map<DomainName, ZoneSnapshot> all,
       Set<DomainName> due,
       Optional<Found> before) {
-    if (layout != places.layout()) {
-      places = new ZonePaths(layout);
+    if (layout != zonePaths.layout()) {
+      zonePaths = new ZonePaths(layout);
       configuration = Map.of();
     }
     if (hashed.size() > all.size()) {
@@ -109,18 +109,18 @@ final class CheckoutFinder implements AutoCloseable {
       if (isSame && due.isEmpty()) {
         return new Found(origin, before.get().isUnordered(), Map.of());
       }
-      Map<DomainName, ZoneSnapshot> readings = new HashMap<>();
+      Map<DomainName, ZoneSnapshot> snapshots = new HashMap<>();
       if (isSame) {
-        due.forEach(zone -> readings.put(zone, all.get(zone)));
+        due.forEach(zone -> snapshots.put(zone, all.get(zone)));
       } else {
-        readings.putAll(all);
+        snapshots.putAll(all);
       }
       Found found =
           switch (origin) {
             case Plain _ -> new Found(origin, true, Map.of());
-            case Undecided(CheckoutResult finding) -> undecided(finding, readings);
-            case Numbered numbered -> byNumber(numbered, readings, links);
-            case Cloned cloned -> byCommit(cloned, readings, links);
+            case Undecided(CheckoutResult checkoutResult) -> undecided(checkoutResult, snapshots);
+            case Numbered numbered -> byNumber(numbered, snapshots, links);
+            case Cloned cloned -> byCommit(cloned, snapshots, links);
           };
       return origin.equals(origin(new Links())) ? found : undecided(new CheckoutResult.Changing(), all);
     } catch (UnreadableRepositoryException e) {
@@ -131,35 +131,35 @@ final class CheckoutFinder implements AutoCloseable {
     }
   }
 
-  static Found undecided(CheckoutResult finding, Map<DomainName, ZoneSnapshot> readings) {
-    return new Found(new Undecided(finding), false, each(readings, finding));
+  static Found undecided(CheckoutResult checkoutResult, Map<DomainName, ZoneSnapshot> snapshots) {
+    return new Found(new Undecided(checkoutResult), false, each(snapshots, checkoutResult));
   }
 
-  private static Map<DomainName, CheckoutResult> each(Map<DomainName, ZoneSnapshot> readings, CheckoutResult finding) {
-    Map<DomainName, CheckoutResult> findings = new HashMap<>();
-    readings.keySet().forEach(zone -> findings.put(zone, finding));
-    return findings;
+  private static Map<DomainName, CheckoutResult> each(Map<DomainName, ZoneSnapshot> snapshots, CheckoutResult checkoutResult) {
+    Map<DomainName, CheckoutResult> checkoutResults = new HashMap<>();
+    snapshots.keySet().forEach(zone -> checkoutResults.put(zone, checkoutResult));
+    return checkoutResults;
   }
 
   private Origin origin(Links links) throws IOException {
     if (source.number().isPresent()) {
       return new Numbered(source.number().getAsLong(), Optional.empty());
     }
-    Path place = links.real(source.path());
-    if (!Files.exists(place)) {
+    Path planPath = links.real(source.path());
+    if (!Files.exists(planPath)) {
       return new Undecided(new CheckoutResult.Changing());
     }
-    Optional<GitDirectory> clone = GitDirectory.around(place);
-    List<Path> tops = places.layout().isConfigured() ? places.layout().tops() : List.of();
+    Optional<GitDirectory> clone = GitDirectory.around(planPath);
+    List<Path> tops = zonePaths.layout().isConfigured() ? zonePaths.layout().tops() : List.of();
     if (!tops.isEmpty()) {
       // A configuration may be kept outside the repository of its zones.
       Path zones = links.real(tops.getFirst());
       if (clone.filter(it -> zones.startsWith(it.root())).isEmpty()) {
-        place = zones;
+        planPath = zones;
         clone = GitDirectory.around(zones);
       }
     }
-    Optional<Path> numberFile = NumberFile.find(source, places.layout());
+    Optional<Path> numberFile = NumberFile.find(source, zonePaths.layout());
     if (numberFile.isPresent()) {
       return number(numberFile.get(), links.real(numberFile.get()), clone);
     }
@@ -174,7 +174,7 @@ final class CheckoutFinder implements AutoCloseable {
       repository = clone.map(GitRepository::open);
     }
     Optional<String> head = repository().head();
-    return head.isPresent() ? new Cloned(repository(), head.get(), place) : new Plain();
+    return head.isPresent() ? new Cloned(repository(), head.get(), planPath) : new Plain();
   }
 
   private Origin number(Path file, Path real, Optional<GitDirectory> clone) {
@@ -211,22 +211,22 @@ final class CheckoutFinder implements AutoCloseable {
     return settle.isZero() || !now.isBefore(seenNumber.orElseThrow().settled());
   }
 
-  private Found byNumber(Numbered origin, Map<DomainName, ZoneSnapshot> readings, Links links)
+  private Found byNumber(Numbered origin, Map<DomainName, ZoneSnapshot> snapshots, Links links)
       throws IOException {
     // Git may have written the number, and not yet the plan files.
     Optional<String> unfinished =
         origin.gitDirectory().flatMap(it -> it.unfinishedWrite().or(it::unfinishedSeries));
     if (unfinished.isPresent()) {
-      return undecided(new CheckoutResult.Unfinished(unfinished.get()), readings);
+      return undecided(new CheckoutResult.Unfinished(unfinished.get()), snapshots);
     }
-    Map<DomainName, CheckoutResult> findings = each(readings, new CheckoutResult.Changing());
+    Map<DomainName, CheckoutResult> checkoutResults = each(snapshots, new CheckoutResult.Changing());
     CheckoutResult known = new CheckoutResult.Known(Checkout.of(origin.number()), false);
-    for (DomainName zone : unchanged(readings, links).keySet()) {
+    for (DomainName zone : unchanged(snapshots, links).keySet()) {
       if (hashed.get(zone).values().stream().noneMatch(this::mayPrecedeItsNumber)) {
-        findings.put(zone, known);
+        checkoutResults.put(zone, known);
       }
     }
-    return new Found(origin, false, findings);
+    return new Found(origin, false, checkoutResults);
   }
 
   /// A copy may also bring the plan files first. So a file that is younger than the number counts
@@ -238,12 +238,12 @@ final class CheckoutFinder implements AutoCloseable {
         && clock.instant().isBefore(changed.plus(settle));
   }
 
-  private Found byCommit(Cloned origin, Map<DomainName, ZoneSnapshot> readings, Links links)
+  private Found byCommit(Cloned origin, Map<DomainName, ZoneSnapshot> snapshots, Links links)
       throws IOException {
-    Map<DomainName, List<Path>> unchanged = unchanged(readings, links);
+    Map<DomainName, List<Path>> unchanged = unchanged(snapshots, links);
     try (CommitComparison commit =
         new CommitComparison(origin.repository(), origin.head(), links)) {
-      Map<DomainName, List<Path>> expected = places.files(commit::names, unchanged.keySet());
+      Map<DomainName, List<Path>> expected = zonePaths.files(commit::names, unchanged.keySet());
       Set<DomainName> tracked = new HashSet<>(expected.keySet());
       for (Map.Entry<DomainName, List<Path>> zone : unchanged.entrySet()) {
         // A link that git does not track may lead to a file that it does.
@@ -253,49 +253,49 @@ final class CheckoutFinder implements AutoCloseable {
       }
       if (tracked.isEmpty()
           && !origin.equals(withTrackedFiles)
-          && !places.hasAny(commit::names)
+          && !zonePaths.hasAny(commit::names)
           && !commit.hasOutdatedSubmodule()) {
         return new Found(origin, true, Map.of());
       }
       withTrackedFiles = origin;
-      location = origin.repository().location(origin.place());
+      location = origin.repository().location(origin.planPath());
       Map<Path, DiskFile> shared = commit.tracks(source.path()) ? configuration : Map.of();
-      Map<DomainName, CheckoutResult> findings = each(readings, new CheckoutResult.Changing());
+      Map<DomainName, CheckoutResult> checkoutResults = each(snapshots, new CheckoutResult.Changing());
       for (DomainName zone : unchanged.keySet()) {
         Map<Path, DiskFile> files = new HashMap<>(hashed.get(zone));
         files.putAll(shared);
-        findings.put(
+        checkoutResults.put(
             zone,
             commit.compare(files, expected.getOrDefault(zone, List.of()), tracked.contains(zone)));
       }
-      return new Found(origin, false, findings);
+      return new Found(origin, false, checkoutResults);
     }
   }
 
   /// The zones that a new reading would find as they were read, with their plan files.
-  private Map<DomainName, List<Path>> unchanged(Map<DomainName, ZoneSnapshot> readings, Links links)
+  private Map<DomainName, List<Path>> unchanged(Map<DomainName, ZoneSnapshot> snapshots, Links links)
       throws IOException {
-    if (places.layout().isConfigured() && !hasSameConfiguration(links)) {
+    if (zonePaths.layout().isConfigured() && !hasSameConfiguration(links)) {
       return Map.of();
     }
     Map<DomainName, List<Path>> listed =
-        places.files(directory -> names(links.real(directory)), readings.keySet());
+        zonePaths.files(directory -> names(links.real(directory)), snapshots.keySet());
     Map<DomainName, List<Path>> unchanged = new HashMap<>();
     for (Map.Entry<DomainName, List<Path>> zone : listed.entrySet()) {
-      ZoneSnapshot reading = readings.get(zone.getKey());
+      ZoneSnapshot snapshot = snapshots.get(zone.getKey());
       Map<Path, DiskFile> files =
-          hash(reading.files(), hashed.getOrDefault(zone.getKey(), Map.of()), links);
+          hash(snapshot.files(), hashed.getOrDefault(zone.getKey(), Map.of()), links);
       hashed.put(zone.getKey(), files);
       boolean isSame =
-          reading.layout() == places.layout() && files.size() == reading.files().size();
+          snapshot.layout() == zonePaths.layout() && files.size() == snapshot.files().size();
       for (Map.Entry<Path, DiskFile> file : files.entrySet()) {
-        isSame &= reading.isOf(file.getKey(), file.getValue());
+        isSame &= snapshot.isOf(file.getKey(), file.getValue());
       }
       for (Path file : zone.getValue()) {
         isSame &=
             files.containsKey(file)
                 || Files.isDirectory(file)
-                || places.layout().isNamedAsSplitZone(file);
+                || zonePaths.layout().isNamedAsSplitZone(file);
       }
       if (isSame) {
         unchanged.put(zone.getKey(), zone.getValue());
@@ -305,14 +305,14 @@ final class CheckoutFinder implements AutoCloseable {
   }
 
   private boolean hasSameConfiguration(Links links) throws IOException {
-    Set<Path> paths = new HashSet<>(places.layout().included());
+    Set<Path> paths = new HashSet<>(zonePaths.layout().included());
     paths.add(source.path());
     Map<Path, DiskFile> files = hash(paths, configuration, links);
     try {
       boolean isSame =
           files.size() == paths.size()
               && (files.equals(configuration)
-                  || (PlanLayout.ofConfiguration(source).equals(places.layout())
+                  || (PlanLayout.ofConfiguration(source).equals(zonePaths.layout())
                       && files.entrySet().stream()
                           .allMatch(
                               it -> FileStamp.of(it.getKey()).equals(it.getValue().stamp()))));

@@ -46,9 +46,9 @@ final class CheckoutThread implements AutoCloseable {
   /// A question that the repository could not answer. No zone has a commit until it can.
   private Optional<Consumer<GitRepository>> failed = Optional.empty();
 
-  CheckoutThread(PlanSource source, WatchContext around) {
+  CheckoutThread(PlanSource source, WatchContext context) {
     this.path = source.path();
-    this.finder = new CheckoutFinder(source, around.settle(), around.clock());
+    this.finder = new CheckoutFinder(source, context.settle(), context.clock());
   }
 
   /// See [CheckoutFinder#find].

@@ -112,7 +112,7 @@ final class CommitComparison implements AutoCloseable {
 
   /// Links that git does not track, such as that of git-sync, are not compared.
   private boolean hasLinksTo(Path file) throws IOException {
-    for (Links.Link link : links.way(file).links()) {
+    for (Links.Link link : links.resolution(file).links()) {
       if (committed
           .find(link.path())
           .filter(it -> !it.id().equals(BlobId.ofLink(link.target().toString())))

@@ -19,14 +19,14 @@ import java.util.TreeMap;
 /// by deleting it first.
 final class Debouncer {
 
-  private final WatchContext around;
+  private final WatchContext context;
   private final Map<Path, FileStamp> stamps = new HashMap<>();
 
   /// The files that may be incomplete, each with the time of its last change.
   private final SortedMap<Path, Instant> incomplete = new TreeMap<>();
 
-  Debouncer(WatchContext around) {
-    this.around = around;
+  Debouncer(WatchContext context) {
+    this.context = context;
   }
 
   FileStamp stamp(Path file) {
@@ -51,7 +51,7 @@ final class Debouncer {
   ///
   /// @return whether it differs from the previous one
   boolean update(Path file, FileStamp stamp) {
-    Instant now = around.clock().instant();
+    Instant now = context.clock().instant();
     FileStamp before = stamp(file);
     boolean hasChanged = !stamp.equals(before);
     if (hasChanged) {
@@ -77,8 +77,8 @@ final class Debouncer {
   }
 
   private boolean isComplete(Path file, FileStamp stamp, Instant since, Instant now) {
-    return around.settle().isZero()
-        || !now.isBefore(since.plus(around.settle()))
+    return context.settle().isZero()
+        || !now.isBefore(since.plus(context.settle()))
         || stamp.kind() == FileStamp.Kind.UNUSABLE
         || stamp.size() > 0 && stamp.isFinished()
         || renamedAt(file)
@@ -90,7 +90,7 @@ final class Debouncer {
   /// kernel's clock, some 4 ms. The events do: the file appears, and is not written to afterwards.
   private Optional<Instant> renamedAt(Path file) {
     FileStamp stamp = stamp(file);
-    return around
+    return context
         .events()
         .createdAt(file)
         .filter(at -> stamp.size() > 0 && !stamp.changed().isAfter(at));
@@ -103,12 +103,12 @@ final class Debouncer {
 
   /// The time until all files are complete if none changes again.
   Duration remaining() {
-    Instant now = around.clock().instant();
+    Instant now = context.clock().instant();
     return incomplete.entrySet().stream()
         .map(file ->
             renamedAt(file.getKey())
                 .map(at -> Duration.between(Instant.now(), at.plus(FileEvents.PAUSE)))
-                .orElse(Duration.between(now, file.getValue().plus(around.settle()))))
+                .orElse(Duration.between(now, file.getValue().plus(context.settle()))))
         .max(Comparator.naturalOrder())
         .orElse(Duration.ZERO);
   }

@@ -28,28 +28,28 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
 
   /// @param directory after its [PlanDirectory#read()] has succeeded
   public static FilesCheckout of(PlanDirectory directory) throws IOException {
-    Map<DomainName, ZoneSnapshot> readings = new HashMap<>();
+    Map<DomainName, ZoneSnapshot> snapshots = new HashMap<>();
     directory
         .inputs()
-        .forEach((zone, files) -> readings.put(zone, ZoneSnapshot.ofPresent(directory.layout(), files)));
+        .forEach((zone, files) -> snapshots.put(zone, ZoneSnapshot.ofPresent(directory.layout(), files)));
     // This comes after the stamps, and shows that they belong to the bytes that were read.
     boolean isUnchanged = directory.hasSameBytes();
     CheckoutFinder finder =
         new CheckoutFinder(directory.source(), Duration.ZERO, InstantSource.system());
-    CheckoutFinder.Found found = finder.find(directory.layout(), readings, Set.of(), Optional.empty());
+    CheckoutFinder.Found found = finder.find(directory.layout(), snapshots, Set.of(), Optional.empty());
     SortedTable<DomainName, DirectoryContents.Zone> zones = SortedTable.empty();
-    for (DomainName zone : readings.keySet()) {
-      CheckoutResult finding = isUnchanged ? found.zones().get(zone) : new CheckoutResult.Changing();
+    for (DomainName zone : snapshots.keySet()) {
+      CheckoutResult checkoutResult = isUnchanged ? found.zones().get(zone) : new CheckoutResult.Changing();
       zones =
           zones.plus(
               zone,
-              describe(found.isUnordered() ? CheckoutResult.UNORDERED : finding, directory.source().path()));
+              describe(found.isUnordered() ? CheckoutResult.UNORDERED : checkoutResult, directory.source().path()));
     }
     return new FilesCheckout(finder, zones);
   }
 
-  private static DirectoryContents.Zone describe(CheckoutResult finding, Path path) {
-    return switch (finding) {
+  private static DirectoryContents.Zone describe(CheckoutResult checkoutResult, Path path) {
+    return switch (checkoutResult) {
       case CheckoutResult.Known(Checkout checkout, boolean isEdited) ->
           new DirectoryContents.Zone(true, Optional.empty(), Optional.of(checkout), isEdited);
       case CheckoutResult.Changing _ ->

@@ -18,45 +18,45 @@ final class Links {
 
   /// @param real has no links, and need not exist
   /// @param links that lead there
-  record Way(Path real, List<Link> links) {}
+  record Resolution(Path real, List<Link> links) {}
 
-  private final Map<Path, Way> ways = new HashMap<>();
+  private final Map<Path, Resolution> ways = new HashMap<>();
 
   Path real(Path path) throws IOException {
-    return way(path).real();
+    return resolution(path).real();
   }
 
-  Way way(Path path) throws IOException {
-    return way(path.toAbsolutePath(), 0);
+  Resolution resolution(Path path) throws IOException {
+    return resolution(path.toAbsolutePath(), 0);
   }
 
-  private Way way(Path path, int depth) throws IOException {
-    Way way = ways.get(path);
-    if (way == null) {
-      way = path.getParent() == null ? new Way(path, List.of()) : follow(path, depth);
-      ways.put(path, way);
+  private Resolution resolution(Path path, int depth) throws IOException {
+    Resolution resolution = ways.get(path);
+    if (resolution == null) {
+      resolution = path.getParent() == null ? new Resolution(path, List.of()) : follow(path, depth);
+      ways.put(path, resolution);
     }
-    return way;
+    return resolution;
   }
 
-  private Way follow(Path path, int depth) throws IOException {
+  private Resolution follow(Path path, int depth) throws IOException {
     if (depth > MAX_CHAIN) {
       throw new FileSystemLoopException(path.toString());
     }
-    Way parent = way(path.getParent(), depth);
+    Resolution parent = resolution(path.getParent(), depth);
     Path entry = parent.real().resolve(path.getFileName()).normalize();
     List<Link> links = new ArrayList<>(parent.links());
-    Way rest;
+    Resolution rest;
     if (!entry.equals(path)) {
-      rest = way(entry, depth);
+      rest = resolution(entry, depth);
     } else if (Files.isSymbolicLink(path)) {
       Path target = Files.readSymbolicLink(path);
       links.add(new Link(path, target));
-      rest = way(path.resolveSibling(target), depth + 1);
+      rest = resolution(path.resolveSibling(target), depth + 1);
     } else {
-      return new Way(path, parent.links());
+      return new Resolution(path, parent.links());
     }
     links.addAll(rest.links());
-    return new Way(rest.real(), links);
+    return new Resolution(rest.real(), links);
   }
 }

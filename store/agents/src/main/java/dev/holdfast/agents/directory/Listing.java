@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 final class Listing implements AutoCloseable {
 
   private final Path directory;
-  private final WatchContext around;
+  private final WatchContext context;
   private final Predicate<Path> isPlanFile;
   private final FileEvents.Listener listener;
 
@@ -31,9 +31,9 @@ final class Listing implements AutoCloseable {
 
   /// @param isPlanFile judges an entry by its name
   /// @param onEvent runs when [#update] has something to do
-  Listing(Path directory, WatchContext around, Predicate<Path> isPlanFile, Runnable onEvent) {
+  Listing(Path directory, WatchContext context, Predicate<Path> isPlanFile, Runnable onEvent) {
     this.directory = directory;
-    this.around = around;
+    this.context = context;
     this.isPlanFile = isPlanFile;
     this.listener =
         (file, kind) -> {
@@ -46,7 +46,7 @@ final class Listing implements AutoCloseable {
           }
           onEvent.run();
         };
-    around.events().listen(directory, listener);
+    context.events().listen(directory, listener);
   }
 
   Set<Path> entries() {
@@ -79,18 +79,18 @@ final class Listing implements AutoCloseable {
     }
     replaced = new HashSet<>(touched);
     FileStamp before = stamp;
-    FileStamp now = around.stamp(directory);
-    boolean isAllInDoubt =
+    FileStamp now = context.stamp(directory);
+    boolean isAllStale =
         hasLostEvents.getAndSet(false)
             || !now.isSameFile(before)
             || touched.isEmpty() && !now.equals(before)
             || touched.stream().anyMatch(this::isOtherLink);
-    if (isAllInDoubt || isScan) {
+    if (isAllStale || isScan) {
       // If the listing fails, the next update finds everything in doubt.
       stamp = FileStamp.MISSING;
-      Set<Path> listed = now.kind() == FileStamp.Kind.DIRECTORY ? list(isAllInDoubt) : new HashSet<>();
+      Set<Path> listed = now.kind() == FileStamp.Kind.DIRECTORY ? list(isAllStale) : new HashSet<>();
       for (Path entry : listed) {
-        if (!entries.remove(entry) || isAllInDoubt) {
+        if (!entries.remove(entry) || isAllStale) {
           touched.add(entry);
         }
       }
@@ -114,7 +114,7 @@ final class Listing implements AutoCloseable {
 
   private Set<Path> list(boolean mayBeNew) throws IOException {
     if (mayBeNew) {
-      around.events().watch(directory);
+      context.events().watch(directory);
     }
     Set<Path> listed = new HashSet<>();
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
@@ -127,6 +127,6 @@ final class Listing implements AutoCloseable {
 
   @Override
   public void close() {
-    around.events().forget(directory, listener);
+    context.events().forget(directory, listener);
   }
 }

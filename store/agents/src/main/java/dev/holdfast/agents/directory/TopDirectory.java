@@ -17,7 +17,7 @@ import java.util.Set;
 /// directory of a split zone. The planner's path may itself be one place.
 final class TopDirectory implements AutoCloseable {
 
-  record Place(DomainName zone, Path path) {}
+  record ZonePath(DomainName zone, Path path) {}
 
   /// @param changed the places that may have appeared, changed or disappeared
   /// @param replaced those paths among them that are known to have changed
@@ -27,9 +27,9 @@ final class TopDirectory implements AutoCloseable {
   /// @param entries how many the directory has
   record Found(
       Optional<String> problem,
-      List<Place> changed,
+      List<ZonePath> changed,
       Set<Path> replaced,
-      List<Place> all,
+      List<ZonePath> all,
       List<Path> others,
       List<String> misnamed,
       int entries) {
@@ -48,25 +48,25 @@ final class TopDirectory implements AutoCloseable {
 
   private final Path path;
   private final PlanLayout layout;
-  private final WatchContext around;
+  private final WatchContext context;
   private final Listing listing;
 
   /// Each entry, with a place for each zone that is read from it.
-  private final Map<Path, List<Place>> known = new HashMap<>();
+  private final Map<Path, List<ZonePath>> known = new HashMap<>();
 
   /// The stamp of `path` while it is a place itself.
   private FileStamp single = FileStamp.MISSING;
 
   private boolean hasFailed;
 
-  TopDirectory(Path path, PlanLayout layout, WatchContext around, Runnable onEvent) {
+  TopDirectory(Path path, PlanLayout layout, WatchContext context, Runnable onEvent) {
     this.layout = layout;
     this.path = path;
-    this.around = around;
+    this.context = context;
     this.listing =
         new Listing(
             path,
-            around,
+            context,
             entry -> !layout.isNamedAsSplitZone(path) && layout.isNamedAsPlanFile(entry),
             onEvent);
   }
@@ -78,7 +78,7 @@ final class TopDirectory implements AutoCloseable {
   }
 
   private Found find(boolean isScan) {
-    FileStamp stamp = around.stamp(path);
+    FileStamp stamp = context.stamp(path);
     try {
       return switch (stamp.kind()) {
         case FILE -> single(stamp, isScan);
@@ -99,17 +99,17 @@ final class TopDirectory implements AutoCloseable {
     }
     // The listing of a split zone belongs to its WatchedZone, and a file has none.
     listing.close();
-    List<Place> place = places(path);
+    List<ZonePath> zonePath = zonePaths(path);
     boolean hasChanged = hasFailed || !stamp.equals(single);
     if (!stamp.isSameFile(single)) {
-      around.events().watch(path.getParent());
+      context.events().watch(path.getParent());
     }
     single = stamp;
     return new Found(
         Optional.empty(),
-        hasChanged ? place : List.of(),
+        hasChanged ? zonePath : List.of(),
         Set.of(path),
-        isScan ? place : List.of(),
+        isScan ? zonePath : List.of(),
         List.of(),
         List.of(),
         1);
@@ -123,32 +123,32 @@ final class TopDirectory implements AutoCloseable {
     if (hasFailed) {
       touched.addAll(known.keySet());
     }
-    List<Place> changed = new ArrayList<>();
+    List<ZonePath> changed = new ArrayList<>();
     List<Path> others = new ArrayList<>();
     List<String> misnamed = new ArrayList<>();
     for (Path entry : touched) {
       if (listing.entries().contains(entry)) {
-        known.computeIfAbsent(entry, _ -> place(entry, others, misnamed)).forEach(changed::add);
+        known.computeIfAbsent(entry, _ -> zonePath(entry, others, misnamed)).forEach(changed::add);
       } else if (known.containsKey(entry)) {
         known.remove(entry).forEach(changed::add);
       }
     }
-    List<Place> all = isScan ? known.values().stream().flatMap(List::stream).toList() : List.of();
+    List<ZonePath> all = isScan ? known.values().stream().flatMap(List::stream).toList() : List.of();
     return new Found(
         Optional.empty(), changed, listing.replaced(), all, others, misnamed, known.size());
   }
 
-  private List<Place> places(Path entry) {
-    return layout.zonesOf(entry).stream().map(zone -> new Place(zone, entry)).toList();
+  private List<ZonePath> zonePaths(Path entry) {
+    return layout.zonesOf(entry).stream().map(zone -> new ZonePath(zone, entry)).toList();
   }
 
-  private List<Place> place(Path entry, List<Path> others, List<String> misnamed) {
+  private List<ZonePath> zonePath(Path entry, List<Path> others, List<String> misnamed) {
     try {
-      List<Place> place = places(entry);
-      if (place.isEmpty() && !NumberFile.isNamedAsOne(entry)) {
+      List<ZonePath> zonePath = zonePaths(entry);
+      if (zonePath.isEmpty() && !NumberFile.isNamedAsOne(entry)) {
         others.add(entry);
       }
-      return place;
+      return zonePath;
     } catch (InvalidRecordException e) {
       misnamed.add(
           "%s is ignored, because its name is not that of a zone: %s"

@@ -12,12 +12,12 @@ final class Wakeup {
   private static final long GAP_NANOS = Duration.ofMillis(20).toNanos();
 
   private OptionalLong dueNanos = OptionalLong.empty();
-  private long lookedNanos = System.nanoTime() - GAP_NANOS;
+  private long polledNanos = System.nanoTime() - GAP_NANOS;
 
   /// A look begins, and will see everything that was signalled so far.
   synchronized void reset() {
     dueNanos = OptionalLong.empty();
-    lookedNanos = System.nanoTime();
+    polledNanos = System.nanoTime();
   }
 
   void signal() {
@@ -25,7 +25,7 @@ final class Wakeup {
   }
 
   synchronized void signalAt(long nanos) {
-    long at = nanos - lookedNanos < GAP_NANOS ? lookedNanos + GAP_NANOS : nanos;
+    long at = nanos - polledNanos < GAP_NANOS ? polledNanos + GAP_NANOS : nanos;
     if (dueNanos.isEmpty() || at - dueNanos.getAsLong() < 0) {
       dueNanos = OptionalLong.of(at);
       notifyAll();

@@ -61,11 +61,11 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
       long startNanos) {}
 
   private final PlanSource source;
-  private final WatchContext around;
+  private final WatchContext context;
   private final Runnable onResult;
   private final Consumer<DomainName> onChange;
   private SortedTable<DomainName, Zone> zones = SortedTable.empty();
-  private SortedTable<DomainName, ZoneSnapshot> readings = SortedTable.empty();
+  private SortedTable<DomainName, ZoneSnapshot> snapshots = SortedTable.empty();
 
   /// The zones with a reading that no search has examined.
   private final Set<DomainName> fresh = new HashSet<>();
@@ -80,31 +80,31 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   /// @param onResult runs in another thread when a look has not waited for its search
   /// @param onChange receives each zone for which [#describe] may have changed
   WatchedCheckouts(
-      PlanSource source, WatchContext around, Runnable onResult, Consumer<DomainName> onChange) {
+      PlanSource source, WatchContext context, Runnable onResult, Consumer<DomainName> onChange) {
     this.source = source;
-    this.around = around;
+    this.context = context;
     this.onResult = onResult;
     this.onChange = onChange;
-    this.thread = new CheckoutThread(source, around);
+    this.thread = new CheckoutThread(source, context);
   }
 
   /// Takes note of the contents that are in force for a zone.
   ///
-  /// @param reading is empty until the files of these contents are known for certain
-  void put(DomainName name, PlannedContents contents, Optional<ZoneSnapshot> reading) {
+  /// @param snapshot is empty until the files of these contents are known for certain
+  void put(DomainName name, PlannedContents contents, Optional<ZoneSnapshot> snapshot) {
     if (!zones.containsKey(name) || zones.get(name).contents != contents) {
       remove(name);
-      zones = zones.plus(name, new Zone(contents, around.clock().instant()));
+      zones = zones.plus(name, new Zone(contents, context.clock().instant()));
     }
-    if (reading.isPresent() && reading.get() != readings.get(name)) {
-      readings = readings.plus(name, reading.get());
+    if (snapshot.isPresent() && snapshot.get() != snapshots.get(name)) {
+      snapshots = snapshots.plus(name, snapshot.get());
       fresh.add(name);
     }
   }
 
   void remove(DomainName name) {
     zones = zones.minus(name);
-    readings = readings.minus(name);
+    snapshots = snapshots.minus(name);
     fresh.remove(name);
     undecided.remove(name);
   }
@@ -120,7 +120,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   }
 
   /// Starts a search unless one is running, and waits for it until `endNanos` at most.
-  void look(PlanLayout layout, long endNanos) throws InterruptedException {
+  void poll(PlanLayout layout, long endNanos) throws InterruptedException {
     if (search.isPresent() && !hasEnded(search.get())) {
       return;
     }
@@ -131,7 +131,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
     }
     Search started =
         new Search(
-            thread.find(layout, readings, due), zones, around.clock().instant(), System.nanoTime());
+            thread.find(layout, snapshots, due), zones, context.clock().instant(), System.nanoTime());
     search = Optional.of(started);
     try {
       take(started, started.result().get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
@@ -154,12 +154,12 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
               "%s: finding its commit or number has not ended after %d s; check the file system of the files and of their git repository"
                   .formatted(source.path(), OVERDUE.toSeconds()));
       Set<String> problems = new HashSet<>();
-      readings.keySet().forEach(name -> take(name, overdue, problems));
+      snapshots.keySet().forEach(name -> take(name, overdue, problems));
       problems.forEach(DirectoryLog::checkout);
     }
     if (hasPassed(GIVEN_UP, running.since())) {
       thread.close();
-      thread = new CheckoutThread(source, around);
+      thread = new CheckoutThread(source, context);
       return true;
     }
     return false;
@@ -171,16 +171,16 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
       isUnordered = found.isUnordered();
       zones.keySet().forEach(onChange);
       undecided.clear();
-      fresh.addAll(readings.keySet());
+      fresh.addAll(snapshots.keySet());
       fresh.removeAll(found.zones().keySet());
     }
     Set<String> problems = new HashSet<>();
     found
         .zones()
-        .forEach((name, finding) -> {
+        .forEach((name, checkoutResult) -> {
           // The zone may have got other contents during the search.
           if (zones.get(name) == ended.zones().get(name)) {
-            take(name, finding, problems);
+            take(name, checkoutResult, problems);
           }
         });
     problems.forEach(DirectoryLog::checkout);
@@ -192,20 +192,20 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   }
 
   /// @param problems receives the zone's problem if it is new
-  private void take(DomainName name, CheckoutResult finding, Set<String> problems) {
+  private void take(DomainName name, CheckoutResult checkoutResult, Set<String> problems) {
     Zone zone = zones.get(name);
     Optional<String> before = zone.problem;
-    Instant since = zone.unfinishedSince.orElseGet(around.clock()::instant);
+    Instant since = zone.unfinishedSince.orElseGet(context.clock()::instant);
     zone.problem = Optional.empty();
     zone.unfinishedSince = Optional.empty();
     undecided.add(name);
-    switch (finding) {
+    switch (checkoutResult) {
       case CheckoutResult.Known known -> {
         zone.known = Optional.of(known);
         undecided.remove(name);
       }
       case CheckoutResult.Changing _ -> {
-        if (zone.known.isEmpty() && hasPassed(around.settle().plus(MAX_CHANGE), zone.readAt)) {
+        if (zone.known.isEmpty() && hasPassed(context.settle().plus(MAX_CHANGE), zone.readAt)) {
           zone.problem =
               Optional.of(
                   source.path()
@@ -228,7 +228,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   }
 
   private boolean hasPassed(Duration time, Instant since) {
-    return !around.clock().instant().isBefore(since.plus(time));
+    return !context.clock().instant().isBefore(since.plus(time));
   }
 
   /// @param problem of the zone's own files

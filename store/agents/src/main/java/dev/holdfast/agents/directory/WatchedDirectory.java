@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// The current contents of a directory of plan files, of a split zone's directory, of a single file, or
-/// of the files that a configuration of octoDNS names. One thread calls [#look]; other threads
+/// of the files that a configuration of octoDNS names. One thread calls [#poll]; other threads
 /// access the file system for it.
 public final class WatchedDirectory implements AutoCloseable {
 
@@ -58,7 +58,7 @@ public final class WatchedDirectory implements AutoCloseable {
   private static final int FASTEST_SCAN = 2000;
 
   private final Path directory;
-  private final WatchContext around;
+  private final WatchContext context;
   private final WatchedSource source;
   private final WatchedCheckouts checkouts;
   private final Wakeup wakeup = new Wakeup();
@@ -85,7 +85,7 @@ public final class WatchedDirectory implements AutoCloseable {
   private final List<Path> newlyAwaited = new ArrayList<>();
 
   /// The rest of the present round of the rolling scan.
-  private final Deque<TopDirectory.Place> toScan = new ArrayDeque<>();
+  private final Deque<TopDirectory.ZonePath> toScan = new ArrayDeque<>();
 
   private double scanBudget;
   private Instant scannedAt;
@@ -132,19 +132,19 @@ public final class WatchedDirectory implements AutoCloseable {
             FileStamp::of));
   }
 
-  WatchedDirectory(PlanSource plans, WatchContext around) {
+  WatchedDirectory(PlanSource plans, WatchContext context) {
     this.directory = plans.path().toAbsolutePath();
-    this.around = around;
-    this.source = new WatchedSource(plans.absolute(), around, wakeup::signal);
-    this.checkouts = new WatchedCheckouts(plans.absolute(), around, wakeup::signal, touched::add);
-    this.scannedAt = around.clock().instant();
+    this.context = context;
+    this.source = new WatchedSource(plans.absolute(), context, wakeup::signal);
+    this.checkouts = new WatchedCheckouts(plans.absolute(), context, wakeup::signal, touched::add);
+    this.scannedAt = context.clock().instant();
   }
 
   /// Looks for changes and reads what has changed, for about a second at most. What takes longer is
   /// in the result of a later look.
   ///
   /// @return the same object as before if nothing has changed
-  public DirectoryContents look() throws InterruptedException {
+  public DirectoryContents poll() throws InterruptedException {
     wakeup.reset();
     long endNanos = System.nanoTime() + MAX_POLL_TIME.toNanos();
     takeReports(new HashSet<>(), endNanos);
@@ -167,7 +167,7 @@ public final class WatchedDirectory implements AutoCloseable {
     return result;
   }
 
-  /// The history of the commits that [#look] returns. A call takes a few seconds at most.
+  /// The history of the commits that [#poll] returns. A call takes a few seconds at most.
   public FilesHistory history() {
     return checkouts;
   }
@@ -210,7 +210,7 @@ public final class WatchedDirectory implements AutoCloseable {
         CompletableFuture.supplyAsync(() -> source.check(isScan), lister)
             .exceptionally(cause -> source.failure(directory + ": " + defect(directory, cause)));
     listing = Optional.of(started);
-    listingSince = around.clock().instant();
+    listingSince = context.clock().instant();
     try {
       takeListing(started.get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
     } catch (TimeoutException _) {
@@ -232,13 +232,13 @@ public final class WatchedDirectory implements AutoCloseable {
     }
     isListed = true;
     entries = found.entries();
-    for (TopDirectory.Place place : found.changed()) {
-      Zone zone = zone(place);
-      if (found.replaced().contains(place.path())
+    for (TopDirectory.ZonePath zonePath : found.changed()) {
+      Zone zone = zone(zonePath);
+      if (found.replaced().contains(zonePath.path())
           && zone.check.filter(Check::seemsToHang).isPresent()) {
         restart(zone);
       }
-      zone.watched.notice(place.path(), false);
+      zone.watched.notice(zonePath.path(), false);
       due.add(zone.name);
     }
     if (!found.all().isEmpty()) {
@@ -268,31 +268,31 @@ public final class WatchedDirectory implements AutoCloseable {
     for (Zone zone : zones.values()) {
       zone.check = Optional.empty();
       zone.watched.close();
-      zone.watched = watch(new TopDirectory.Place(zone.name, directory));
+      zone.watched = watch(new TopDirectory.ZonePath(zone.name, directory));
       due.add(zone.name);
     }
   }
 
-  private Zone zone(TopDirectory.Place place) {
+  private Zone zone(TopDirectory.ZonePath zonePath) {
     return zones.computeIfAbsent(
-        place.zone(),
+        zonePath.zone(),
         name -> {
           Zone zone = new Zone(name);
-          zone.watched = watch(place);
+          zone.watched = watch(zonePath);
           combined.expect(name);
           touched.add(name);
           return zone;
         });
   }
 
-  private WatchedZone watch(TopDirectory.Place place) {
+  private WatchedZone watch(TopDirectory.ZonePath zonePath) {
     return new WatchedZone(
-        place.zone(),
-        place.path(),
+        zonePath.zone(),
+        zonePath.path(),
         layout,
-        around,
+        context,
         () -> {
-          due.add(place.zone());
+          due.add(zonePath.zone());
           wakeup.signal();
         });
   }
@@ -309,27 +309,27 @@ public final class WatchedDirectory implements AutoCloseable {
   private void renew(Zone zone) {
     WatchedZone old = zone.watched;
     old.close();
-    zone.watched = watch(new TopDirectory.Place(zone.name, old.accessed()));
-    old.places().forEach(path -> zone.watched.notice(path, true));
+    zone.watched = watch(new TopDirectory.ZonePath(zone.name, old.accessed()));
+    old.zonePaths().forEach(path -> zone.watched.notice(path, true));
   }
 
-  private Zone scan(TopDirectory.Place place) {
-    Zone zone = zone(place);
-    zone.watched.notice(place.path(), true);
+  private Zone scan(TopDirectory.ZonePath zonePath) {
+    Zone zone = zone(zonePath);
+    zone.watched.notice(zonePath.path(), true);
     return zone;
   }
 
   /// Continues the rolling scan by as many files as the time since the last look allows.
   private void scanSome() {
-    Instant now = around.clock().instant();
+    Instant now = context.clock().instant();
     int rate = Math.clamp(Math.max(entries, files) / SCAN_SECONDS, SLOWEST_SCAN, FASTEST_SCAN);
     double seconds = Math.max(0, Duration.between(scannedAt, now).toNanos() / 1e9);
     scannedAt = now;
     scanBudget += rate * seconds;
     while (scanBudget > 0 && !toScan.isEmpty()) {
-      TopDirectory.Place place = toScan.remove();
-      if (zones.containsKey(place.zone())) {
-        Zone zone = scan(place);
+      TopDirectory.ZonePath zonePath = toScan.remove();
+      if (zones.containsKey(zonePath.zone())) {
+        Zone zone = scan(zonePath);
         // Each place also pays for its share of the other entries, which each round lists too.
         scanBudget -= Math.max(zone.files, Math.max(1.0, (double) entries / zones.size()));
         if (zone.check.isEmpty()) {
@@ -426,7 +426,7 @@ public final class WatchedDirectory implements AutoCloseable {
             state.problems(),
             state.awaited(),
             state.ignored(),
-            state.reading());
+            state.snapshot());
     touched.add(zone.name);
     if (state.hasFiles() && !before.hasFiles()) {
       combined.expect(zone.name);
@@ -472,7 +472,7 @@ public final class WatchedDirectory implements AutoCloseable {
   }
 
   private boolean isOverdue(Instant since) {
-    return !around.clock().instant().isBefore(since.plus(OVERDUE));
+    return !context.clock().instant().isBefore(since.plus(OVERDUE));
   }
 
   private static String overdue(Path file) {
@@ -492,7 +492,7 @@ public final class WatchedDirectory implements AutoCloseable {
       if (zone == null || !combined.isRead(name)) {
         checkouts.remove(name);
       } else if (combined.conflict(name).isEmpty()) {
-        zone.state.contents().ifPresent(it -> checkouts.put(name, it, zone.state.reading()));
+        zone.state.contents().ifPresent(it -> checkouts.put(name, it, zone.state.snapshot()));
       }
     }
   }
@@ -505,7 +505,7 @@ public final class WatchedDirectory implements AutoCloseable {
             .anyMatch(check -> !check.isScan && !check.hasStarted && !isOverdue(check.since));
     if (isListed && !(hasQueue && checkouts.isOrdered())) {
       long now = System.nanoTime();
-      checkouts.look(layout, now + Math.max(endNanos - now, MIN_SEARCH.toNanos()));
+      checkouts.poll(layout, now + Math.max(endNanos - now, MIN_SEARCH.toNanos()));
     }
   }
 
@@ -575,7 +575,7 @@ public final class WatchedDirectory implements AutoCloseable {
       wakeup.signalAt(timers.peek().nanos());
     }
     running.forEach(check -> check.isLeftRunning = true);
-    if (reports.stream().anyMatch(Check::isWorthALook)
+    if (reports.stream().anyMatch(Check::needsPoll)
         || due.stream().map(zones::get).anyMatch(zone -> zone != null && zone.check.isEmpty())) {
       wakeup.signal();
     }
@@ -589,7 +589,7 @@ public final class WatchedDirectory implements AutoCloseable {
     private final WatchedZone watched;
     private final WatchedZone.State before;
     private boolean isScan;
-    private volatile Instant since = around.clock().instant();
+    private volatile Instant since = context.clock().instant();
     private volatile boolean hasStarted;
     private volatile boolean isLongRead;
     private volatile boolean hasFailed;
@@ -604,7 +604,7 @@ public final class WatchedDirectory implements AutoCloseable {
 
     @Override
     public void run() {
-      since = around.clock().instant();
+      since = context.clock().instant();
       hasStarted = true;
       try {
         checked = watched.check(this::beginLongRead);
@@ -616,7 +616,7 @@ public final class WatchedDirectory implements AutoCloseable {
         checked = failure(e);
       }
       reports.add(this);
-      if (isLeftRunning && isWorthALook()) {
+      if (isLeftRunning && needsPoll()) {
         wakeup.signal();
       }
     }
@@ -643,7 +643,7 @@ public final class WatchedDirectory implements AutoCloseable {
           1);
     }
 
-    boolean isWorthALook() {
+    boolean needsPoll() {
       WatchedZone.Checked done = checked;
       return done != null
           && (!done.state().isSame(before)
@@ -658,6 +658,6 @@ public final class WatchedDirectory implements AutoCloseable {
     lister.shutdownNow();
     checkouts.close();
     readers.close();
-    around.events().close();
+    context.events().close();
   }
 }

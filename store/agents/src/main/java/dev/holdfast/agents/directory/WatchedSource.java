@@ -1,7 +1,7 @@
 package dev.holdfast.agents.directory;
 
 import dev.holdfast.agents.directory.TopDirectory.Found;
-import dev.holdfast.agents.directory.TopDirectory.Place;
+import dev.holdfast.agents.directory.TopDirectory.ZonePath;
 import dev.holdfast.agents.planfile.layout.PlanLayout;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
@@ -25,9 +25,9 @@ final class WatchedSource {
   record Listed(PlanLayout layout, Found found) {}
 
   private final PlanSource source;
-  private final WatchContext around;
+  private final WatchContext context;
   private final Runnable onEvent;
-  private final Debouncer completeness;
+  private final Debouncer debouncer;
   private PlanLayout layout;
   private List<TopDirectory> tops = List.of();
 
@@ -39,13 +39,13 @@ final class WatchedSource {
   private Optional<String> problem = Optional.empty();
 
   /// The changes that some directories have reported while another directory could not be listed.
-  private final Set<Place> changed = new LinkedHashSet<>();
+  private final Set<ZonePath> changed = new LinkedHashSet<>();
 
-  WatchedSource(PlanSource source, WatchContext around, Runnable onEvent) {
+  WatchedSource(PlanSource source, WatchContext context, Runnable onEvent) {
     this.source = source;
-    this.around = around;
+    this.context = context;
     this.onEvent = onEvent;
-    this.completeness = new Debouncer(around);
+    this.debouncer = new Debouncer(context);
     use(PlanLayout.ofDirectory(source));
   }
 
@@ -65,13 +65,13 @@ final class WatchedSource {
 
   private void followConfiguration() {
     Path path = source.path();
-    FileStamp stamp = around.stamp(path);
+    FileStamp stamp = context.stamp(path);
     if (stamp.kind() != FileStamp.Kind.FILE && !isConfigured) {
       return;
     }
-    isReadDue |= completeness.update(path, stamp);
+    isReadDue |= debouncer.update(path, stamp);
     for (Path included : layout.included()) {
-      isReadDue |= completeness.update(included, around.stamp(included));
+      isReadDue |= debouncer.update(included, context.stamp(included));
     }
     if (!isReadDue) {
       return;
@@ -80,10 +80,10 @@ final class WatchedSource {
       Instant start = Instant.now();
       if (!isConfigured && isConfiguration(path)) {
         isConfigured = true;
-        around.events().watch(path.getParent());
+        context.events().watch(path.getParent());
         problem = Optional.of(path + ": it was written in place, and is read when it has settled");
       }
-      if (isConfigured && !(completeness.incomplete().isEmpty() && read(stamp))) {
+      if (isConfigured && !(debouncer.incomplete().isEmpty() && read(stamp))) {
         return;
       }
       isReadDue = stamp.isRecentAt(start);
@@ -110,14 +110,14 @@ final class WatchedSource {
       return false;
     }
     PlanLayout read = PlanLayout.ofConfiguration(source);
-    if (!around.stamp(source.path()).equals(stamp)) {
+    if (!context.stamp(source.path()).equals(stamp)) {
       return false;
     }
     problem = Optional.empty();
     if (!read.equals(layout)) {
       use(read);
       DirectoryLog.warn(read.remarks());
-      read.included().forEach(file -> around.events().watch(file.getParent()));
+      read.included().forEach(file -> context.events().watch(file.getParent()));
     }
     return true;
   }
@@ -125,7 +125,7 @@ final class WatchedSource {
   private void use(PlanLayout next) {
     tops.forEach(TopDirectory::close);
     layout = next;
-    tops = next.tops().stream().map(top -> new TopDirectory(top, next, around, onEvent)).toList();
+    tops = next.tops().stream().map(top -> new TopDirectory(top, next, context, onEvent)).toList();
     changed.clear();
     isNewLayout = true;
   }
@@ -134,7 +134,7 @@ final class WatchedSource {
   private Listed listAll(boolean isScan) {
     List<Found> found = tops.stream().map(top -> top.check(isScan)).toList();
     Set<Path> replaced = new HashSet<>();
-    List<Place> all = new ArrayList<>();
+    List<ZonePath> all = new ArrayList<>();
     for (Found one : found) {
       changed.addAll(one.changed());
       replaced.addAll(one.replaced());
@@ -147,12 +147,12 @@ final class WatchedSource {
     }
     if (isNewLayout) {
       isNewLayout = false;
-      DirectoryLog.warn(layout.missing(changed.stream().map(Place::zone).collect(Collectors.toSet())));
+      DirectoryLog.warn(layout.missing(changed.stream().map(ZonePath::zone).collect(Collectors.toSet())));
     }
-    List<Place> places = List.copyOf(changed);
+    List<ZonePath> zonePaths = List.copyOf(changed);
     changed.clear();
     int entries = found.stream().mapToInt(Found::entries).sum();
     return new Listed(
-        layout, new Found(Optional.empty(), places, replaced, all, List.of(), List.of(), entries));
+        layout, new Found(Optional.empty(), zonePaths, replaced, all, List.of(), List.of(), entries));
   }
 }

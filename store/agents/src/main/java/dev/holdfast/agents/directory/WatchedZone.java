@@ -51,7 +51,7 @@ final class WatchedZone implements AutoCloseable {
   /// @param awaited a file that was written in place or deleted, and has not settled
   /// @param ignored a file whose names may be live, and that is not read. The other files are in
   ///   force
-  /// @param reading the files of `contents`; empty while a write could have left their stamps as
+  /// @param snapshot the files of `contents`; empty while a write could have left their stamps as
   ///   they are
   record State(
       boolean hasFiles,
@@ -59,7 +59,7 @@ final class WatchedZone implements AutoCloseable {
       List<String> problems,
       Optional<Path> awaited,
       Optional<PlanProblem> ignored,
-      Optional<ZoneSnapshot> reading) {
+      Optional<ZoneSnapshot> snapshot) {
 
     State(
         boolean hasFiles,
@@ -79,7 +79,7 @@ final class WatchedZone implements AutoCloseable {
           && problems.equals(other.problems)
           && awaited.equals(other.awaited)
           && ignored.equals(other.ignored)
-          && reading.equals(other.reading);
+          && snapshot.equals(other.snapshot);
     }
   }
 
@@ -89,18 +89,18 @@ final class WatchedZone implements AutoCloseable {
 
   private final DomainName zone;
   private final PlanLayout layout;
-  private final WatchContext around;
+  private final WatchContext context;
   private final Runnable onEvent;
   private final FileEvents.Listener listener;
 
-  private final Set<Path> places = ConcurrentHashMap.newKeySet(1);
+  private final Set<Path> zonePaths = ConcurrentHashMap.newKeySet(1);
   private final Set<Path> includes = ConcurrentHashMap.newKeySet(0);
   private final Map<Path, Listing> directories = new ConcurrentHashMap<>(0);
   private final Set<Path> noticed = ConcurrentHashMap.newKeySet(1);
   private final AtomicBoolean isScanDue = new AtomicBoolean();
   private volatile Path accessed;
 
-  private final Debouncer completeness;
+  private final Debouncer debouncer;
   private final SortedSet<Path> planFiles = new TreeSet<>();
   private final SortedMap<Path, String> unusable = new TreeMap<>();
   private final Set<Path> skipped = new HashSet<>();
@@ -111,7 +111,7 @@ final class WatchedZone implements AutoCloseable {
 
   private boolean isReadDue;
   private Optional<PlannedContents> contents = Optional.empty();
-  private Optional<ZoneSnapshot> reading = Optional.empty();
+  private Optional<ZoneSnapshot> snapshot = Optional.empty();
   private List<String> errors = List.of();
   private Optional<Instant> waitingSince = Optional.empty();
   private Optional<Instant> retryAt = Optional.empty();
@@ -119,13 +119,13 @@ final class WatchedZone implements AutoCloseable {
 
   /// @param onEvent runs when [#check] has something to do
   WatchedZone(
-      DomainName zone, Path place, PlanLayout layout, WatchContext around, Runnable onEvent) {
+      DomainName zone, Path zonePath, PlanLayout layout, WatchContext context, Runnable onEvent) {
     this.layout = layout;
     this.zone = zone;
-    this.around = around;
+    this.context = context;
     this.onEvent = onEvent;
-    this.accessed = place;
-    this.completeness = new Debouncer(around);
+    this.accessed = zonePath;
+    this.debouncer = new Debouncer(context);
     this.reader = new ZoneReader(zone, layout);
     this.listener =
         (file, _) -> {
@@ -135,16 +135,16 @@ final class WatchedZone implements AutoCloseable {
   }
 
   /// The next check looks at this place, and at all other files of the zone if `isScan`.
-  void notice(Path place, boolean isScan) {
-    if (places.add(place) && !layout.isNamedAsSplitZone(place)) {
-      around.events().listen(place, listener);
+  void notice(Path zonePath, boolean isScan) {
+    if (zonePaths.add(zonePath) && !layout.isNamedAsSplitZone(zonePath)) {
+      context.events().listen(zonePath, listener);
     }
-    noticed.add(place);
+    noticed.add(zonePath);
     isScanDue.compareAndSet(false, isScan);
   }
 
-  Set<Path> places() {
-    return places;
+  Set<Path> zonePaths() {
+    return zonePaths;
   }
 
   /// The file that the running check has accessed last.
@@ -158,44 +158,44 @@ final class WatchedZone implements AutoCloseable {
 
   /// @param onLongRead runs before a read that takes a while
   Checked check(Runnable onLongRead) throws InterruptedException {
-    suspects().forEach(this::observe);
-    boolean isRetryDue = retryAt.filter(at -> !around.clock().instant().isBefore(at)).isPresent();
+    candidates().forEach(this::observe);
+    boolean isRetryDue = retryAt.filter(at -> !context.clock().instant().isBefore(at)).isPresent();
     isReadDue |= isRetryDue || !changed.isEmpty();
-    if (isReadDue && completeness.incomplete().isEmpty() && unusable.isEmpty()) {
+    if (isReadDue && debouncer.incomplete().isEmpty() && unusable.isEmpty()) {
       read(onLongRead);
     }
     long present =
         directories.values().stream().filter(one -> !one.stamp().equals(FileStamp.MISSING)).count();
-    return new Checked(state(), again(), completeness.files().size() + (int) present);
+    return new Checked(state(), again(), debouncer.files().size() + (int) present);
   }
 
-  private Set<Path> suspects() {
+  private Set<Path> candidates() {
     boolean isScan = isScanDue.getAndSet(false);
-    Set<Path> suspects = new HashSet<>(completeness.incomplete());
+    Set<Path> candidates = new HashSet<>(debouncer.incomplete());
     for (Path file : noticed) {
       noticed.remove(file);
-      suspects.add(file);
+      candidates.add(file);
     }
     if (isScan) {
-      suspects.addAll(completeness.files());
+      candidates.addAll(debouncer.files());
     }
-    if (!suspects.isEmpty()) {
+    if (!candidates.isEmpty()) {
       // A link that leads to a zone file may lead to its includes too.
-      suspects.addAll(includes);
+      candidates.addAll(includes);
     }
-    for (Path place : places) {
-      if (layout.isNamedAsSplitZone(place)) {
-        suspects.remove(place);
-        suspects.addAll(list(place, isScan));
+    for (Path zonePath : zonePaths) {
+      if (layout.isNamedAsSplitZone(zonePath)) {
+        candidates.remove(zonePath);
+        candidates.addAll(list(zonePath, isScan));
       }
     }
-    return suspects;
+    return candidates;
   }
 
   private Set<Path> list(Path directory, boolean isScan) {
     Listing listing =
         directories.computeIfAbsent(
-            directory, _ -> new Listing(directory, around, SplitZone::isRead, onEvent));
+            directory, _ -> new Listing(directory, context, SplitZone::isRead, onEvent));
     accessed = directory;
     unusable.remove(directory);
     try {
@@ -222,7 +222,7 @@ final class WatchedZone implements AutoCloseable {
   }
 
   private boolean isPlanFile(Path file) {
-    return places.contains(file) || directories.containsKey(file.getParent()) && SplitZone.isRead(file);
+    return zonePaths.contains(file) || directories.containsKey(file.getParent()) && SplitZone.isRead(file);
   }
 
   /// Takes in the present stamp of a file.
@@ -232,12 +232,12 @@ final class WatchedZone implements AutoCloseable {
       return;
     }
     accessed = file;
-    FileStamp stamp = around.stamp(file);
+    FileStamp stamp = context.stamp(file);
     if (stamp.kind() == FileStamp.Kind.DIRECTORY) {
 
       stamp = FileStamp.MISSING;
     }
-    if (completeness.update(file, stamp)) {
+    if (debouncer.update(file, stamp)) {
       changed.add(file);
       retryPause = FIRST_RETRY;
     }
@@ -258,11 +258,11 @@ final class WatchedZone implements AutoCloseable {
       reader = new ZoneReader(zone, layout);
       changed.clear();
       keepIncludes(Set.of());
-      reading = Optional.empty();
+      snapshot = Optional.empty();
       finish(Optional.empty(), List.of(), Duration.ZERO);
       return;
     }
-    if (bytes(changed.isEmpty() ? completeness.files() : changed) > LARGE_BYTES) {
+    if (bytes(changed.isEmpty() ? debouncer.files() : changed) > LARGE_BYTES) {
       onLongRead.run();
       // A file that is read within a tick of its last write has to be read twice.
       Thread.sleep(FileStamp.TICK);
@@ -284,23 +284,23 @@ final class WatchedZone implements AutoCloseable {
       problems = List.of(describe(e.getCause()));
     }
     inputs.files.forEach(this::observe);
-    boolean isComplete = changed.isEmpty() && completeness.incomplete().isEmpty();
+    boolean isComplete = changed.isEmpty() && debouncer.incomplete().isEmpty();
     if (isComplete) {
       finish(read, problems, Duration.between(start, Instant.now()));
     }
     inputs.files.stream()
-        .filter(file -> completeness.stamp(file).isRecentAt(start))
+        .filter(file -> debouncer.stamp(file).isRecentAt(start))
         .forEach(changed::add);
     if (isComplete && problems.isEmpty()) {
-      reading =
+      snapshot =
           changed.isEmpty()
-              ? Optional.of(new ZoneSnapshot(layout, completeness.stamps()))
+              ? Optional.of(new ZoneSnapshot(layout, debouncer.stamps()))
               : Optional.empty();
     }
   }
 
   private long bytes(Set<Path> files) {
-    return files.stream().mapToLong(file -> completeness.stamp(file).size()).sum();
+    return files.stream().mapToLong(file -> debouncer.stamp(file).size()).sum();
   }
 
   private String describe(IOException failure) {
@@ -318,7 +318,7 @@ final class WatchedZone implements AutoCloseable {
     retryAt = Optional.empty();
     if (!problems.isEmpty()) {
       Duration pause = Collections.max(List.of(retryPause, took.multipliedBy(RETRY_FACTOR)));
-      retryAt = Optional.of(around.clock().instant().plus(pause));
+      retryAt = Optional.of(context.clock().instant().plus(pause));
       retryPause = Collections.min(List.of(retryPause.multipliedBy(2), LAST_RETRY));
     }
   }
@@ -326,8 +326,8 @@ final class WatchedZone implements AutoCloseable {
   private void keepIncludes(Set<Path> used) {
     for (Path file : includes) {
       if (!used.contains(file) && includes.remove(file) && !isPlanFile(file)) {
-        around.events().forget(file, listener);
-        completeness.forget(file);
+        context.events().forget(file, listener);
+        debouncer.forget(file);
       }
     }
   }
@@ -339,8 +339,8 @@ final class WatchedZone implements AutoCloseable {
             .sorted()
             .findFirst()
             .flatMap(SplitZone::remarkIfSkipped);
-    Instant now = around.clock().instant();
-    if (completeness.incomplete().isEmpty()) {
+    Instant now = context.clock().instant();
+    if (debouncer.incomplete().isEmpty()) {
       waitingSince =
           isReadDue && unusable.isEmpty()
               ? waitingSince.or(() -> Optional.of(now))
@@ -353,11 +353,11 @@ final class WatchedZone implements AutoCloseable {
     }
     List<String> problems =
         unusable.entrySet().stream()
-            .filter(file -> !completeness.incomplete().contains(file.getKey()))
+            .filter(file -> !debouncer.incomplete().contains(file.getKey()))
             .map(file -> file.getKey() + ": " + file.getValue())
             .toList();
-    Optional<Path> awaited = completeness.awaited();
-    Duration longest = around.settle().plus(MAX_WAIT);
+    Optional<Path> awaited = debouncer.awaited();
+    Duration longest = context.settle().plus(MAX_WAIT);
     if (waitingSince.filter(since -> since.plus(longest).isBefore(now)).isPresent()) {
       problems =
           List.of(
@@ -365,18 +365,18 @@ final class WatchedZone implements AutoCloseable {
                   .formatted(awaited.orElse(accessed), longest.toSeconds()));
     }
     return new State(
-        true, contents, problems.isEmpty() ? errors : problems, awaited, ignored, reading);
+        true, contents, problems.isEmpty() ? errors : problems, awaited, ignored, snapshot);
   }
 
   private Optional<Duration> again() {
-    if (!completeness.incomplete().isEmpty()) {
-      return Optional.of(completeness.remaining());
+    if (!debouncer.incomplete().isEmpty()) {
+      return Optional.of(debouncer.remaining());
     }
     if (!unusable.isEmpty()) {
       return Optional.empty();
     }
     return changed.isEmpty()
-        ? retryAt.map(at -> Duration.between(around.clock().instant(), at))
+        ? retryAt.map(at -> Duration.between(context.clock().instant(), at))
         : Optional.of(FileStamp.TICK);
   }
 
@@ -393,10 +393,10 @@ final class WatchedZone implements AutoCloseable {
     @Override
     public void included(Path file) {
       if (files.add(file)) {
-        around.events().watch(file.getParent());
+        context.events().watch(file.getParent());
       }
       if (includes.add(file)) {
-        around.events().listen(file, listener);
+        context.events().listen(file, listener);
         observe(file);
         changed.remove(file);
       }
@@ -410,8 +410,8 @@ final class WatchedZone implements AutoCloseable {
 
   @Override
   public void close() {
-    places.forEach(place -> around.events().forget(place, listener));
-    includes.forEach(file -> around.events().forget(file, listener));
+    zonePaths.forEach(zonePath -> context.events().forget(zonePath, listener));
+    includes.forEach(file -> context.events().forget(file, listener));
     directories.values().forEach(Listing::close);
   }
 }

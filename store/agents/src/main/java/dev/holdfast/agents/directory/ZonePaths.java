@@ -22,13 +22,13 @@ final class ZonePaths {
     Collection<String> names(Path directory) throws IOException;
   }
 
-  private record Place(Path path, List<DomainName> zones, boolean isSplit) {}
+  private record TopEntry(Path path, List<DomainName> zones, boolean isSplit) {}
 
   private final PlanLayout layout;
 
   /// The entries of each top directory at its last listing, because parsing their names takes longer
   /// than listing them.
-  private final Map<Path, Map<String, Place>> known = new HashMap<>();
+  private final Map<Path, Map<String, TopEntry>> known = new HashMap<>();
 
   ZonePaths(PlanLayout layout) {
     this.layout = layout;
@@ -41,10 +41,10 @@ final class ZonePaths {
   /// The plan files of the wanted zones. A split zone without files is given as its directory.
   Map<DomainName, List<Path>> files(Directories directories, Set<DomainName> wanted) throws IOException {
     Map<DomainName, List<Path>> files = new HashMap<>();
-    for (Place place : places(directories)) {
-      for (DomainName zone : place.zones()) {
+    for (TopEntry topEntry : topEntries(directories)) {
+      for (DomainName zone : topEntry.zones()) {
         if (wanted.contains(zone)) {
-          files.computeIfAbsent(zone, _ -> new ArrayList<>(1)).addAll(filesAt(place, directories));
+          files.computeIfAbsent(zone, _ -> new ArrayList<>(1)).addAll(filesAt(topEntry, directories));
         }
       }
     }
@@ -52,48 +52,48 @@ final class ZonePaths {
   }
 
   boolean hasAny(Directories directories) throws IOException {
-    return places(directories).stream().anyMatch(it -> !it.zones().isEmpty());
+    return topEntries(directories).stream().anyMatch(it -> !it.zones().isEmpty());
   }
 
-  private static List<Path> filesAt(Place place, Directories directories) throws IOException {
+  private static List<Path> filesAt(TopEntry topEntry, Directories directories) throws IOException {
     List<Path> files =
-        place.isSplit()
-            ? directories.names(place.path()).stream()
-                .map(place.path()::resolve)
+        topEntry.isSplit()
+            ? directories.names(topEntry.path()).stream()
+                .map(topEntry.path()::resolve)
                 .filter(SplitZone::isRead)
                 .toList()
             : List.of();
-    return files.isEmpty() ? List.of(place.path()) : files;
+    return files.isEmpty() ? List.of(topEntry.path()) : files;
   }
 
-  private List<Place> places(Directories directories) throws IOException {
-    List<Place> places = new ArrayList<>();
+  private List<TopEntry> topEntries(Directories directories) throws IOException {
+    List<TopEntry> topEntries = new ArrayList<>();
     for (Path top : layout.tops()) {
       if (layout.isSingle(top)) {
         String name = top.getFileName().toString();
         if (directories.names(top.toAbsolutePath().getParent()).contains(name)) {
-          places.add(place(top.resolveSibling(""), name));
+          topEntries.add(topEntry(top.resolveSibling(""), name));
         }
       } else {
-        Map<String, Place> before = known.getOrDefault(top, Map.of());
-        Map<String, Place> now = new HashMap<>();
+        Map<String, TopEntry> before = known.getOrDefault(top, Map.of());
+        Map<String, TopEntry> now = new HashMap<>();
         for (String name : directories.names(top)) {
-          now.put(name, before.containsKey(name) ? before.get(name) : place(top, name));
+          now.put(name, before.containsKey(name) ? before.get(name) : topEntry(top, name));
         }
         known.put(top, now);
-        places.addAll(now.values());
+        topEntries.addAll(now.values());
       }
     }
-    return places;
+    return topEntries;
   }
 
-  private Place place(Path directory, String name) {
+  private TopEntry topEntry(Path directory, String name) {
     try {
       Path path = directory.resolve(name);
-      return new Place(path, layout.zonesOf(path), layout.isNamedAsSplitZone(path));
+      return new TopEntry(path, layout.zonesOf(path), layout.isNamedAsSplitZone(path));
     } catch (InvalidRecordException | InvalidPathException _) {
       // The entry belongs to no zone. The listing of the plan files reports its name.
-      return new Place(directory, List.of(), false);
+      return new TopEntry(directory, List.of(), false);
     }
   }
 }

@@ -494,12 +494,12 @@ public final class EnactorPass {
           subjects
               .computeIfAbsent(generation, _ -> new HashMap<>())
               .computeIfAbsent(refusal.getRule(), _ -> new HashSet<>());
-      return logged.size() < LINES_PER_RULE && logged.add(place(refusal));
+      return logged.size() < LINES_PER_RULE && logged.add(logKey(refusal));
     }
 
     /// The limit of a zone refuses all its names for one reason, which needs only one line. So does
     /// the wait for new health checks.
-    private static String place(Refusal refusal) {
+    private static String logKey(Refusal refusal) {
       if (refusal.getRule().equals(Rule.UNCHECKED)) {
         return "";
       }

@@ -57,7 +57,7 @@ final class GatePoller implements AutoCloseable {
   private final Duration recheck;
   private final Map<String, Path> tokens;
   private final Map<String, Trial> trials = new ConcurrentHashMap<>();
-  private final Semaphore news = new Semaphore(0);
+  private final Semaphore wakeups = new Semaphore(0);
   private final ExecutorService asking = Executors.newVirtualThreadPerTaskExecutor();
   private final Set<String> beingAsked = ConcurrentHashMap.newKeySet();
   private final Map<String, Report> reported = new ConcurrentHashMap<>();
@@ -84,13 +84,13 @@ final class GatePoller implements AutoCloseable {
 
   /// Makes the poller read the rollouts at once, because a zone may have got a policy.
   void wake() {
-    news.release();
+    wakeups.release();
   }
 
   private void turn() throws InterruptedException {
     Duration pause = poll() ? INTERVAL : recheck;
-    if (news.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-      news.drainPermits();
+    if (wakeups.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+      wakeups.drainPermits();
     }
   }
 

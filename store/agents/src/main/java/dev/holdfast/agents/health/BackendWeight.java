@@ -24,10 +24,10 @@ final class BackendWeight {
   }
 
   /// Whether this problem has not been reported since the last usable weight.
-  boolean isNews(String now) {
-    boolean news = !problem.equals(now);
+  boolean isNewProblem(String now) {
+    boolean isDifferent = !problem.equals(now);
     problem = now;
-    return news;
+    return isDifferent;
   }
 
   /// @throws IllegalArgumentException with the reason if the weight stays as it is for now

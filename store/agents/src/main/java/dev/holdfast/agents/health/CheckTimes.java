@@ -15,10 +15,10 @@ record CheckTimes(long originNanos, Duration interval) {
 
   /// Spreads `count` backends over the interval.
   ///
-  /// @param place of this one among them, from 0
-  static CheckTimes spread(long nowNanos, Duration interval, int place, int count) {
+  /// @param index of this one among them, from 0
+  static CheckTimes spread(long nowNanos, Duration interval, int index, int count) {
     long groups = Math.max(GROUPS, Math.ceilDiv(count, MAX_GROUP));
-    long group = groups * place / count;
+    long group = groups * index / count;
     return new CheckTimes(nowNanos + interval.toNanos() / groups * group, interval);
   }
 

@@ -38,7 +38,7 @@ import java.util.function.Predicate;
 final class CheckedBackends {
 
   /// A quarter of the request limit, so that a part delays other writes only briefly.
-  private static final int PART_OCTETS = 256 << 10;
+  private static final int PART_BYTES = 256 << 10;
 
   /// The backends that fill a part if their texts are of a usual length.
   static final int PART_BACKENDS = 2_500;
@@ -304,23 +304,23 @@ final class CheckedBackends {
 
   private Part nextPart(Predicate<String> isWanted) {
     Part part = new Part(new ArrayList<>(), new ArrayList<>());
-    int octets = 0;
+    int bytes = 0;
     int count = 0;
     for (Set<String> queue : List.of(urgent, removed, newlyDown, others)) {
       for (String name : queue) {
         if (!isWanted.test(name)) {
           continue;
         }
-        if (octets >= PART_OCTETS || count++ == PART_BACKENDS) {
+        if (bytes >= PART_BYTES || count++ == PART_BACKENDS) {
           return part;
         }
         Optional<BackendReport> report = report(name);
         if (report.isPresent()) {
           part.backends().add(report.get());
-          octets += report.get().getSerializedSize();
+          bytes += report.get().getSerializedSize();
         } else {
           part.removed().add(name);
-          octets += name.getBytes(StandardCharsets.UTF_8).length;
+          bytes += name.getBytes(StandardCharsets.UTF_8).length;
         }
       }
     }

@@ -15,7 +15,7 @@ import java.net.InetSocketAddress;
 /// Calls the standard health service of gRPC over a connection of its own.
 final class GrpcProbe {
 
-  private static final int MAX_OCTETS = 4096;
+  private static final int MAX_BYTES = 4096;
 
   private GrpcProbe() {}
 
@@ -27,7 +27,7 @@ final class GrpcProbe {
                 new InetSocketAddress(check.address(), options.port()), credentials)
             .overrideAuthority(options.host())
             .proxyDetector(_ -> null)
-            .maxInboundMessageSize(MAX_OCTETS)
+            .maxInboundMessageSize(MAX_BYTES)
             .directExecutor()
             .build();
     try {

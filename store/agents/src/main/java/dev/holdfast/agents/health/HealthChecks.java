@@ -557,7 +557,7 @@ public final class HealthChecks implements AutoCloseable {
   }
 
   private synchronized void keepWeight(Backend backend, String reason) {
-    if (backend.weight.isNews(reason) && keptWeight.allows()) {
+    if (backend.weight.isNewProblem(reason) && keptWeight.allows()) {
       log.warn("{} keeps its weight: {}", named(backend), reason);
     }
   }

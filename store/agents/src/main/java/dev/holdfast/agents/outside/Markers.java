@@ -104,7 +104,7 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
 
   /// The generation of an endpoint; 0 if it has none.
   long generation(DomainName owner) {
-    return groups.getOrDefault(place(owner), DIVIDED).generations().getOrDefault(owner, 0L);
+    return groups.getOrDefault(markerPrefix(owner), DIVIDED).generations().getOrDefault(owner, 0L);
   }
 
   /// An endpoint as the target holds it. If an earlier release has adopted the zone again, both
@@ -153,7 +153,7 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
   }
 
   /// The digits of the marker that `owner` belongs to, whether or not that marker exists.
-  String place(DomainName owner) {
+  String markerPrefix(DomainName owner) {
     String hash = hash(owner);
     String nearest = groups.floorKey(hash);
     if (nearest != null && hash.startsWith(nearest) && !isDivided(nearest)) {
@@ -187,15 +187,15 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
   /// The marker comparisons and replacements that must accompany a write of `batch`. A missing root
   /// marker is created.
   List<MarkerChange> changes(List<TargetChange> batch) {
-    SortedMap<String, SortedMap<DomainName, Long>> places = new TreeMap<>();
+    SortedMap<String, SortedMap<DomainName, Long>> byPrefix = new TreeMap<>();
     if (!isPresent() && !isDivided("")) {
-      places.put("", new TreeMap<>());
+      byPrefix.put("", new TreeMap<>());
     }
     List<MarkerChange> changes = new ArrayList<>();
     for (TargetChange change : batch) {
       DomainName owner = change.owner();
       SortedMap<DomainName, Long> generations =
-          places.computeIfAbsent(place(owner), _ -> new TreeMap<>());
+          byPrefix.computeIfAbsent(markerPrefix(owner), _ -> new TreeMap<>());
       if (change.generation() > 0) {
         generations.put(owner, change.generation());
       }
@@ -210,33 +210,33 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
                       Optional.empty())));
     }
     Stream<String> compared =
-        places.keySet().stream()
-            .filter(place -> !place.isEmpty() && !groups.containsKey(place))
-            .map(place -> place.substring(0, place.length() - 1));
-    Stream.concat(isPresent() || places.containsKey("") ? Stream.of() : Stream.of(""), compared)
+        byPrefix.keySet().stream()
+            .filter(markerPrefix -> !markerPrefix.isEmpty() && !groups.containsKey(markerPrefix))
+            .map(markerPrefix -> markerPrefix.substring(0, markerPrefix.length() - 1));
+    Stream.concat(isPresent() || byPrefix.containsKey("") ? Stream.of() : Stream.of(""), compared)
         .distinct()
         .forEach(divided -> changes.add(same(divided)));
-    places.forEach((place, some) -> {
+    byPrefix.forEach((markerPrefix, some) -> {
       SortedMap<DomainName, Long> all =
-          new TreeMap<>(groups.getOrDefault(place, DIVIDED).generations());
+          new TreeMap<>(groups.getOrDefault(markerPrefix, DIVIDED).generations());
       all.putAll(some);
-      write(place, all, changes);
+      write(markerPrefix, all, changes);
     });
     return changes;
   }
 
   private void write(
-      String place, SortedMap<DomainName, Long> generations, List<MarkerChange> changes) {
-    RecordSet text = MarkerText.recordSet(name(place), zone, generations);
-    if (text.rdata().getFirst().length() <= CHARACTERS || place.length() == DIGITS) {
-      changes.add(change(place, new Group(text, generations)));
+      String markerPrefix, SortedMap<DomainName, Long> generations, List<MarkerChange> changes) {
+    RecordSet text = MarkerText.recordSet(name(markerPrefix), zone, generations);
+    if (text.rdata().getFirst().length() <= CHARACTERS || markerPrefix.length() == DIGITS) {
+      changes.add(change(markerPrefix, new Group(text, generations)));
       return;
     }
-    changes.add(change(place, DIVIDED));
+    changes.add(change(markerPrefix, DIVIDED));
     SortedMap<String, SortedMap<DomainName, Long>> parts = new TreeMap<>();
     generations.forEach((owner, generation) ->
         parts
-            .computeIfAbsent(hash(owner).substring(0, place.length() + 1), _ -> new TreeMap<>())
+            .computeIfAbsent(hash(owner).substring(0, markerPrefix.length() + 1), _ -> new TreeMap<>())
             .put(owner, generation));
     parts.forEach((part, some) -> write(part, some, changes));
   }
@@ -247,9 +247,9 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     return change(divided, groups.getOrDefault(divided, DIVIDED));
   }
 
-  private MarkerChange change(String place, Group after) {
+  private MarkerChange change(String markerPrefix, Group after) {
     return new MarkerChange(
-        name(place), Optional.ofNullable(groups.get(place)).map(Group::held), Optional.of(after));
+        name(markerPrefix), Optional.ofNullable(groups.get(markerPrefix)).map(Group::held), Optional.of(after));
   }
 
   /// Notes changes that the target has carried out.

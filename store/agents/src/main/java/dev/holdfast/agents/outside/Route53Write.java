@@ -62,7 +62,7 @@ final class Route53Write {
   ///
   /// @return false if the zone has changed since it was read
   private boolean send(List<TargetChange> all) {
-    List<TargetChange> batch = all.stream().filter(this::hasRoom).toList();
+    List<TargetChange> batch = all.stream().filter(this::hasSpace).toList();
     if (batch.isEmpty()) {
       return true;
     }
@@ -117,13 +117,13 @@ final class Route53Write {
   }
 
   private void refuse(TargetChange change, TargetException refusal) {
-    boolean noRoom = refusal.cause().contains(LIMIT);
-    full |= noRoom;
-    refused.put(change.owner(), noRoom ? FULL : refusal.cause());
+    boolean noSpace = refusal.cause().contains(LIMIT);
+    full |= noSpace;
+    refused.put(change.owner(), noSpace ? FULL : refusal.cause());
   }
 
   /// Once the hosted zone is found full, no further changes that add record sets are sent.
-  private boolean hasRoom(TargetChange change) {
+  private boolean hasSpace(TargetChange change) {
     if (full && growth(change) > 0) {
       refused.put(change.owner(), FULL);
       return false;

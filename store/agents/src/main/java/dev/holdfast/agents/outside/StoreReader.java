@@ -111,14 +111,14 @@ final class StoreReader {
     changed.forEach((owner, sent) -> add(owner, sent, endpoints));
     List<DomainName> unclear =
         changed.keySet().stream()
-            .filter(owner -> !isNews(held.at(owner), endpoints.get(owner)))
+            .filter(owner -> !isCurrent(held.at(owner), endpoints.get(owner)))
             .toList();
     endpoints.keySet().removeAll(unclear);
     read(unclear, endpoints);
     return new TargetZone(zone, endpoints, 0);
   }
 
-  private static boolean isNews(Endpoint held, Endpoint sent) {
+  private static boolean isCurrent(Endpoint held, Endpoint sent) {
     return sent != null
         && !sent.contents().isEmpty()
         && (sent.generation() > held.generation() || sent.equals(held));

@@ -156,9 +156,9 @@ final class TargetGuard {
         .build();
   }
 
-  /// @param place where an override has to be granted
+  /// @param overrideScope where an override has to be granted
   private Refusal refusal(
-      String rule, DomainName owner, DomainName place, Guard.Violation violation) {
+      String rule, DomainName owner, DomainName overrideScope, Guard.Violation violation) {
     String message =
         """
         the change of %s at the target would break %s (%s): %s. To allow it: \
@@ -170,7 +170,7 @@ final class TargetGuard {
                 FixedTexts.limit(violation),
                 FixedTexts.figure(violation),
                 rule,
-                place,
+                overrideScope,
                 isEnactor ? " --for-enactors" : "");
     return Refusal.newBuilder()
         .setRule(rule)
@@ -221,7 +221,7 @@ final class TargetGuard {
                     .containsAll(held.find(set.type()).map(RecordSet::rdata).orElse(List.of())));
   }
 
-  private boolean isOverridden(String rule, DomainName place) {
+  private boolean isOverridden(String rule, DomainName overrideScope) {
     long now = Instant.now().getEpochSecond();
     return client
         .overrides()
@@ -230,7 +230,7 @@ final class TargetGuard {
         .anyMatch(granted ->
             granted.getExpiresAt().getSeconds() > now
                 && granted.getRulesList().contains(rule)
-                && granted.getEndpointsList().contains(place.toString()));
+                && granted.getEndpointsList().contains(overrideScope.toString()));
   }
 
   /// The guard settings of a zone in the store, reduced to those that apply to a target's records.

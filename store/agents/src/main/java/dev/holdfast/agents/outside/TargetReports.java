@@ -42,7 +42,7 @@ final class TargetReports {
   private static final Duration CLAIM = Duration.ofMinutes(10);
 
   /// Above this many claims in the store, an enactor ends old ones. All targets share the limit.
-  static final long CROWDED = Limit.CLAIMS.usual() / 2;
+  static final long CLAIM_THRESHOLD = Limit.CLAIMS.usual() / 2;
 
   private final HoldfastClient client;
   private final String target;
@@ -62,7 +62,7 @@ final class TargetReports {
     generations.retainAll(sealed());
     // After an outage, more plans may be due than the store has claims.
     List<Long> newest =
-        generations.stream().sorted(Comparator.reverseOrder()).limit(CROWDED / 2).toList();
+        generations.stream().sorted(Comparator.reverseOrder()).limit(CLAIM_THRESHOLD / 2).toList();
     if (!newest.isEmpty()) {
       endOldClaims(newest.size());
       newest.forEach(generation -> claim(generation, CLAIM));
@@ -84,7 +84,7 @@ final class TargetReports {
         .filter(it -> !it.getExpired() && lasts(it, CLAIM))
         .map(Claim::getGeneration)
         .sorted()
-        .limit(Math.max(0, lasting + more - CROWDED))
+        .limit(Math.max(0, lasting + more - CLAIM_THRESHOLD))
         .forEach(generation -> claim(generation, Limits.CLAIM_LIFE_MIN));
   }
 
@@ -124,7 +124,7 @@ final class TargetReports {
 
   private void report(Map<DomainName, Long> generations, Optional<Duration> delay) {
     load();
-    Map<Long, List<DomainName>> news =
+    Map<Long, List<DomainName>> unreported =
         generations.entrySet().stream()
             .filter(one -> one.getValue() > reported.getOrDefault(one.getKey(), 0L))
             .collect(
@@ -132,11 +132,11 @@ final class TargetReports {
                     Map.Entry::getValue,
                     TreeMap::new,
                     Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
-    if (news.isEmpty()) {
+    if (unreported.isEmpty()) {
       return;
     }
     Set<Long> sealed = sealed();
-    news.forEach((generation, owners) -> {
+    unreported.forEach((generation, owners) -> {
       if (sealed.contains(generation)) {
         report(generation, owners, delay);
       }

@@ -111,7 +111,7 @@ final class UpdateMessage {
       DomainName owner = change.owner();
       int phase = 2 * phase(change) + (owner.equals(markers.zone()) ? 0 : 1);
       groups
-          .computeIfAbsent(new GroupKey(phase, markers.place(owner)), _ -> new ArrayList<>())
+          .computeIfAbsent(new GroupKey(phase, markers.markerPrefix(owner)), _ -> new ArrayList<>())
           .add(change);
     }
     // A marker this full will be divided. Sorting by hash keeps the names of each child together.

@@ -239,13 +239,13 @@ public final class CombinedZones {
 
   private static PlanProblem reason(DomainName owner, Claim own, Claim other) {
     return new PlanProblem(
-        place(own),
+        position(own),
         0,
         "",
-        "%s is also in %s; put each endpoint in one file".formatted(owner, place(other)));
+        "%s is also in %s; put each endpoint in one file".formatted(owner, position(other)));
   }
 
-  private static String place(Claim claim) {
+  private static String position(Claim claim) {
     List<String> files = claim.contents().files();
     return files.size() == 1 ? files.getFirst() : "the files of zone " + claim.zone();
   }
@@ -276,7 +276,7 @@ public final class CombinedZones {
       pools.set(owner, plain.map(zone -> zone.pools().get(owner)));
       for (Claim side : sides) {
         Delegation.remarks(owner, side.zone(), side.contents())
-            .forEach(reason -> remarks.accept(new PlanProblem(place(side), 0, "", reason)));
+            .forEach(reason -> remarks.accept(new PlanProblem(position(side), 0, "", reason)));
       }
       if (!sides.isEmpty() || Delegation.isAtCut(contents, owner)) {
         for (int labels = 0; labels < owner.labelCount(); labels++) {

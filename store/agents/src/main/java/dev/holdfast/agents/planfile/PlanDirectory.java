@@ -46,30 +46,30 @@ public final class PlanDirectory {
   private final List<String> ignored = new ArrayList<>();
 
   private final PlanSource source;
-  private final Places places;
+  private final Positions positions;
   private final CombinedZones combined = new CombinedZones(remarks::add);
 
   /// The checksum of each file, from before it was read.
   private final Map<Path, Long> checksums = new HashMap<>();
 
   /// Receives the file and line of each name.
-  public interface Places {
-    void add(DomainName zone, DomainName owner, FilePosition place);
+  public interface Positions {
+    void add(DomainName zone, DomainName owner, FilePosition position);
   }
 
-  public PlanDirectory(PlanSource source, Places places) throws IOException {
+  public PlanDirectory(PlanSource source, Positions positions) throws IOException {
     if (!Files.exists(source.path())) {
       throw new NoSuchFileException(source.path().toString());
     }
     this.source = source;
-    this.places = places;
+    this.positions = positions;
     this.isConfigured = PlanLayout.isConfiguration(source.path());
     this.layout = isConfigured ? PlanLayout.ofConfiguration(source) : PlanLayout.ofDirectory(source);
   }
 
   /// The same as [#read(PlanSource)], without any flags.
-  public static PlannedContents read(Path place) throws IOException {
-    return read(PlanSource.of(place));
+  public static PlannedContents read(Path position) throws IOException {
+    return read(PlanSource.of(position));
   }
 
   /// Returns the combined contents of the plan files.
@@ -153,16 +153,16 @@ public final class PlanDirectory {
 
   /// See [#read(PlanSource)].
   public PlannedContents read() throws IOException {
-    Path place = source.path();
+    Path position = source.path();
     try {
-      return readAll(place);
+      return readAll(position);
     } catch (OutOfHeapException | OutOfMemoryError _) {
       throw new InvalidPlanException(
-          List.of(new PlanProblem(place.toString(), 0, "", OutOfHeapException.reason())), 1);
+          List.of(new PlanProblem(position.toString(), 0, "", OutOfHeapException.reason())), 1);
     }
   }
 
-  private PlannedContents readAll(Path place) throws IOException {
+  private PlannedContents readAll(Path position) throws IOException {
     remarks.addAll(layout.remarks());
     listAll();
     files
@@ -177,7 +177,7 @@ public final class PlanDirectory {
     combined.combine();
     files.keySet().forEach(zone -> combined.conflict(zone).ifPresent(problems::add));
     PlannedContents all = combined.contents();
-    PlanSize.problem(all.endpoints()).ifPresent(reason -> problem(place, reason));
+    PlanSize.problem(all.endpoints()).ifPresent(reason -> problem(position, reason));
     problems.throwIfAny();
     return all.withNotes(included, ignored, remarks);
   }
@@ -208,7 +208,7 @@ public final class PlanDirectory {
 
       @Override
       public void entry(DomainName owner, String file, int line) {
-        places.add(zone, owner, new FilePosition(file, line));
+        positions.add(zone, owner, new FilePosition(file, line));
       }
 
       @Override

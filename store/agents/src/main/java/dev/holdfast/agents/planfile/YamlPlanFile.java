@@ -29,7 +29,7 @@ final class YamlPlanFile {
 
   /// After a syntax error in one entry, the file is parsed again as one document, which gives a
   /// better message. A file larger than this is not, because that takes too much memory.
-  private static final int MAX_OCTETS_AT_ONCE = 8 << 20;
+  private static final int MAX_BYTES_AT_ONCE = 8 << 20;
 
   private final PlanLayout.Input source;
   private final ContentsBuilder contents;
@@ -86,7 +86,7 @@ final class YamlPlanFile {
   /// irregular or has problems.
   static Optional<YamlEntries> readAgain(
       Path path, DomainName zone, YamlOptions options, YamlEntries before) throws IOException {
-    if (!Files.exists(path) || Files.size(path) > YamlReader.MAX_OCTETS) {
+    if (!Files.exists(path) || Files.size(path) > YamlReader.MAX_BYTES) {
       return Optional.empty();
     }
     try {
@@ -107,7 +107,7 @@ final class YamlPlanFile {
       entries.all().forEach(this::add);
       return entries.problems().isEmpty() ? entries : YamlEntries.NONE;
     } catch (YamlEntries.IrregularException irregular) {
-      if (irregular.problem().isPresent() && Files.size(path) > MAX_OCTETS_AT_ONCE) {
+      if (irregular.problem().isPresent() && Files.size(path) > MAX_BYTES_AT_ONCE) {
         throw irregular.problem().get();
       }
       YamlFile.read(

@@ -111,7 +111,7 @@ final class ZoneFiles {
               file,
               zone,
               named -> observer.included(located(file, named)),
-              (owner, place) -> observer.entry(owner, place.file(), place.line()));
+              (owner, position) -> observer.entry(owner, position.file(), position.line()));
       if (!read.apex().equals(zone)) {
         problem(
             file,
@@ -124,7 +124,7 @@ final class ZoneFiles {
           .forEach(remark ->
               remarks.add(
                   new PlanProblem(
-                      remark.place().file(), remark.place().line(), "", remark.reason())));
+                      remark.position().file(), remark.position().line(), "", remark.reason())));
     } catch (InvalidZoneFileException invalid) {
       problems.addAll(invalid);
     }

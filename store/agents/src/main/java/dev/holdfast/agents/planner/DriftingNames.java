@@ -83,10 +83,10 @@ final class DriftingNames {
     this.report = report;
   }
 
-  synchronized void put(DomainName owner, ReconcileResult verdict) {
+  synchronized void put(DomainName owner, ReconcileResult decision) {
 
     Optional<Long> awaited =
-        verdict.action() instanceof ReconcileResult.Action.Await(long plan, _) && verdict.drift().isEmpty()
+        decision.action() instanceof ReconcileResult.Action.Await(long plan, _) && decision.drift().isEmpty()
             ? Optional.of(plan)
             : Optional.empty();
     Unsettled before = unsettled.remove(owner);
@@ -98,22 +98,22 @@ final class DriftingNames {
           .ifPresent(
               plan -> ownPlans.computeIfPresent(plan, (_, names) -> names == 1 ? null : names - 1));
     }
-    if (!verdict.isSettled()) {
-      Duration pause = awaited.map(plan -> addWaiter(plan, owner)).orElseGet(() -> pause(verdict));
+    if (!decision.isSettled()) {
+      Duration pause = awaited.map(plan -> addWaiter(plan, owner)).orElseGet(() -> pause(decision));
       Due due = new Due(clock.instant().plus(pause), owner);
       Optional<Long> ownPlan =
-          verdict.action() instanceof ReconcileResult.Action.Await(long plan, boolean isOwn) && isOwn
+          decision.action() instanceof ReconcileResult.Action.Await(long plan, boolean isOwn) && isOwn
               ? Optional.of(plan)
               : Optional.empty();
       ownPlan.ifPresent(plan -> ownPlans.merge(plan, 1, Integer::sum));
       unsettled.put(
-          owner, new Unsettled(due, verdict.drift(), ownPlan, awaited, verdict.isWaiting()));
+          owner, new Unsettled(due, decision.drift(), ownPlan, awaited, decision.isWaiting()));
       schedule.add(due);
     }
     Optional<Drift> was = before == null ? Optional.empty() : before.drift();
-    if (!was.equals(verdict.drift())) {
-      report.put(owner, verdict.drift());
-      verdict
+    if (!was.equals(decision.drift())) {
+      report.put(owner, decision.drift());
+      decision
           .drift()
           .ifPresent(drift -> warn("%s %s. %s.".formatted(owner, words(drift), drift.detail())));
     }
@@ -158,11 +158,11 @@ final class DriftingNames {
     names.resting = new HashSet<>();
   }
 
-  private Duration pause(ReconcileResult verdict) {
-    if (verdict.drift().isEmpty() || !(verdict.action() instanceof ReconcileResult.Action.None)) {
+  private Duration pause(ReconcileResult decision) {
+    if (decision.drift().isEmpty() || !(decision.action() instanceof ReconcileResult.Action.None)) {
       return SOON;
     }
-    return switch (verdict.drift().get().cause()) {
+    return switch (decision.drift().get().cause()) {
       // No watch shows that a name is given back. Very many names must not crowd out the others.
       case CHANGED_BY_HAND -> unsettled.size() < Proposer.BATCH ? SOON : SELDOM;
       case NOT_PROPOSED, HEALTH_UNKNOWN, NEWER_FILES, LOOKUP_FAILED, REMOVAL_LIMITED ->

@@ -109,7 +109,7 @@ public record FilesDigest(
     long pools = ofPools;
     SortedTable<DomainName, OfZone> zones = byZone;
     Map<DomainName, SortedMap<DomainName, Long>> entries = new HashMap<>();
-    for (DomainName owner : suspects(changed)) {
+    for (DomainName owner : candidates(changed)) {
       Entry was = Entry.of(files, owner, owner);
       Entry is = Entry.of(changed, owner, owner);
       records += is.ofRecords - was.ofRecords;
@@ -144,7 +144,7 @@ public record FilesDigest(
   }
 
   /// The names that have changed, or may have moved to the files of another zone.
-  private Set<DomainName> suspects(PlannedContents changed) {
+  private Set<DomainName> candidates(PlannedContents changed) {
     Set<DomainName> names = new LinkedHashSet<>();
     files.endpoints().differences(changed.endpoints(), (owner, _, _) -> names.add(owner));
     files.pools().differences(changed.pools(), (owner, _, _) -> names.add(owner));

@@ -66,7 +66,7 @@ public final class FollowedHeads {
   private final FilesHistory history;
   private final SourceStore store;
   private final InstantSource clock;
-  private final WorkQueue needy;
+  private final WorkQueue toPropose;
   private final Map<DomainName, FollowedZone> zones = new HashMap<>();
 
   /// The zones whose files or head have changed since the store last judged them.
@@ -90,18 +90,18 @@ public final class FollowedHeads {
   private Instant askAt = Instant.MIN;
   private Instant retryAt = Instant.MIN;
 
-  /// @param needy receives the names that have to be compared
+  /// @param toPropose receives the names that have to be compared
   FollowedHeads(
       Planner.Identity planner,
       FilesHistory history,
       SourceStore store,
       InstantSource clock,
-      WorkQueue needy) {
+      WorkQueue toPropose) {
     this.planner = planner;
     this.history = history;
     this.store = store;
     this.clock = clock;
-    this.needy = needy;
+    this.toPropose = toPropose;
   }
 
   private static Set<FollowedZone> byName() {
@@ -262,14 +262,14 @@ public final class FollowedHeads {
     unjudged.removeIf(zone -> zone.version().isEmpty());
     int lines = 0;
     for (List<FollowedZone> group : byCheckout(unjudged, Offer.MAX_ZONES)) {
-      Iterator<VersionComparison> standings = store.judge(offer(group, _ -> Optional.empty())).iterator();
+      Iterator<VersionComparison> comparisons = store.judge(offer(group, _ -> Optional.empty())).iterator();
       for (FollowedZone zone : group) {
-        VersionComparison judged = standings.next();
-        VersionComparison standing =
+        VersionComparison judged = comparisons.next();
+        VersionComparison comparison =
             judged.mayPlan() && isWithinRefusedZone(zone) ? VersionComparison.HEAD_MOVED : judged;
-        if (standing != zone.standing()
-            && !standing.mayPlan()
-            && standing != VersionComparison.HEAD_MOVED
+        if (comparison != zone.comparison()
+            && !comparison.mayPlan()
+            && comparison != VersionComparison.HEAD_MOVED
             && zone.head().isPresent()
             && !isSubmission()
             && lines++ < LOGGED_ZONES) {
@@ -279,8 +279,8 @@ public final class FollowedHeads {
               zone.version().orElseThrow().text(),
               zone.head().get().version().text());
         }
-        zone.takeStanding(standing, clock.instant());
-        if (standing.mayPlan()) {
+        zone.takeComparison(comparison, clock.instant());
+        if (comparison.mayPlan()) {
           admit(zone);
         } else {
           refused.add(zone);
@@ -295,14 +295,14 @@ public final class FollowedHeads {
   private boolean isWithinRefusedZone(FollowedZone zone) {
     return zone.head().filter(it -> it.extent() != HeadProgress.Extent.NO_FILES).isEmpty()
         && zonesOver(zone.name()).stream()
-            .anyMatch(outer -> refused.contains(outer) && outer.standing() != VersionComparison.FORBIDDEN);
+            .anyMatch(outer -> refused.contains(outer) && outer.comparison() != VersionComparison.FORBIDDEN);
   }
 
   private void admit(FollowedZone zone) {
     if (membership.orElseThrow().isCertain()) {
       zone.listNames(() -> store.names(source(), zone.name()));
     }
-    needy.add(zone.suspects(base));
+    toPropose.add(zone.candidates(base));
   }
 
   /// Moves the heads of the zones that need no plan, and reports the versions that may not become
@@ -325,7 +325,7 @@ public final class FollowedHeads {
                 !unjudged.contains(zone)
                     && (zone.version().isEmpty()
                         ? refused.isEmpty() && !files.directory().zones().isEmpty()
-                        : !(zone.mayPlan() && zone.hasUnsettled(needy::has))))
+                        : !(zone.mayPlan() && zone.hasUnsettled(toPropose::has))))
             .toList();
     attempt(() -> byCheckout(due, Offer.MAX_ZONES).forEach(this::send));
     return !due.isEmpty();
@@ -482,7 +482,7 @@ public final class FollowedHeads {
       Function<FollowedZone, Optional<Set<DomainName>>> moving) {
     Map<Commit, Checkout.Ancestry> known = new HashMap<>();
     List<Offer.OfZone> parts = new ArrayList<>();
-    int room = Offer.MAX_NAMES;
+    int namesLeft = Offer.MAX_NAMES;
     boolean isNewHead = false;
     for (FollowedZone zone : group) {
       Checkout.Ancestry ancestry =
@@ -506,10 +506,10 @@ public final class FollowedHeads {
       if (planned.isPresent()) {
         Offer.Move move =
             zone.version().isPresent()
-                ? zone.move(planned.get(), room)
+                ? zone.move(planned.get(), namesLeft)
                 : new Offer.Move(HeadProgress.Extent.NO_FILES, List.of(), List.of());
-        room -= move.added().size() + move.left().size();
-        isNewHead |= zone.mayPlan() && zone.standing() != VersionComparison.AT_HEAD;
+        namesLeft -= move.added().size() + move.left().size();
+        isNewHead |= zone.mayPlan() && zone.comparison() != VersionComparison.AT_HEAD;
         part = part.with(move);
       }
       parts.add(part);
@@ -524,16 +524,16 @@ public final class FollowedHeads {
   }
 
   /// Takes note of whether a name keeps its zone from being wholly planned.
-  void decided(DomainName owner, ReconcileResult verdict) {
+  void decided(DomainName owner, ReconcileResult decision) {
     // The name may have moved between the files of nested zones.
     for (FollowedZone zone : zonesOver(owner)) {
       zone.settle(owner);
       unoffered.add(zone);
     }
-    if (verdict.leavesUnplanned()) {
+    if (decision.leavesUnplanned()) {
       zoneOf(owner)
           .ifPresent(
-              zone -> zone.unsettle(owner, verdict.action() instanceof ReconcileResult.Action.Defer));
+              zone -> zone.unsettle(owner, decision.action() instanceof ReconcileResult.Action.Defer));
     }
   }
 

@@ -35,8 +35,8 @@ public final class FollowedZone {
   private Optional<HeadStatus> head = Optional.empty();
   private Optional<Version> version = Optional.empty();
   private FilesDigest.OfZone files = FilesDigest.OfZone.EMPTY;
-  private VersionComparison standing = VersionComparison.HEAD_MOVED;
-  private Instant standingSince = Instant.MIN;
+  private VersionComparison comparison = VersionComparison.HEAD_MOVED;
+  private Instant comparisonSince = Instant.MIN;
   private Optional<Agreed> agreed = Optional.empty();
 
   /// The last head that was the planner's own version.
@@ -71,17 +71,17 @@ public final class FollowedZone {
     return version;
   }
 
-  VersionComparison standing() {
-    return standing;
+  VersionComparison comparison() {
+    return comparison;
   }
 
   boolean mayPlan() {
-    return version.isPresent() && standing.mayPlan();
+    return version.isPresent() && comparison.mayPlan();
   }
 
   /// Whether the files are older than the head, but have the same records.
   boolean isBehindWithSameRecords() {
-    return version.isPresent() && standing == VersionComparison.BEHIND && saysWhatHeadSays();
+    return version.isPresent() && comparison == VersionComparison.BEHIND && saysWhatHeadSays();
   }
 
   public boolean hasChangedSinceStart() {
@@ -103,9 +103,9 @@ public final class FollowedZone {
     }
   }
 
-  void takeStanding(VersionComparison next, Instant now) {
-    standingSince = next == standing ? standingSince : now;
-    standing = next;
+  void takeComparison(VersionComparison next, Instant now) {
+    comparisonSince = next == comparison ? comparisonSince : now;
+    comparison = next;
     had = next == VersionComparison.AT_HEAD ? head : had;
   }
 
@@ -113,7 +113,7 @@ public final class FollowedZone {
   ///
   /// The changes of the planner's own files are not enough. If it gets a commit and its revert in
   /// one pull, its files stay as they are, although another planner has made the commit live.
-  Set<DomainName> suspects(long base) {
+  Set<DomainName> candidates(long base) {
     // A long list takes many offers, and is compared only before the first.
     Set<DomainName> names = new TreeSet<>(isListNew ? left : Set.of());
     isListNew = false;
@@ -148,7 +148,7 @@ public final class FollowedZone {
   }
 
   /// Finds the names that the head lacks, and those that only the head has. Call this before
-  /// [#suspects].
+  /// [#candidates].
   ///
   /// @param stored reads the names of the head, if they do not follow from files that the planner
   ///   had
@@ -208,19 +208,19 @@ public final class FollowedZone {
 
   /// The move that goes with a plan of these names, or with none.
   ///
-  /// @param room how many names it may list
-  Offer.Move move(Set<DomainName> planned, int room) {
+  /// @param namesLeft how many names it may list
+  Offer.Move move(Set<DomainName> planned, int namesLeft) {
     // The store adds all names of a plan to the head, even one that only overtakes an earlier plan.
     planned.stream().map(DomainName::plain).filter(it -> !files.has(it, name)).forEach(left::add);
     List<DomainName> all =
         Stream.concat(added.stream().filter(it -> !planned.contains(it)), left.stream())
-            .limit(room + 1L)
+            .limit(namesLeft + 1L)
             .toList();
     Map<Boolean, List<DomainName>> fitting =
-        all.stream().limit(room).collect(Collectors.partitioningBy(left::contains));
+        all.stream().limit(namesLeft).collect(Collectors.partitioningBy(left::contains));
     Extent extent = planned.containsAll(unsettled) ? Extent.PLANNED : Extent.PARTLY_PLANNED;
     return new Offer.Move(
-        listed.isEmpty() || all.size() > room ? Extent.NAMES_MISSING : extent,
+        listed.isEmpty() || all.size() > namesLeft ? Extent.NAMES_MISSING : extent,
         fitting.get(false),
         fitting.get(true));
   }
@@ -232,7 +232,7 @@ public final class FollowedZone {
             ? Extent.NAMES_MISSING
             : unsettled.isEmpty() ? Extent.PLANNED : Extent.PARTLY_PLANNED;
     return mayPlan()
-        && (standing != VersionComparison.AT_HEAD
+        && (comparison != VersionComparison.AT_HEAD
             || head.filter(it -> it.extent().isAtLeast(reachable)).isEmpty());
   }
 
@@ -243,8 +243,8 @@ public final class FollowedZone {
   boolean needsReport(Instant lateSince) {
     if (version.isEmpty()
         || head.isEmpty()
-        || standing == VersionComparison.FORBIDDEN
-        || standing == VersionComparison.HEAD_MOVED) {
+        || comparison == VersionComparison.FORBIDDEN
+        || comparison == VersionComparison.HEAD_MOVED) {
       return false;
     }
     Version own = version.get();
@@ -253,16 +253,16 @@ public final class FollowedZone {
       return true;
     }
     if (stored.isPresent()) {
-      return !stored.get().version().isSameAs(own) || stored.get().standing() != standing;
+      return !stored.get().version().isSameAs(own) || stored.get().standing() != comparison;
     }
-    if (standing == VersionComparison.AT_HEAD) {
+    if (comparison == VersionComparison.AT_HEAD) {
       return own.isEdited() || own.checkout().commit().isEmpty();
     }
     boolean lags = had.filter(it -> it.version().isSameAs(own)).isPresent();
     return !lags
         || head.get().isContested()
         || ((!saysWhatHeadSays() || head.get().extent() == Extent.PARTLY_PLANNED)
-            && standingSince.isBefore(lateSince));
+            && comparisonSince.isBefore(lateSince));
   }
 
   /// For a zone without files: whether the planner had them, and the store still expects them.

@@ -24,12 +24,12 @@ import java.util.stream.IntStream;
 /// What the store would select from plan files if the health of one backend changed. Drains and
 /// guards are left aside.
 public final class HealthPreview {
-  private final Map<String, Backend> verdicts = new HashMap<>();
+  private final Map<String, Backend> healthStates = new HashMap<>();
   private final Map<String, List<DynamicRecord>> byCheck = new HashMap<>();
 
   /// @param backends all that the store lists
   public HealthPreview(PlannedContents plans, Collection<Backend> backends) {
-    backends.forEach(backend -> verdicts.put(backend.getCheck(), backend));
+    backends.forEach(backend -> healthStates.put(backend.getCheck(), backend));
     for (DynamicRecord record : plans.pooled()) {
       record
           .definition()
@@ -81,7 +81,7 @@ public final class HealthPreview {
     set.checks()
         .forEach((value, check) -> {
           Backend backend =
-              check.key().equals(assumed.getCheck()) ? assumed : verdicts.get(check.key());
+              check.key().equals(assumed.getCheck()) ? assumed : healthStates.get(check.key());
           if (backend != null && !backend.getUnchecked()) {
             facts.put(
                 value,

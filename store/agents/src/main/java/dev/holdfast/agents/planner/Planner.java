@@ -43,7 +43,7 @@ public final class Planner {
   public interface Directory {
 
     /// What they say at this moment; the same object as before if nothing has changed.
-    DirectoryContents look() throws InterruptedException;
+    DirectoryContents poll() throws InterruptedException;
   }
 
   /// @param name under which the planner reports; no other planner has it, and it is the same after
@@ -79,12 +79,12 @@ public final class Planner {
   private final Reconciler.Known known;
   private final Proposer proposer;
   private final DriftReport report;
-  private final DriftingNames findings;
+  private final DriftingNames drifting;
   private final CheckList checks;
   private final FollowedHeads heads;
 
   /// The names that probably need a plan.
-  private final WorkQueue needy = new WorkQueue();
+  private final WorkQueue toPropose = new WorkQueue();
 
   /// The names that have changed in the store, mostly because a plan of this planner went live.
   private final WorkQueue changed = new WorkQueue();
@@ -134,12 +134,12 @@ public final class Planner {
     this.health = health;
     this.clock = clock;
     String name = identity.name();
-    this.heads = new FollowedHeads(identity, history, store.sources(), clock, needy);
+    this.heads = new FollowedHeads(identity, history, store.sources(), clock, toPropose);
     this.known =
         new Reconciler.Known(name, new HashSet<>(), new HashMap<>(), new HashSet<>(), heads);
     this.proposer = new Proposer(store, known, identity.directory(), new Results());
     this.report = new DriftReport(name, store, clock);
-    this.findings = new DriftingNames(clock, report);
+    this.drifting = new DriftingNames(clock, report);
     this.checks = new CheckList(name, store, health);
     this.lastFullComparison = clock.instant();
   }
@@ -166,7 +166,7 @@ public final class Planner {
       heads.follow();
     }
 
-    if (leavesToPeer(needy.size(), Long.MAX_VALUE)) {
+    if (leavesToPeer(toPropose.size(), Long.MAX_VALUE)) {
       return false;
     }
     propose();
@@ -196,7 +196,7 @@ public final class Planner {
   }
 
   private boolean hasPlanningWork() {
-    return hasNewZone || !withdrawals.isEmpty() || needy.size() > 0;
+    return hasNewZone || !withdrawals.isEmpty() || toPropose.size() > 0;
   }
 
   /// A store without heads could not refuse outdated files, so no plan is made.
@@ -249,13 +249,13 @@ public final class Planner {
 
   private void takeInFiles() throws InterruptedException {
     FilesInForce before = files;
-    if (directory.look() == before.directory() && !hasNewZone) {
+    if (directory.poll() == before.directory() && !hasNewZone) {
       return;
     }
     // The files are read again after the revision. In the other order, a pause in between would
     // make them seem newer to the planners of earlier releases.
     long revision = store.revision();
-    DirectoryContents read = directory.look();
+    DirectoryContents read = directory.poll();
     Set<DomainName> cuts = new HashSet<>(delegations.toOtherZones(read.contents()));
     cuts.addAll(innerZones);
     Set<DomainName> apexes = apexes(store, cuts);
@@ -270,13 +270,13 @@ public final class Planner {
     if (!version.equals(before.version())) {
       remember(before.version().digest());
     }
-    List<DomainName> suspects = differences(before, after);
+    List<DomainName> candidates = differences(before, after);
 
     files = after;
     checks.takeFiles(after);
     heads.takeFiles(after);
-    needy.add(suspects);
-    isUnanswered |= !suspects.isEmpty();
+    toPropose.add(candidates);
+    isUnanswered |= !candidates.isEmpty();
   }
 
   /// Those of these names at which the store has a zone.
@@ -324,9 +324,9 @@ public final class Planner {
   }
 
   private void takeInChanges() {
-    PlannerStore.Changes news = store.changes(files.contents(), files.directory().zones().keySet());
-    isWatching = news.isWatching();
-    changed.add(news.isComplete() ? news.names() : files.contents().endpoints().keySet());
+    PlannerStore.Changes storeChanges = store.changes(files.contents(), files.directory().zones().keySet());
+    isWatching = storeChanges.isWatching();
+    changed.add(storeChanges.isComplete() ? storeChanges.names() : files.contents().endpoints().keySet());
     if (!hasFoundOwnPlans) {
       // Plans from before a restart may name what has left the files meanwhile.
       changed.add(store.waitingFor(known.planner()));
@@ -352,12 +352,12 @@ public final class Planner {
         known.irrevocable().add(generation);
       }
     }
-    needy.add(findings.waiting());
+    toPropose.add(drifting.waiting());
   }
 
   private void combineWaitingPlans() {
     List<Long> waiting =
-        findings.ownPlans().stream().filter(plan -> !known.irrevocable().contains(plan)).toList();
+        drifting.ownPlans().stream().filter(plan -> !known.irrevocable().contains(plan)).toList();
     if (waiting.size() > MAX_WAITING_PLANS) {
       withdraw(waiting, "many plans wait, and one takes their place");
     }
@@ -369,11 +369,11 @@ public final class Planner {
   }
 
   private void propose() throws InterruptedException {
-    List<DomainName> names = needy.take(Integer.MAX_VALUE);
+    List<DomainName> names = toPropose.take(Integer.MAX_VALUE);
     try {
       proposer.propose(names, files);
     } catch (RuntimeException failure) {
-      needy.add(names);
+      toPropose.add(names);
       throw failure;
     }
   }
@@ -398,10 +398,10 @@ public final class Planner {
   }
 
   private void compareUnsettled() {
-    Map<DomainName, ReconcileResult> verdicts = compare(findings.due(Proposer.BATCH));
-    if (verdicts.values().stream().anyMatch(ReconcileResult::proposes)) {
+    Map<DomainName, ReconcileResult> decisions = compare(drifting.due(Proposer.BATCH));
+    if (decisions.values().stream().anyMatch(ReconcileResult::proposes)) {
       // A plan was abandoned or refused. All of it is proposed again, and not only these names.
-      needy.add(findings.waiting());
+      toPropose.add(drifting.waiting());
     }
   }
 
@@ -419,12 +419,12 @@ public final class Planner {
         comparedUpTo.map(last -> endpoints.tailMap(last, false)).orElse(endpoints).keySet().stream()
             .limit(Proposer.BATCH)
             .toList();
-    List<DomainName> settled = names.stream().filter(owner -> !isSuspect(owner)).toList();
-    Map<DomainName, ReconcileResult> verdicts = compare(settled);
+    List<DomainName> settled = names.stream().filter(owner -> !isQueued(owner)).toList();
+    Map<DomainName, ReconcileResult> decisions = compare(settled);
     takeInChanges();
     List<DomainName> missed =
         settled.stream()
-            .filter(owner -> verdicts.get(owner).needsWork() && !changed.has(owner))
+            .filter(owner -> decisions.get(owner).needsWork() && !changed.has(owner))
             .toList();
     if (isWatching && !missed.isEmpty()) {
       report.countMissed(missed.size());
@@ -437,25 +437,25 @@ public final class Planner {
     lastFullComparison = clock.instant();
   }
 
-  private boolean isSuspect(DomainName owner) {
-    return findings.has(owner) || changed.has(owner) || needy.has(owner);
+  private boolean isQueued(DomainName owner) {
+    return drifting.has(owner) || changed.has(owner) || toPropose.has(owner);
   }
 
   private Map<DomainName, ReconcileResult> compare(List<DomainName> names) {
-    Map<DomainName, ReconcileResult> verdicts =
+    Map<DomainName, ReconcileResult> decisions =
         names.isEmpty() ? Map.of() : proposer.compare(names, files, 0);
-    verdicts.forEach(this::carryOut);
-    return verdicts;
+    decisions.forEach(this::carryOut);
+    return decisions;
   }
 
-  private void carryOut(DomainName owner, ReconcileResult verdict) {
-    heads.decided(owner, verdict);
-    switch (verdict.action()) {
+  private void carryOut(DomainName owner, ReconcileResult decision) {
+    heads.decided(owner, decision);
+    switch (decision.action()) {
       case Action.Defer _ -> {
-        findings.put(owner, new ReconcileResult(new Action.None(), verdict.drift()));
+        drifting.put(owner, new ReconcileResult(new Action.None(), decision.drift()));
         isUnanswered = false;
       }
-      case Action.Propose _ -> needy.add(owner);
+      case Action.Propose _ -> toPropose.add(owner);
       case Action.SeparateZones(DomainName apex) -> {
         if (innerZones.add(apex)) {
           log.warn(
@@ -466,16 +466,16 @@ public final class Planner {
       }
 
       case Action.Withdraw(long generation) -> {
-        findings.put(owner, verdict);
+        drifting.put(owner, decision);
         withdrawals.add(generation);
       }
       case Action.None _, Action.Await _ -> {
-        findings.put(
+        drifting.put(
             owner,
-            verdict.isSettled() && failedLookups.containsKey(owner)
-                ? verdict.because(Drift.Cause.LOOKUP_FAILED, failedLookups.get(owner))
-                : verdict);
-        if (verdict.drift().isEmpty()) {
+            decision.isSettled() && failedLookups.containsKey(owner)
+                ? decision.because(Drift.Cause.LOOKUP_FAILED, failedLookups.get(owner))
+                : decision);
+        if (decision.drift().isEmpty()) {
           known.entered().remove(owner);
         }
       }
@@ -485,26 +485,26 @@ public final class Planner {
   private final class Results implements Proposer.Listener {
 
     @Override
-    public void decided(DomainName owner, ReconcileResult verdict) {
-      carryOut(owner, verdict);
+    public void decided(DomainName owner, ReconcileResult decision) {
+      carryOut(owner, decision);
     }
 
     @Override
     public void postponed(List<DomainName> owners) {
-      needy.add(owners);
+      toPropose.add(owners);
     }
 
     @Override
     public boolean confirms(long generation, int names) throws InterruptedException {
 
       // A planner that was paused before it drew the generation has old files and a new number.
-      hasYielded = !hasYielded && directory.look().contents() != files.directory().contents();
+      hasYielded = !hasYielded && directory.poll().contents() != files.directory().contents();
       return !hasYielded && !leavesToPeer(names, generation);
     }
 
     @Override
     public List<DomainName> waiting() {
-      return findings.waiting();
+      return drifting.waiting();
     }
 
     @Override

@@ -118,7 +118,7 @@ public final class PlannerLoop implements AutoCloseable {
     this.planner =
         new Planner(
             new Planner.Identity(name, directoryName, source),
-            directory::look,
+            directory::poll,
             directory.history(),
             health,
             store,

@@ -49,7 +49,7 @@ final class Proposer {
   interface Listener {
 
     /// A verdict that has taken effect, or that needs something other than the plan under way.
-    void decided(DomainName owner, ReconcileResult verdict);
+    void decided(DomainName owner, ReconcileResult decision);
 
     /// Names that have to be compared once more.
     void postponed(List<DomainName> owners);
@@ -93,7 +93,7 @@ final class Proposer {
 
   private Map<DomainName, ReconcileResult> compare(
       List<DomainName> owners, Reconciler reconciler, long revision) {
-    Map<DomainName, ReconcileResult> verdicts = new LinkedHashMap<>();
+    Map<DomainName, ReconcileResult> decisions = new LinkedHashMap<>();
     List<DomainName> compared = new ArrayList<>();
     List<DomainName> onlyReported = new ArrayList<>();
     for (DomainName owner : owners) {
@@ -109,13 +109,13 @@ final class Proposer {
         compared.add(owner);
         onlyReported.add(owner);
       } else {
-        verdicts.put(
+        decisions.put(
             owner,
             new ReconcileResult(
                 new Action.Defer(),
                 refused
                     .filter(
-                        it -> it.standing() == VersionComparison.FORBIDDEN && reconciler.files().has(owner))
+                        it -> it.comparison() == VersionComparison.FORBIDDEN && reconciler.files().has(owner))
                     .map(_ -> ZONE_FORBIDDEN)));
       }
     }
@@ -123,9 +123,9 @@ final class Proposer {
         compared.isEmpty() ? Map.of() : store.inspect(compared, revision);
     for (DomainName owner : compared) {
       EndpointStatus status = stored.get(owner);
-      verdicts.put(
+      decisions.put(
           owner, status == null ? forbidden(owner, reconciler.files()) : reconciler.decide(status));
-      if (verdicts.get(owner).proposes()) {
+      if (decisions.get(owner).proposes()) {
         FilesVersion replaced = EarlierPlanners.lastFiles(status);
         afterEarlierPlanners =
             Math.max(
@@ -136,9 +136,9 @@ final class Proposer {
       }
     }
     for (DomainName owner : onlyReported) {
-      verdicts.put(owner, new ReconcileResult(new Action.Defer(), verdicts.get(owner).drift()));
+      decisions.put(owner, new ReconcileResult(new Action.Defer(), decisions.get(owner).drift()));
     }
-    return verdicts;
+    return decisions;
   }
 
   private static ReconcileResult forbidden(DomainName owner, FilesInForce files) {
@@ -165,18 +165,18 @@ final class Proposer {
   private void propose(List<DomainName> owners, FilesInForce files, SourceFiles source)
       throws InterruptedException {
     for (int from = 0; from < owners.size(); from += BATCH) {
-      List<DomainName> needy = new ArrayList<>();
+      List<DomainName> toPropose = new ArrayList<>();
       compare(batch(owners, from), files, 0)
-          .forEach((owner, verdict) -> {
-            if (verdict.proposes()) {
-              needy.add(owner);
+          .forEach((owner, decision) -> {
+            if (decision.proposes()) {
+              toPropose.add(owner);
             } else {
-              listener.decided(owner, verdict);
+              listener.decided(owner, decision);
             }
           });
-      if (!needy.isEmpty()) {
-        needy.addAll(owners.subList(Math.min(owners.size(), from + BATCH), owners.size()));
-        planOrHalve(needy, files, source, MAX_HALVINGS);
+      if (!toPropose.isEmpty()) {
+        toPropose.addAll(owners.subList(Math.min(owners.size(), from + BATCH), owners.size()));
+        planOrHalve(toPropose, files, source, MAX_HALVINGS);
         return;
       }
     }
@@ -211,10 +211,10 @@ final class Proposer {
   /// The names of a zone that counts plans stay together, because halves could pass its guard.
   private static List<List<DomainName>> inseparableParts(Map<DomainName, ReconcileResult> proposed) {
     Map<DomainName, List<DomainName>> parts = new LinkedHashMap<>();
-    proposed.forEach((owner, verdict) ->
+    proposed.forEach((owner, decision) ->
         parts
             .computeIfAbsent(
-                proposal(verdict).countingZone().orElse(owner), _ -> new ArrayList<>(1))
+                proposal(decision).countingZone().orElse(owner), _ -> new ArrayList<>(1))
             .add(owner));
     return List.copyOf(parts.values());
   }
@@ -269,9 +269,9 @@ final class Proposer {
       giveUp(plan.generation(), "the store has refused its contents");
       throw refusal;
     }
-    proposed.forEach((owner, verdict) ->
+    proposed.forEach((owner, decision) ->
         listener.decided(
-            owner, new ReconcileResult(new Action.Await(plan.generation(), true), verdict.drift())));
+            owner, new ReconcileResult(new Action.Await(plan.generation(), true), decision.drift())));
     listener.sealed(plan.generation(), contents, files);
     known.heads().follow();
   }
@@ -290,7 +290,7 @@ final class Proposer {
     long left =
         fill(owners, new Reconciler(files, known, Set.of()), revision, proposed, PLAN_BYTES);
     Set<DomainName> zones = new HashSet<>();
-    proposed.values().forEach(verdict -> proposal(verdict).countingZone().ifPresent(zones::add));
+    proposed.values().forEach(decision -> proposal(decision).countingZone().ifPresent(zones::add));
     if (!zones.isEmpty()) {
       List<DomainName> waiting =
           listener.waiting().stream()
@@ -341,8 +341,8 @@ final class Proposer {
     return source.checkout().isOrdered() ? source.text() : "plan files in " + directory;
   }
 
-  private static Action.Propose proposal(ReconcileResult verdict) {
-    return (Action.Propose) verdict.action();
+  private static Action.Propose proposal(ReconcileResult decision) {
+    return (Action.Propose) decision.action();
   }
 
   private void giveUp(long generation, String reason) {

@@ -150,17 +150,17 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
         name.waiting().map(plan -> !brings(plan, name, desired, wanted)).orElse(!isLive)
             || EarlierPlanners.needsChecksOfFiles(name, intent);
     boolean isRepeated = !isLive && name.zone().filter(repeatedZones::contains).isPresent();
-    ReconcileResult verdict = name.waiting().map(this::await).orElse(ReconcileResult.AS_WANTED);
+    ReconcileResult decision = name.waiting().map(this::await).orElse(ReconcileResult.AS_WANTED);
     if (needsPlan || isRepeated) {
       Optional<ReconcileResult> obstacle = ofOthers(name, desired);
       if (obstacle.isEmpty()) {
-        verdict = ReconcileResult.of(proposal(name, desired));
+        decision = ReconcileResult.of(proposal(name, desired));
       } else if (needsPlan) {
         return obstacle.get();
       }
     }
     if (!(name.provenance() instanceof Provenance.ByHand)) {
-      return verdict;
+      return decision;
     }
     String types =
         ManualChanges.completed(desired.contents(), intent, name.wanted())
@@ -171,8 +171,8 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
             .map(TypeText::print)
             .collect(Collectors.joining(", "));
     return types.isEmpty()
-        ? verdict
-        : verdict.because(Cause.CHANGED_BY_HAND, "These types differ from the files: " + types);
+        ? decision
+        : decision.because(Cause.CHANGED_BY_HAND, "These types differ from the files: " + types);
   }
 
   /// Such a name needs a plan even if no record changes. Otherwise the store would take the next

@@ -91,7 +91,7 @@ public final class SourceSubmission {
   private final Request request;
   private final DirectoryContents directory;
   private final PlannerStore store;
-  private final WorkQueue needy = new WorkQueue();
+  private final WorkQueue toPropose = new WorkQueue();
   private final FollowedHeads heads;
   private final Reconciler.Known known;
   private final Set<DomainName> innerZones = new HashSet<>();
@@ -120,7 +120,7 @@ public final class SourceSubmission {
             history,
             store.sources(),
             clock,
-            needy);
+            toPropose);
     this.known = new Reconciler.Known("", Set.of(), Map.of(), new HashSet<>(), heads);
   }
 
@@ -146,7 +146,7 @@ public final class SourceSubmission {
     store.waitingFor("").stream()
         .filter(owner -> heads.zoneOf(owner).isPresent())
         .forEach(submittedEarlier::add);
-    needy.add(submittedEarlier);
+    toPropose.add(submittedEarlier);
     // Each round sends one offer, which lists a limited number of names.
     for (int round = 0;
         round
@@ -157,7 +157,7 @@ public final class SourceSubmission {
       heads.follow();
       List<FollowedZone> zones = directory.zones().keySet().stream().map(heads::zone).toList();
       if (heads.source().isEmpty()
-          || zones.stream().anyMatch(it -> it.standing() == VersionComparison.HEAD_MOVED)) {
+          || zones.stream().anyMatch(it -> it.comparison() == VersionComparison.HEAD_MOVED)) {
         continue;
       }
       List<Refused> refused =
@@ -166,7 +166,7 @@ public final class SourceSubmission {
               .map(it ->
                   new Refused(
                       it.name(),
-                      it.standing(),
+                      it.comparison(),
                       it.version().orElseThrow(),
                       it.head().map(HeadStatus::version)))
               .toList();
@@ -217,7 +217,7 @@ public final class SourceSubmission {
   ///
   /// @return false if nothing was left to do
   private boolean step() {
-    SortedMap<DomainName, Action> work = compare(needy.take(Integer.MAX_VALUE), false);
+    SortedMap<DomainName, Action> work = compare(toPropose.take(Integer.MAX_VALUE), false);
     if (work.isEmpty()) {
       long accepted = heads.acceptedOffers();
       boolean hasSent = heads.sendOffers();
@@ -225,12 +225,12 @@ public final class SourceSubmission {
       return hasSent;
     }
     if (removesObstacles(work.values())) {
-      needy.add(work.keySet());
+      toPropose.add(work.keySet());
     } else {
       // A guard that judges plans as a whole must see the waiting names too.
       List<DomainName> names =
           Stream.concat(work.keySet().stream(), waiting.keySet().stream()).sorted().toList();
-      for (FollowedHeads.Batch batch : heads.batches(names, needy::add)) {
+      for (FollowedHeads.Batch batch : heads.batches(names, toPropose::add)) {
         if (batch.names().stream().anyMatch(work::containsKey)) {
           plan(batch);
         }
@@ -260,7 +260,7 @@ public final class SourceSubmission {
       if (request.isWhole() && abandons(generation, "it names what has left the plan files")) {
         withdrawn.add(generation);
         hasChanged = true;
-        needy.add(waiting.keySet());
+        toPropose.add(waiting.keySet());
       } else {
         known.irrevocable().add(generation);
       }
@@ -307,7 +307,7 @@ public final class SourceSubmission {
       sealed.add(plan.generation());
       hasChanged = true;
     } catch (PlannerStore.OvertakenException _) {
-      needy.add(batch.names());
+      toPropose.add(batch.names());
       abandons(plan.generation(), "another writer was first");
     } catch (PlannerStore.NotAcceptedException refusal) {
       abandons(plan.generation(), "the store has refused its contents");
@@ -331,14 +331,14 @@ public final class SourceSubmission {
                   .formatted(owner),
               true);
         }
-        ReconcileResult verdict = name == null ? ReconcileResult.AS_WANTED : decide(name, repeatsAll);
-        heads.decided(owner, verdict);
+        ReconcileResult decision = name == null ? ReconcileResult.AS_WANTED : decide(name, repeatsAll);
+        heads.decided(owner, decision);
         waiting.remove(owner);
         drifts.remove(owner);
-        verdict.drift().ifPresent(it -> drifts.put(owner, it));
-        if (verdict.needsWork()) {
-          work.put(owner, verdict.action());
-        } else if (verdict.action() instanceof Action.Await(long generation, _)
+        decision.drift().ifPresent(it -> drifts.put(owner, it));
+        if (decision.needsWork()) {
+          work.put(owner, decision.action());
+        } else if (decision.action() instanceof Action.Await(long generation, _)
             && isOfSource(name.waiting().orElseThrow())) {
           waiting.put(owner, generation);
         }
@@ -364,18 +364,18 @@ public final class SourceSubmission {
                     || !isOfSource(plan)
                     || plan.origin().files().digest() != files.version().digest())
             .isPresent();
-    ReconcileResult verdict =
+    ReconcileResult decision =
         new Reconciler(files, known, name.zone().filter(_ -> repeats).map(Set::of).orElse(Set.of()))
             .decide(name);
-    if (verdict.isSettled() && waitsFromBeforeSource(name)) {
-      verdict =
+    if (decision.isSettled() && waitsFromBeforeSource(name)) {
+      decision =
           ReconcileResult.of(new Action.Propose(files.contents().desired(name.owner()), Optional.empty()));
     }
-    if (!(verdict.action() instanceof Action.Propose(Command.Desired desired, var zone))) {
-      return verdict;
+    if (!(decision.action() instanceof Action.Propose(Command.Desired desired, var zone))) {
+      return decision;
     }
     return resolved.endpoints().containsKey(name.owner()) || !files.has(name.owner())
-        ? new ReconcileResult(new Action.Propose(withAddresses(desired), zone), verdict.drift())
+        ? new ReconcileResult(new Action.Propose(withAddresses(desired), zone), decision.drift())
         : new ReconcileResult(new Action.None(), Optional.of(UNRESOLVED));
   }
 

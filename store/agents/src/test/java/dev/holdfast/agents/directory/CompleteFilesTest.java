@@ -28,9 +28,9 @@ class CompleteFilesTest extends DirectoryFixture {
   @BeforeEach
   void startWithOneFile() throws Exception {
     start(directory, SETTLE, FileEvents.ofSystem());
-    look();
+    poll();
     rename(FILE, entry("www", 9));
-    lookUntil(WWW, 9);
+    pollUntil(WWW, 9);
   }
 
   @Test
@@ -40,7 +40,7 @@ class CompleteFilesTest extends DirectoryFixture {
     Files.writeString(directory.resolve(FILE), REST, StandardOpenOption.APPEND);
     expectNoChangeWithin(SETTLE.minusSeconds(1));
     now = now.plusSeconds(1);
-    assertThat(addresses(look(), WWW)).containsExactly(1, 2);
+    assertThat(addresses(poll(), WWW)).containsExactly(1, 2);
     assertThat(logged("Waiting until " + directory.resolve(FILE))).hasSize(1);
   }
 
@@ -48,17 +48,17 @@ class CompleteFilesTest extends DirectoryFixture {
   void waitsForANewFileThatIsWrittenInPlaceWhileOtherZonesGoOn() throws Exception {
     write("us.example.yaml", FIRST);
     expectNoChangeWithin(SETTLE.minusSeconds(1));
-    assertThat(zone(look(), "us.example."))
+    assertThat(zone(poll(), "us.example."))
         .isEqualTo(new DirectoryContents.Zone(false, Optional.empty()));
     rename(FILE, entry("www", 8));
-    assertThat(names(lookUntil(WWW, 8))).containsExactly(WWW);
+    assertThat(names(pollUntil(WWW, 8))).containsExactly(WWW);
   }
 
   @Test
   void readsARenamedFileAtOnce() throws Exception {
     for (int i = 1; i <= 8; i++) {
       rename(FILE, entry("www", i));
-      lookUntil(WWW, i);
+      pollUntil(WWW, i);
     }
   }
 
@@ -67,21 +67,21 @@ class CompleteFilesTest extends DirectoryFixture {
     Files.delete(directory.resolve(FILE));
     expectNoChangeWithin(SETTLE.minusSeconds(1));
     now = now.plusSeconds(1);
-    assertThat(look()).isEqualTo(DirectoryContents.NONE);
+    assertThat(poll()).isEqualTo(DirectoryContents.NONE);
   }
 
   @Test
   void waitsForIncludedFilesButForNoOthers() throws Exception {
     write("hosts", "www 60 IN A 192.0.2.1\n");
     rename("us.example.zone", APEX + "$INCLUDE hosts\n");
-    lookUntil(_ -> !logged("hosts is complete").isEmpty());
+    pollUntil(_ -> !logged("hosts is complete").isEmpty());
     expectNoChangeWithin(SETTLE.minusSeconds(1));
     now = now.plusSeconds(1);
-    lookUntil("www.us.example.", 1);
+    pollUntil("www.us.example.", 1);
     write("." + FILE + ".swp", "an editor's notes");
     write("notes", "call the registrar");
     rename("us.example.zone", APEX + "$INCLUDE hosts\napi 60 IN A 192.0.2.2\n");
-    lookUntil("api.us.example.", 2);
+    pollUntil("api.us.example.", 2);
   }
 
   @Test
@@ -89,18 +89,18 @@ class CompleteFilesTest extends DirectoryFixture {
     write(FILE, FIRST);
     now = FileStamp.of(directory.resolve(FILE)).changed().plus(SETTLE).minusSeconds(1);
     start(directory, SETTLE, FileEvents.ofSystem());
-    assertThat(names(look())).isEmpty();
+    assertThat(names(poll())).isEmpty();
     assertThat(logged("name no endpoint")).hasSize(1);
     now = now.plusSeconds(1);
     start(directory, SETTLE, FileEvents.ofSystem());
-    assertThat(addresses(look(), WWW)).containsExactly(1);
+    assertThat(addresses(poll(), WWW)).containsExactly(1);
   }
 
   @Test
   void doesNotUseAFileThatWasWrittenToDuringTheRead() throws Exception {
     FileStamp old = FileStamp.of(directory.resolve(FILE));
     write(FILE, FIRST + REST);
-    look();
+    poll();
     now = now.plus(SETTLE);
     AtomicBoolean isFirst = new AtomicBoolean(true);
     stamps =
@@ -111,7 +111,7 @@ class CompleteFilesTest extends DirectoryFixture {
           }
           return stamp;
         };
-    assertThat(addresses(look(), WWW)).containsExactly(9);
+    assertThat(addresses(poll(), WWW)).containsExactly(9);
     assertThat(isFirst).isFalse();
   }
 
@@ -119,12 +119,12 @@ class CompleteFilesTest extends DirectoryFixture {
   void aFileThatNeverSettlesBecomesAProblem() throws Exception {
     for (int i = 1; i <= 8; i++) {
       write(FILE, FIRST + "#".repeat(i));
-      assertThat(zone(look(), "eu.example.").problem()).isEmpty();
+      assertThat(zone(poll(), "eu.example.").problem()).isEmpty();
       now = now.plusSeconds(9);
     }
-    assertThat(zone(look(), "eu.example.").problem().orElseThrow()).contains("kept changing");
+    assertThat(zone(poll(), "eu.example.").problem().orElseThrow()).contains("kept changing");
     now = now.plusSeconds(1);
-    assertThat(zone(look(), "eu.example.").problem()).isEmpty();
+    assertThat(zone(poll(), "eu.example.").problem()).isEmpty();
   }
 
   @Test
@@ -132,11 +132,11 @@ class CompleteFilesTest extends DirectoryFixture {
   void awaitChangeReturnsForAnEventAndForAFileThatHasSettled() throws Exception {
     watched.close();
     watched = new WatchedDirectory(PlanSource.of(directory), Duration.ofMillis(300));
-    lookUntil(WWW, 9);
+    pollUntil(WWW, 9);
     write(FILE, entry("www", 1));
     do {
       watched.awaitChange(Duration.ofDays(1));
-    } while (!addresses(watched.look(), WWW).equals(List.of(1)));
+    } while (!addresses(watched.poll(), WWW).equals(List.of(1)));
   }
 
   private static void truncate(Path file) {
@@ -148,9 +148,9 @@ class CompleteFilesTest extends DirectoryFixture {
   }
 
   private void expectNoChangeWithin(Duration time) throws InterruptedException {
-    look();
+    poll();
     now = now.plus(time);
-    DirectoryContents read = look();
+    DirectoryContents read = poll();
     assertThat(names(read)).containsExactly(WWW);
     assertThat(addresses(read, WWW)).containsExactly(9);
     assertThat(read.zones().values()).allMatch(zone -> zone.problem().isEmpty());

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /// it.
 abstract class DirectoryFixture {
 
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration WAIT_LIMIT = Duration.ofSeconds(60);
 
   static final String APEX = "@ 60 NS ns1.example.net.\n";
 
@@ -70,33 +70,33 @@ abstract class DirectoryFixture {
     start(directory, Duration.ZERO, FileEvents.ofSystem());
   }
 
-  void start(Path place, Duration settle, Optional<WatchService> events) {
-    start(PlanSource.of(place), settle, events);
+  void start(Path planPath, Duration settle, Optional<WatchService> events) {
+    start(PlanSource.of(planPath), settle, events);
   }
 
-  void start(PlanSource place, Duration settle, Optional<WatchService> events) {
+  void start(PlanSource planPath, Duration settle, Optional<WatchService> events) {
     if (watched != null) {
       watched.close();
     }
     watched =
         new WatchedDirectory(
-            place,
+            planPath,
             new WatchContext(
                 settle, () -> now, new FileEvents(events, settle), file -> stamps.apply(file)));
   }
 
   /// One look, and more only if the machine was too slow for it.
-  DirectoryContents look() throws InterruptedException {
-    DirectoryContents contents = watched.look();
-    return watched.isReading() ? lookUntil(_ -> !watched.isReading()) : contents;
+  DirectoryContents poll() throws InterruptedException {
+    DirectoryContents contents = watched.poll();
+    return watched.isReading() ? pollUntil(_ -> !watched.isReading()) : contents;
   }
 
-  DirectoryContents lookUntil(Predicate<DirectoryContents> condition) {
+  DirectoryContents pollUntil(Predicate<DirectoryContents> condition) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_LIMIT)
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(10))
-        .until(watched::look, condition);
+        .until(watched::poll, condition);
   }
 
   static String entry(String name, int address) {
@@ -139,8 +139,8 @@ abstract class DirectoryFixture {
         .toList();
   }
 
-  DirectoryContents lookUntil(String name, int address) {
-    return lookUntil(read -> addresses(read, name).equals(List.of(address)));
+  DirectoryContents pollUntil(String name, int address) {
+    return pollUntil(read -> addresses(read, name).equals(List.of(address)));
   }
 
   static DirectoryContents.Zone zone(DirectoryContents read, String name) {

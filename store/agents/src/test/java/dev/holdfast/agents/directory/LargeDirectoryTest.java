@@ -29,12 +29,12 @@ class LargeDirectoryTest extends DirectoryFixture {
   void anIdleLookChecksNoPlanFileAndAChangeChecksOne() throws Exception {
     writeZones("", 1);
     start();
-    DirectoryContents first = lookUntilQuiet();
+    DirectoryContents first = pollUntilQuiet();
     stamped.set(0);
-    assertThat(look()).isSameAs(first);
+    assertThat(poll()).isSameAs(first);
     assertThat(stamped).hasValue(0);
     rename("z7.example.yaml", entry("www", 2));
-    assertThat(differences(first, lookUntil(NAME, 2))).containsExactly(NAME);
+    assertThat(differences(first, pollUntil(NAME, 2))).containsExactly(NAME);
     assertThat(stamped).hasValueLessThan(FILES);
   }
 
@@ -42,22 +42,22 @@ class LargeDirectoryTest extends DirectoryFixture {
   void theRollingScanFindsAChangeWithoutAnEvent() throws Exception {
     writeZones("", 1);
     start(directory, Duration.ZERO, Optional.empty());
-    lookUntilQuiet();
+    pollUntilQuiet();
     write("z7.example.yaml", entry("www", 2));
-    assertThat(addresses(look(), NAME)).containsExactly(1);
-    lookUntil(read -> {
+    assertThat(addresses(poll(), NAME)).containsExactly(1);
+    pollUntil(read -> {
       now = now.plusMillis(500);
       return addresses(read, NAME).equals(List.of(2));
     });
     rename("z7.example.yaml", entry("www", 3));
-    lookUntil(NAME, 3);
+    pollUntil(NAME, 3);
   }
 
   @Test
   void theRollingScanDoesNotCountAsReading() throws Exception {
     writeZones("", 1);
     start();
-    lookUntilQuiet();
+    pollUntilQuiet();
     CompletableFuture<Void> end = new CompletableFuture<>();
     stamps =
         file -> {
@@ -69,7 +69,7 @@ class LargeDirectoryTest extends DirectoryFixture {
         };
     now = now.plusSeconds(1);
     try {
-      lookUntil(_ -> stamped.get() > 0 && !watched.isReading());
+      pollUntil(_ -> stamped.get() > 0 && !watched.isReading());
     } finally {
       end.complete(null);
     }
@@ -81,12 +81,12 @@ class LargeDirectoryTest extends DirectoryFixture {
     writeZones("second/", 2);
     Path link = Files.createSymbolicLink(directory.resolve("current"), Path.of("first"));
     start(link, Duration.ZERO, FileEvents.ofSystem());
-    lookUntilQuiet();
+    pollUntilQuiet();
     switchLink(link, "second");
-    assertThat(addresses(look(), NAME)).containsExactly(2);
-    lookUntilQuiet();
+    assertThat(addresses(poll(), NAME)).containsExactly(2);
+    pollUntilQuiet();
     write("second/z7.example.yaml", entry("www", 3));
-    lookUntil(NAME, 3);
+    pollUntil(NAME, 3);
   }
 
   @Test
@@ -99,9 +99,9 @@ class LargeDirectoryTest extends DirectoryFixture {
       Files.createSymbolicLink(directory.resolve(name), Path.of("..data", name));
     }
     start();
-    lookUntilQuiet();
+    pollUntilQuiet();
     switchLink(link, "..2");
-    lookUntil(NAME, 2);
+    pollUntil(NAME, 2);
   }
 
   @Test
@@ -110,12 +110,12 @@ class LargeDirectoryTest extends DirectoryFixture {
       write("eu.example./e" + i + ".yaml", entry("e" + i, 1));
     }
     start();
-    DirectoryContents first = lookUntilQuiet();
+    DirectoryContents first = pollUntilQuiet();
     long parsed = watched.entriesRead();
     stamped.set(0);
     rename("eu.example./www.yaml", entry("www", 2));
     Files.delete(directory.resolve("eu.example./e7.yaml"));
-    DirectoryContents next = lookUntil(read -> differences(first, read).size() > 1);
+    DirectoryContents next = pollUntil(read -> differences(first, read).size() > 1);
     assertThat(differences(first, next)).containsExactly("e7.eu.example.", "www.eu.example.");
     assertThat(watched.entriesRead() - parsed).isEqualTo(1);
     assertThat(stamped).hasValueLessThan(FILES);
@@ -127,12 +127,12 @@ class LargeDirectoryTest extends DirectoryFixture {
         IntStream.range(0, 2000).mapToObj(i -> entry("e" + i, 1)).collect(Collectors.joining());
     write("eu.example.yaml", lines);
     start();
-    DirectoryContents first = look();
+    DirectoryContents first = poll();
     long parsed = watched.entriesRead();
     write("eu.example.yaml", lines.replace(entry("e7", 1), "e7: {type: B}\n"));
-    assertThat(look().contents()).isSameAs(first.contents());
+    assertThat(poll().contents()).isSameAs(first.contents());
     write("eu.example.yaml", lines.replace(entry("e7", 1), entry("e7", 2)));
-    assertThat(differences(first, look())).containsExactly("e7.eu.example.");
+    assertThat(differences(first, poll())).containsExactly("e7.eu.example.");
     assertThat(watched.entriesRead() - parsed).isEqualTo(1);
   }
 
@@ -141,9 +141,9 @@ class LargeDirectoryTest extends DirectoryFixture {
     String lines = APEX + "api 60 A 192.0.2.1\nwww 60 A 192.0.2.%d\n";
     write("eu.example.zone", lines.formatted(1));
     start();
-    DirectoryContents first = look();
+    DirectoryContents first = poll();
     write("eu.example.zone", lines.formatted(2));
-    assertThat(differences(first, look())).containsExactly("www.eu.example.");
+    assertThat(differences(first, poll())).containsExactly("www.eu.example.");
   }
 
   @Test
@@ -155,11 +155,11 @@ class LargeDirectoryTest extends DirectoryFixture {
         """;
     write("eu.example.yaml", pool.formatted(80));
     start();
-    DirectoryContents first = look();
+    DirectoryContents first = poll();
     write("eu.example.yaml", "\n\n" + pool.formatted(80) + "# A comment.\n");
-    assertThat(look()).isSameAs(first);
+    assertThat(poll()).isSameAs(first);
     write("eu.example.yaml", pool.formatted(81));
-    assertThat(look().contents().changesSince(first.contents())).hasSize(1);
+    assertThat(poll().contents().changesSince(first.contents())).hasSize(1);
   }
 
   private void writeZones(String prefix, int address) throws IOException {
@@ -170,16 +170,16 @@ class LargeDirectoryTest extends DirectoryFixture {
 
   /// Looks until no plan file has been checked for so long that no second reading of a fresh file
   /// can be due.
-  private DirectoryContents lookUntilQuiet() {
+  private DirectoryContents pollUntilQuiet() {
     stamps =
         file -> {
           stamped.addAndGet(file.toString().endsWith(".yaml") ? 1 : 0);
           return FileStamp.of(file);
         };
     AtomicInteger quiet = new AtomicInteger();
-    return lookUntil(_ -> {
+    return pollUntil(_ -> {
       boolean isQuiet = stamped.getAndSet(0) == 0 && !watched.isReading();
-      return quiet.updateAndGet(looks -> isQuiet ? looks + 1 : 0) > 20;
+      return quiet.updateAndGet(polls -> isQuiet ? polls + 1 : 0) > 20;
     });
   }
 

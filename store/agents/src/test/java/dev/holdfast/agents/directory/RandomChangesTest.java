@@ -48,7 +48,7 @@ class RandomChangesTest extends DirectoryFixture {
       do {
         changeOneFile(before);
       } while (random.nextInt(3) == 0);
-      DirectoryContents read = look();
+      DirectoryContents read = poll();
       Optional<PlannedContents> whole = readAll();
       assertThat(read.zones().values().stream().allMatch(zone -> zone.problem().isEmpty()))
           .as("change %d, in %s: %s", change, before.keySet(), read.zones())
@@ -58,7 +58,7 @@ class RandomChangesTest extends DirectoryFixture {
         for (Map.Entry<String, String> file : before.entrySet()) {
           write(file.getKey(), file.getValue());
         }
-        read = look();
+        read = poll();
         whole = readAll();
       }
       assertThat(read.contents().endpoints())

@@ -62,24 +62,24 @@ class WatchedCheckoutsTest extends DirectoryFixture {
   }
 
   private DirectoryContents awaitCheckouts(String... expected) {
-    return lookUntil(read -> checkouts(checked(read)).equals(List.of(expected)));
+    return pollUntil(read -> checkouts(checked(read)).equals(List.of(expected)));
   }
 
   private void awaitProblem(String part) {
-    lookUntil(read -> zone(checked(read), "a.example").problem().orElse("").contains(part));
+    pollUntil(read -> zone(checked(read), "a.example").problem().orElse("").contains(part));
   }
 
   /// Looks for longer than a file needs to be read for certain.
-  private DirectoryContents lookAWhile() throws InterruptedException {
+  private DirectoryContents pollForAWhile() throws InterruptedException {
     for (int i = 0; i < 5; i++) {
-      checked(look());
+      checked(poll());
       Thread.sleep(FileStamp.TICK);
     }
-    return checked(look());
+    return checked(poll());
   }
 
   private void settle() throws InterruptedException {
-    lookAWhile();
+    pollForAWhile();
     now = now.plus(SETTLE.multipliedBy(2));
   }
 
@@ -94,15 +94,15 @@ class WatchedCheckoutsTest extends DirectoryFixture {
     settle();
     awaitCheckouts("1", "1");
     commit(2);
-    assertThat(checkouts(lookAWhile())).containsExactly("1", "2");
+    assertThat(checkouts(pollForAWhile())).containsExactly("1", "2");
     settle();
     awaitCheckouts("2", "2");
     commit(300);
     settle();
     awaitProblem("192.0.2.300");
-    DirectoryContents idle = lookAWhile();
+    DirectoryContents idle = pollForAWhile();
     assertThat(checkouts(idle)).containsExactly("2", "300");
-    assertThat(lookAWhile()).isSameAs(idle);
+    assertThat(pollForAWhile()).isSameAs(idle);
   }
 
   @Test
@@ -111,7 +111,7 @@ class WatchedCheckoutsTest extends DirectoryFixture {
     start(origin.plans(), Duration.ZERO, Optional.empty());
     awaitCheckouts("1", "1", "1");
     origin.write(A, entry("www", 2) + entry("www.in", 2)).commit("2");
-    assertThat(checkouts(lookAWhile())).containsExactly("1", "2", "2");
+    assertThat(checkouts(pollForAWhile())).containsExactly("1", "2", "2");
   }
 
   @Test
@@ -121,10 +121,10 @@ class WatchedCheckoutsTest extends DirectoryFixture {
     }
     origin.write("plans/b.example./x.yaml", entry("x", 1)).commit("1");
     start(origin.plans(), Duration.ZERO, Optional.empty());
-    lookUntil(read -> Set.copyOf(checkouts(read)).equals(Set.of("1")));
+    pollUntil(read -> Set.copyOf(checkouts(read)).equals(Set.of("1")));
     origin.write("plans/b.example./y.yaml", entry("y", 1));
     commit(2);
-    List<String> found = checkouts(checked(lookUntil(read -> checkouts(read).contains("2"))));
+    List<String> found = checkouts(checked(pollUntil(read -> checkouts(read).contains("2"))));
     assertThat(found).startsWith("1", "1");
     assertThat(found.subList(2, found.size())).containsOnly("2");
   }
@@ -166,7 +166,7 @@ class WatchedCheckoutsTest extends DirectoryFixture {
     awaitCheckouts("1", "1");
     origin.write("config.yaml", FilesCheckoutTest.configuration(origin.plans().toString(), 61));
     commit(2);
-    assertThat(checkouts(lookAWhile())).containsExactly("1", "1");
+    assertThat(checkouts(pollForAWhile())).containsExactly("1", "1");
     settle();
     awaitCheckouts("2", "2");
   }
@@ -206,7 +206,7 @@ class WatchedCheckoutsTest extends DirectoryFixture {
         });
     Thread.ofPlatform().start(jumps);
     try {
-      lookUntil(read -> !checked(read).zones().isEmpty() && jumps.isDone());
+      pollUntil(read -> !checked(read).zones().isEmpty() && jumps.isDone());
     } finally {
       jumps.get();
     }
@@ -216,7 +216,7 @@ class WatchedCheckoutsTest extends DirectoryFixture {
   @Test
   void damagedHistoryGivesNoAnswerAndNoCheckoutUntilItIsRepaired() throws Exception {
     follow(origin.plans());
-    Commit one = commitOf(look());
+    Commit one = commitOf(poll());
     String two = commit(2);
     commit(3);
     Commit three = commitOf(awaitCheckouts("3", "3"));
@@ -225,7 +225,7 @@ class WatchedCheckoutsTest extends DirectoryFixture {
     assertThatThrownBy(() -> watched.history().ancestry(three, one))
         .isInstanceOf(UnreadableRepositoryException.class);
     awaitProblem(two);
-    assertThat(lookAWhile().zones().values()).allMatch(it -> it.checkout().isEmpty());
+    assertThat(pollForAWhile().zones().values()).allMatch(it -> it.checkout().isEmpty());
     assertThat(logged(two)).hasSize(1);
     Files.move(saved, object);
     awaitCheckouts("3", "3");
@@ -238,7 +238,7 @@ class WatchedCheckoutsTest extends DirectoryFixture {
     Path saved = Files.move(head, temporary.resolve("saved"));
     Program.of("mkfifo", head.toString()).output();
     start(origin.plans(), Duration.ZERO, Optional.empty());
-    lookUntil("www.a.example", 1);
+    pollUntil("www.a.example", 1);
     now = now.plusSeconds(11);
     awaitProblem("has not ended after 10 s");
     Path pipe = Files.move(head, temporary.resolve("pipe"));
@@ -263,7 +263,7 @@ class WatchedCheckoutsTest extends DirectoryFixture {
     for (Map.Entry<String, String> file : isNumberFirst ? files : files.reversed()) {
       // As after rsync, the time shows that the file is complete.
       Files.setLastModifiedTime(write(file.getKey(), file.getValue()), FileTime.fromMillis(0));
-      assertThat(checkouts(lookAWhile())).doesNotContain("#2");
+      assertThat(checkouts(pollForAWhile())).doesNotContain("#2");
     }
     settle();
     awaitCheckouts("#2");

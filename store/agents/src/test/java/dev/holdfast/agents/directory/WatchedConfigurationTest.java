@@ -37,19 +37,19 @@ class WatchedConfigurationTest extends DirectoryFixture {
   @Test
   void followsTheFilesAndTheConfiguration() throws Exception {
     startWithAllZones();
-    assertThat(names(look()))
+    assertThat(names(poll()))
         .containsExactly(
             "all.eu.example.", "www.eu.example.", "all.us.example.", "www.us.example.");
 
     rename("zones/us.example.d/www.yaml", entry("www", 2));
-    assertThat(ttl(lookUntil("www.us.example.", 2), "www.us.example.")).isEqualTo(60);
+    assertThat(ttl(pollUntil("www.us.example.", 2), "www.us.example.")).isEqualTo(60);
     rename("zones/all.yaml", entry("all", 3));
-    lookUntil("all.us.example.", 3);
-    lookUntil("all.eu.example.", 3);
+    pollUntil("all.us.example.", 3);
+    pollUntil("all.eu.example.", 3);
 
     rename("main.yaml", CONFIGURATION.formatted(30, EU));
     DirectoryContents read =
-        lookUntil(it -> it.zones().size() == 1 && ttl(it, "www.eu.example.") == 30);
+        pollUntil(it -> it.zones().size() == 1 && ttl(it, "www.eu.example.") == 30);
     assertThat(names(read)).containsExactly("all.eu.example.", "www.eu.example.");
   }
 
@@ -59,19 +59,19 @@ class WatchedConfigurationTest extends DirectoryFixture {
     // A file that was written within the last tick is read twice, and the whole zone with it.
     FileStamp newest = FileStamp.of(directory.resolve("main.yaml"));
     await().atMost(TestTimeouts.WAIT).until(() -> !newest.isRecentAt(Instant.now()));
-    look();
+    poll();
     rename("zones/eu.example.yaml", entry("www", 2));
-    lookUntil("www.eu.example.", 2);
+    pollUntil("www.eu.example.", 2);
 
     rename("zones/all.yaml", entry("all", 3));
 
-    lookUntil("all.eu.example.", 3);
+    pollUntil("all.eu.example.", 3);
   }
 
   @Test
   void anErrorInTheEntryOfAZoneStopsOnlyThatZone() throws Exception {
     startWithAllZones();
-    look();
+    poll();
 
     rename(
         "main.yaml",
@@ -80,27 +80,27 @@ class WatchedConfigurationTest extends DirectoryFixture {
             EU
                 + ", us.example.: {sources: [files], CPUs: [mine]}, no.example.: {sources: [unshared]}, parked.example.: {sources: [files]}"));
     DirectoryContents read =
-        lookUntil(it ->
+        pollUntil(it ->
             zone(it, "us.example.").problem().isPresent() && ttl(it, "www.eu.example.") == 30);
 
     assertThat(zone(read, "us.example.").problem().orElseThrow()).contains("'mine'");
     assertThat(ttl(read, "www.us.example.")).isEqualTo(60);
     assertThat(logged("zones.no.example.")).hasSize(1);
-    lookUntil("all.parked.example.", 1);
+    pollUntil("all.parked.example.", 1);
   }
 
   @Test
   void anEmptiedOrMissingConfigurationLeavesTheContents() throws Exception {
     Path file = startWithAllZones();
-    DirectoryContents first = look();
+    DirectoryContents first = poll();
 
     rename("main.yaml", "");
-    assertThat(lookUntil(it -> it.problem().isPresent()).contents()).isSameAs(first.contents());
+    assertThat(pollUntil(it -> it.problem().isPresent()).contents()).isSameAs(first.contents());
     Files.delete(file);
-    lookUntil(it -> it.problem().orElseThrow().contains("does not exist"));
+    pollUntil(it -> it.problem().orElseThrow().contains("does not exist"));
 
     rename("main.yaml", CONFIGURATION.formatted(60, ALL));
-    assertThat(lookUntil(it -> it.problem().isEmpty()).contents()).isSameAs(first.contents());
+    assertThat(pollUntil(it -> it.problem().isEmpty()).contents()).isSameAs(first.contents());
   }
 
   private Path startWithAllZones() throws IOException {

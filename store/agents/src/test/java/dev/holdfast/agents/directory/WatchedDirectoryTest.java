@@ -30,15 +30,15 @@ class WatchedDirectoryTest extends DirectoryFixture {
     write("eu.example.yaml", entry("www", 1));
     write("us.example.zone", APEX + "www 60 A 192.0.2.1\n");
     start();
-    DirectoryContents first = look();
+    DirectoryContents first = poll();
     assertThat(first.zones().values()).containsExactly(GOOD, GOOD);
     write("eu.example.yaml", "# A comment.\n" + entry("www", 1));
     write("us.example.zone", APEX + "; A comment.\nwww 60 A 192.0.2.1\n");
     write("notes", "call the registrar");
-    assertThat(look()).isSameAs(first);
+    assertThat(poll()).isSameAs(first);
     for (int i = 2; i < 9; i++) {
       write("eu.example.yaml", entry("www", i));
-      assertThat(addresses(look(), "www.eu.example.")).containsExactly(i);
+      assertThat(addresses(poll(), "www.eu.example.")).containsExactly(i);
     }
   }
 
@@ -47,16 +47,16 @@ class WatchedDirectoryTest extends DirectoryFixture {
     write("eu.example.yaml", entry("www", 1));
     write("us.example.yaml", BAD);
     start();
-    DirectoryContents read = look();
+    DirectoryContents read = poll();
     assertThat(names(read)).containsExactly("www.eu.example.");
     assertThat(zone(read, "us.example.").isRead()).isFalse();
     assertThat(zone(read, "us.example.").problem().orElseThrow()).contains("us.example.yaml:2: ");
 
     write("eu.example.yaml", BAD);
     write("us.example.yaml", entry("www", 2));
-    look();
+    poll();
     now = now.plusSeconds(100);
-    read = look();
+    read = poll();
     assertThat(names(read)).containsExactly("www.eu.example.", "www.us.example.");
     assertThat(zone(read, "eu.example.").isRead()).isTrue();
     assertThat(zone(read, "eu.example.").problem()).isPresent();
@@ -71,7 +71,7 @@ class WatchedDirectoryTest extends DirectoryFixture {
     write("eu.example.yaml", BAD);
     write("us.example.yaml", BAD);
     start();
-    assertThat(names(look()))
+    assertThat(names(poll()))
         .containsExactly(
             "eu.example.@example.",
             "ns.eu.example.@example.",
@@ -79,7 +79,7 @@ class WatchedDirectoryTest extends DirectoryFixture {
             "www.example.");
     write("eu.example.yaml", "'': {type: NS, value: ns.eu.example.}\n" + entry("ns", 54));
     write("us.example.yaml", entry("b", 1));
-    assertThat(look().contents().endpoints()).isEqualTo(PlanDirectory.read(directory).endpoints());
+    assertThat(poll().contents().endpoints()).isEqualTo(PlanDirectory.read(directory).endpoints());
     assertThat(logged("no longer")).isEmpty();
   }
 
@@ -94,7 +94,7 @@ class WatchedDirectoryTest extends DirectoryFixture {
           dynamic: {pools: {main: {values: [{value: 127.0.0.1}]}}, rules: [{pool: main}]}}
         """);
     start();
-    DirectoryContents read = look();
+    DirectoryContents read = poll();
     assertThat(names(read)).contains("ns.eu.example.@example.");
     assertThat(read.contents().pools()).isEmpty();
     assertThat(logged("ns.eu.example. is glue of a delegation")).isNotEmpty();
@@ -114,23 +114,23 @@ class WatchedDirectoryTest extends DirectoryFixture {
           return FileStamp.of(file);
         };
     start();
-    lookUntil(_ -> stamped.get() == 2);
+    pollUntil(_ -> stamped.get() == 2);
     write("eu.example.yaml", entry("www", 2));
-    assertThat(zone(lookUntil("www.eu.example.", 2), "us.example."))
+    assertThat(zone(pollUntil("www.eu.example.", 2), "us.example."))
         .isEqualTo(new DirectoryContents.Zone(false, Optional.empty()));
     end.complete(null);
-    lookUntil("www.us.example.", 1);
+    pollUntil("www.us.example.", 1);
   }
 
   @Test
   void aNewBadChildTakesNoNameFromItsParent() throws Exception {
     write("example.yaml", entry("www.eu", 1));
     start();
-    look();
+    poll();
     write("eu.example.yaml", BAD);
-    look();
+    poll();
     write("example.yaml", entry("www.eu", 2));
-    assertThat(addresses(look(), "www.eu.example.")).containsExactly(2);
+    assertThat(addresses(poll(), "www.eu.example.")).containsExactly(2);
   }
 
   @Test
@@ -138,11 +138,11 @@ class WatchedDirectoryTest extends DirectoryFixture {
     write("example.yaml", entry("www.eu", 1));
     write("eu.example.yaml", entry("api", 1));
     start();
-    look();
+    poll();
     write("eu.example.yaml", entry("api", 2) + entry("www", 2));
-    look();
+    poll();
     write("example.yaml", entry("www.eu", 3));
-    DirectoryContents read = look();
+    DirectoryContents read = poll();
     assertThat(zone(read, "example.")).isEqualTo(GOOD);
     assertThat(zone(read, "eu.example.").problem().orElseThrow())
         .contains("eu.example.yaml: www.eu.example. is also in " + directory.resolve("example.yaml"));
@@ -150,7 +150,7 @@ class WatchedDirectoryTest extends DirectoryFixture {
     assertThat(addresses(read, "api.eu.example.")).containsExactly(1);
 
     write("example.yaml", "");
-    read = look();
+    read = poll();
     assertThat(read.zones().values()).containsExactly(GOOD, GOOD);
     assertThat(addresses(read, "www.eu.example.")).containsExactly(2);
   }
@@ -161,7 +161,7 @@ class WatchedDirectoryTest extends DirectoryFixture {
     write("eu.example.yaml", entry("www", 2));
     write("us.example.yaml", entry("www", 3));
     start();
-    assertThat(names(look())).containsExactly("www.us.example.");
+    assertThat(names(poll())).containsExactly("www.us.example.");
   }
 
   @Test
@@ -179,9 +179,9 @@ class WatchedDirectoryTest extends DirectoryFixture {
           return FileStamp.of(file);
         };
     start();
-    assertThat(look().zones().values()).containsExactly(GOOD);
-    lookUntil(_ -> !logged("Ignored, because they are not plan files: ").isEmpty());
-    look();
+    assertThat(poll().zones().values()).containsExactly(GOOD);
+    pollUntil(_ -> !logged("Ignored, because they are not plan files: ").isEmpty());
+    poll();
     assertThat(stamped).containsOnly(directory, directory.resolve("eu.example.yaml"));
     assertThat(logged("README.md")).hasSize(1);
     assertThat(logged("old: the directory is ignored")).hasSize(1);
@@ -195,13 +195,13 @@ class WatchedDirectoryTest extends DirectoryFixture {
     Files.createSymbolicLink(directory.resolve("asia.example.yaml"), Path.of("nowhere"));
     Files.createSymbolicLink(directory.resolve("loop.example.yaml"), Path.of("loop.example.yaml"));
     start();
-    DirectoryContents read = look();
+    DirectoryContents read = poll();
     assertThat(zone(read, "eu.example.")).isEqualTo(GOOD);
     assertThat(zone(read, "us.example.").problem().orElseThrow()).contains("no regular file");
     assertThat(zone(read, "asia.example.").problem().orElseThrow()).contains("symbolic link");
     assertThat(zone(read, "loop.example.").problem().orElseThrow()).contains("cannot be read");
     Files.delete(directory.resolve("us.example.yaml"));
-    assertThat(zone(look(), "us.example.")).isNull();
+    assertThat(zone(poll(), "us.example.")).isNull();
   }
 
   /// The pipes get the stamp of a regular file, so that opening them hangs.
@@ -228,16 +228,16 @@ class WatchedDirectoryTest extends DirectoryFixture {
     }
     start();
     try {
-      lookUntil(_ -> started.get() == pipes.size());
+      pollUntil(_ -> started.get() == pipes.size());
       write("eu.example.yaml", entry("www", 2));
-      assertThat(zone(lookUntil("www.eu.example.", 2), "hung0.example.").problem()).isEmpty();
+      assertThat(zone(pollUntil("www.eu.example.", 2), "hung0.example.").problem()).isEmpty();
       now = now.plusSeconds(10);
-      assertThat(zone(watched.look(), "hung0.example.").problem().orElseThrow())
+      assertThat(zone(watched.poll(), "hung0.example.").problem().orElseThrow())
           .contains("hung0.example.yaml: reading it has not ended after 10 s");
       assertThat(started).hasValue(pipes.size());
 
       rename("hung0.example.yaml", entry("www", 3));
-      assertThat(zone(lookUntil("www.hung0.example.", 3), "hung0.example.")).isEqualTo(GOOD);
+      assertThat(zone(pollUntil("www.hung0.example.", 3), "hung0.example.")).isEqualTo(GOOD);
     } finally {
       for (Path pipe : pipes) {
         new java.io.RandomAccessFile(keep.resolve(pipe.getFileName()).toFile(), "rw").close();
@@ -249,26 +249,26 @@ class WatchedDirectoryTest extends DirectoryFixture {
   void aDirectoryThatHangsOrIsMissingLeavesEverythingAsItWas() throws Exception {
     write("eu.example.yaml", entry("www", 1));
     start();
-    DirectoryContents first = look();
+    DirectoryContents first = poll();
     Path aside = Files.move(directory, temporary.resolve("aside"));
-    DirectoryContents read = look();
+    DirectoryContents read = poll();
     assertThat(read.problem()).contains(directory + ": it does not exist");
     assertThat(read.contents()).isSameAs(first.contents());
     assertThat(read.zones()).isSameAs(first.zones());
-    assertThat(look()).isSameAs(read);
+    assertThat(poll()).isSameAs(read);
     Files.move(aside, directory);
     write("eu.example.yaml", entry("www", 2));
-    assertThat(addresses(look(), "www.eu.example.")).containsExactly(2);
+    assertThat(addresses(poll(), "www.eu.example.")).containsExactly(2);
 
     CompletableFuture<Void> answer = new CompletableFuture<>();
     stamps = file -> answer.thenApply(_ -> FileStamp.of(file)).join();
-    assertThat(watched.look().problem()).isEmpty();
+    assertThat(watched.poll().problem()).isEmpty();
     now = now.plusSeconds(10);
-    read = watched.look();
+    read = watched.poll();
     assertThat(read.problem().orElseThrow()).contains("has not ended after 10 s");
     assertThat(addresses(read, "www.eu.example.")).containsExactly(2);
     answer.complete(null);
-    lookUntil(again -> again.problem().isEmpty());
+    pollUntil(again -> again.problem().isEmpty());
     assertThat(logged("The plan files cannot be read")).hasSize(2);
   }
 
@@ -277,45 +277,45 @@ class WatchedDirectoryTest extends DirectoryFixture {
     Path file = write("eu.example.yaml", entry("www", 1));
     write("us.example./www.yaml", entry("www", 1));
     start(file, Duration.ZERO, FileEvents.ofSystem());
-    assertThat(names(look())).containsExactly("www.eu.example.");
+    assertThat(names(poll())).containsExactly("www.eu.example.");
     rename("eu.example.yaml", entry("api", 1));
-    assertThat(names(look())).containsExactly("api.eu.example.");
+    assertThat(names(poll())).containsExactly("api.eu.example.");
 
     start(directory.resolve("us.example."), Duration.ZERO, FileEvents.ofSystem());
-    assertThat(names(look())).containsExactly("www.us.example.");
+    assertThat(names(poll())).containsExactly("www.us.example.");
     write("us.example./api.yaml", entry("api", 1));
     write("us.example./.draft.yaml", entry("draft", 1));
     write("us.example./old.yml", entry("old", 1));
     Files.createSymbolicLink(directory.resolve("us.example./.#api.yaml"), Path.of("ada@host"));
-    assertThat(names(look())).containsExactly("api.us.example.", "www.us.example.");
+    assertThat(names(poll())).containsExactly("api.us.example.", "www.us.example.");
     assertThat(logged("old.yml: the file is ignored")).hasSize(1);
 
     start(write("notes", ""), Duration.ZERO, FileEvents.ofSystem());
-    assertThat(look().problem().orElseThrow()).contains("a plan file is named after its zone");
+    assertThat(poll().problem().orElseThrow()).contains("a plan file is named after its zone");
   }
 
   @Test
   void followsIncludesAndFindsOneThatWasMissing() throws Exception {
     write("eu.example.zone", APEX + "$INCLUDE parts/hosts\n");
     start();
-    assertThat(zone(look(), "eu.example.").problem().orElseThrow()).contains("no such file");
+    assertThat(zone(poll(), "eu.example.").problem().orElseThrow()).contains("no such file");
     write("parts/hosts", "www 60 A 192.0.2.1\n");
     now = now.plus(Duration.ofMinutes(10));
-    assertThat(addresses(look(), "www.eu.example.")).containsExactly(1);
+    assertThat(addresses(poll(), "www.eu.example.")).containsExactly(1);
     write("parts/hosts", "www 60 A 192.0.2.2\n");
-    assertThat(addresses(look(), "www.eu.example.")).containsExactly(2);
+    assertThat(addresses(poll(), "www.eu.example.")).containsExactly(2);
   }
 
   @Test
   void logsRemarksNamesThatLeftAndAnEmptyDirectoryOnce() throws Exception {
     write("eu.example.yaml", entry("www.eu.example", 1) + entry("api", 1));
     start();
-    look();
+    poll();
     write("eu.example.yaml", entry("www.eu.example", 1) + entry("api", 2));
-    look();
+    poll();
     Files.delete(directory.resolve("eu.example.yaml"));
-    look();
-    assertThat(look().zones()).isEmpty();
+    poll();
+    assertThat(poll().zones()).isEmpty();
     assertThat(logged("names are relative to the zone")).hasSize(1);
     assertThat(logged("no longer in the plan files")).singleElement().asString().contains("api.eu");
     assertThat(logged("The plan files name no endpoint")).hasSize(1);

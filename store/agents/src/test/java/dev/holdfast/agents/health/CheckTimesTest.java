@@ -19,7 +19,7 @@ class CheckTimesTest {
   void spreadsBackendsOverTheIntervalInEqualGroups() {
     Map<Long, Long> groups =
         IntStream.range(0, 300)
-            .mapToObj(place -> CheckTimes.spread(0, INTERVAL, place, 300))
+            .mapToObj(index -> CheckTimes.spread(0, INTERVAL, index, 300))
             .collect(groupingBy(CheckTimes::originNanos, counting()));
 
     assertThat(groups.values()).hasSize(20).containsOnly(15L);

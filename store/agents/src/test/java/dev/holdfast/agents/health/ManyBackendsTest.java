@@ -41,7 +41,7 @@ class ManyBackendsTest {
   private static final int SERVERS = 20;
 
   /// With the usual timeout, some backend would always count as down on a busy machine.
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration WAIT_LIMIT = Duration.ofMinutes(1);
 
   @Test
   void checksEachBackendOncePerInterval() throws IOException {
@@ -49,7 +49,7 @@ class ManyBackendsTest {
             Program.of(JavaCommand.of(List.of(), WebServers.class, List.of()))
                 .showErrors()
                 .start();
-        HealthChecks checks = new HealthChecks(HealthChecks.INTERVAL, PATIENCE)) {
+        HealthChecks checks = new HealthChecks(HealthChecks.INTERVAL, WAIT_LIMIT)) {
       Set<HealthCheck> all = checks(ports(servers.output()));
       long start = System.nanoTime();
       checks.start(List.copyOf(all), _ -> "Backend");

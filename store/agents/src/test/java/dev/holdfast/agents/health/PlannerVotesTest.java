@@ -430,7 +430,7 @@ class PlannerVotesTest {
       planner =
           new Planner(
               new Planner.Identity(name, "plans", ""),
-              files::look,
+              files::poll,
               files.history(),
               health,
               store,

@@ -42,8 +42,8 @@ public final class TestPools {
         new Options(Protocol.HTTP, port, "www.example", path, schedule, Optional.empty()));
   }
 
-  static DomainName owner(int place) {
-    return DomainName.of("p" + place + ".example.");
+  static DomainName owner(int index) {
+    return DomainName.of("p" + index + ".example.");
   }
 
   /// The pool of each check has the [#owner] of its place.

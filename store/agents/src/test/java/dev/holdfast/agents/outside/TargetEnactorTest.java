@@ -124,18 +124,18 @@ class TargetEnactorTest {
     return grant("never-empty", live.endpoint(label));
   }
 
-  private long grant(String rule, String place) {
-    return grant(rule, place, false);
+  private long grant(String rule, String overrideScope) {
+    return grant(rule, overrideScope, false);
   }
 
-  private long grant(String rule, String place, boolean forEnactors) {
+  private long grant(String rule, String overrideScope, boolean forEnactors) {
     return client
         .overrides()
         .grant(
             GrantOverrideRequest.newBuilder()
                 .setHeader(RequestHeader.newBuilder().setReason("a test"))
                 .addRules(rule)
-                .addEndpoints(place)
+                .addEndpoints(overrideScope)
                 .setForEnactors(forEnactors)
                 .setExpiresIn(com.google.protobuf.Duration.newBuilder().setSeconds(60))
                 .build())
@@ -536,7 +536,7 @@ class TargetEnactorTest {
     TargetReports reports = new TargetReports(client, target.name(), zone);
     List<Long> plans = new ArrayList<>();
     try {
-      for (int i = 0; i < TargetReports.CROWDED + 3; i++) {
+      for (int i = 0; i < TargetReports.CLAIM_THRESHOLD + 3; i++) {
         plans.add(live.seal(Map.of("api", List.of("192.0.2.1"))));
         reports.claim(List.of(Samples.write(name("api"), 0, plans.getLast(), RecordSets.NONE)));
       }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Running planners, each with a real clone, at a real node.
 @Tag("long")
 class GitPlannersIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration WAIT_LIMIT = Duration.ofMinutes(2);
   private static final Duration OFTEN = Duration.ofMillis(100);
 
   private final TestCluster cluster = TestCluster.start();
@@ -61,7 +61,7 @@ class GitPlannersIT {
               clone.plans(),
               OFTEN,
               Duration.ofMillis(300),
-              new HealthChecks(OFTEN, PATIENCE));
+              new HealthChecks(OFTEN, WAIT_LIMIT));
       sites.add(this);
     }
 
@@ -77,7 +77,7 @@ class GitPlannersIT {
                       // The planner keeps its memory for the next run.
                     }
                   }));
-      await().atMost(PATIENCE).until(() -> !heads().isEmpty());
+      await().atMost(WAIT_LIMIT).until(() -> !heads().isEmpty());
       return this;
     }
 
@@ -97,9 +97,9 @@ class GitPlannersIT {
       return new ClusterSources(client).heads(name, "", 0).changed();
     }
 
-    void awaitStanding(VersionComparison expected) {
+    void awaitComparison(VersionComparison expected) {
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_LIMIT)
           .untilAsserted(() ->
               assertThat(heads())
                   .isNotEmpty()
@@ -137,7 +137,7 @@ class GitPlannersIT {
   /// Enacts all plans until the commit is the head of every zone, and its address is live.
   private void awaitLive(String commit, int address) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_LIMIT)
         .untilAsserted(() -> {
           List<HeadStatus> heads = sites.getFirst().heads();
           client
@@ -157,7 +157,7 @@ class GitPlannersIT {
   private List<Site> start(int count) throws IOException {
     String first = commit(1);
     for (int i = 0; i < count; i++) {
-      new Site().run().awaitStanding(VersionComparison.AT_HEAD);
+      new Site().run().awaitComparison(VersionComparison.AT_HEAD);
     }
     awaitLive(first, 1);
     return List.copyOf(sites);
@@ -193,7 +193,7 @@ class GitPlannersIT {
       write(LiveZone.create(client), 1);
     }
     start(3);
-    await().atMost(PATIENCE).until(() -> sites.getFirst().heads().size() == zones);
+    await().atMost(WAIT_LIMIT).until(() -> sites.getFirst().heads().size() == zones);
     publish(2, sites);
     letAllCatchUp();
     int before = sealed.size();
@@ -216,7 +216,7 @@ class GitPlannersIT {
     late.pause();
     publish(66, sites);
     String correction = publish(2, List.of(sites.getFirst()));
-    late.run().awaitStanding(VersionComparison.BEHIND);
+    late.run().awaitComparison(VersionComparison.BEHIND);
     letAllCatchUp();
     awaitLive(correction, 2);
     assertThat(sealed).hasSize(3);
@@ -231,8 +231,8 @@ class GitPlannersIT {
     commit(50);
     Site skipped = new Site();
     String newest = publish(2, current);
-    stale.run().awaitStanding(VersionComparison.BEHIND);
-    skipped.run().awaitStanding(VersionComparison.BEHIND);
+    stale.run().awaitComparison(VersionComparison.BEHIND);
+    skipped.run().awaitComparison(VersionComparison.BEHIND);
     letAllCatchUp();
     awaitLive(newest, 2);
     assertThat(sealed).hasSize(2);
@@ -254,7 +254,7 @@ class GitPlannersIT {
     origin.git("reset", "--hard", "HEAD~");
     String rewritten = commit(2);
     sites.getFirst().pull();
-    sites.getFirst().awaitStanding(VersionComparison.CONTESTED);
+    sites.getFirst().awaitComparison(VersionComparison.CONTESTED);
     awaitLive(wrong, 66);
     sites.getLast().pull();
     awaitLive(rewritten, 2);

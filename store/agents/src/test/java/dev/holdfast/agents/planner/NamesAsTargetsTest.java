@@ -42,7 +42,7 @@ import org.xbill.DNS.Type;
 @Tag("thorough")
 class NamesAsTargetsTest {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration WAIT_LIMIT = Duration.ofMinutes(1);
   private static final Duration OFTEN = Duration.ofMillis(100);
 
   private final HoldfastClient client = TestCluster.shared().client("resolving-planner");
@@ -229,7 +229,7 @@ class NamesAsTargetsTest {
             PlanSource.of(directory),
             OFTEN,
             Duration.ZERO,
-            new HealthChecks(OFTEN, PATIENCE),
+            new HealthChecks(OFTEN, WAIT_LIMIT),
             List.of(own.address()),
             "");
     planners.add(
@@ -257,7 +257,7 @@ class NamesAsTargetsTest {
   /// Enacts the plans of this test meanwhile; an enactor would take those of other tests too.
   private void eventually(ThrowingRunnable assertion) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_LIMIT)
         .untilAsserted(() -> {
           client
               .plans()

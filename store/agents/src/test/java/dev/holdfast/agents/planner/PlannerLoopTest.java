@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class PlannerLoopTest {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration WAIT_LIMIT = Duration.ofMinutes(1);
   private static final Duration OFTEN = Duration.ofMillis(100);
 
   /// Ends nearly every check before the server answers, as if the planner's network were cut.
@@ -77,7 +77,7 @@ class PlannerLoopTest {
   void failsOverAndBackWhileItsOwnFileAndThatOfAnotherZoneHaveErrors() throws IOException {
     Files.writeString(directory.resolve(otherZone.name() + "yaml"), "www: {type: A, value: nowhere}");
     writePool("");
-    start("one", PATIENCE);
+    start("one", WAIT_LIMIT);
     awaitAddresses("127.0.0.1", "127.0.0.2");
 
     Files.writeString(directory.resolve(zone.name() + "yaml"), "www: {type: A, value: nowhere}");
@@ -91,11 +91,11 @@ class PlannerLoopTest {
   @Test
   void removesABackendOnlyIfBothPlannersFindItDown() throws IOException {
     writePool("");
-    start("one", PATIENCE);
+    start("one", WAIT_LIMIT);
     awaitAddresses("127.0.0.1", "127.0.0.2");
     start("cut-off", TOO_SHORT);
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_LIMIT)
         .until(() ->
             backends()
                     .filter(it -> it.getResultsList().stream().anyMatch(PlannerResult::getDown))
@@ -111,7 +111,7 @@ class PlannerLoopTest {
   @Test
   void followsADrainAndItsExpiryWithoutAnyOtherEvent() throws IOException {
     writePool("");
-    start("one", PATIENCE);
+    start("one", WAIT_LIMIT);
     awaitAddresses("127.0.0.1", "127.0.0.2");
     DrainRequest.Builder request = DrainRequest.newBuilder();
     request.getHeaderBuilder().setReason("a test");
@@ -133,7 +133,7 @@ class PlannerLoopTest {
     second.answerWith("{\"free\": 50}");
     writePool("capacity: {pointer: /free}");
 
-    start("one", PATIENCE);
+    start("one", WAIT_LIMIT);
 
     awaitAddresses("127.0.0.1", "127.0.0.2");
     assertThat(zone.live("www").orElseThrow().getRecordSets(0).getWeightsList())
@@ -159,7 +159,7 @@ class PlannerLoopTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {PlannerStore.class}, calls);
     String name = "stuck@" + zone.name();
-    PoolHealth health = new ReportedHealth(new HealthChecks(OFTEN, PATIENCE), client, name);
+    PoolHealth health = new ReportedHealth(new HealthChecks(OFTEN, WAIT_LIMIT), client, name);
 
     try (var loop =
         new PlannerLoop(
@@ -215,7 +215,7 @@ class PlannerLoopTest {
   /// Enacts the plans of this test meanwhile; an enactor would take those of other tests too.
   private void awaitAddresses(String... expected) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_LIMIT)
         .untilAsserted(() -> {
           client
               .plans()

@@ -34,5 +34,5 @@ public sealed interface Request {
 
   /// A response, or too few octets for a header. Replying could start an endless exchange between
   /// two servers.
-  record Noise() implements Request {}
+  record Ignored() implements Request {}
 }

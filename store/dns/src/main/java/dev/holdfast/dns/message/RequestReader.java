@@ -27,11 +27,11 @@ public final class RequestReader {
   /// Parses `octets`, which are one whole message.
   public static Request read(byte[] octets) {
     if (octets.length < Wire.HEADER_OCTETS) {
-      return new Request.Noise();
+      return new Request.Ignored();
     }
     Header header = new Header(Wire.u16(octets, 0), Wire.u16(octets, 2));
     return (header.flags() & Wire.FLAG_RESPONSE) != 0
-        ? new Request.Noise()
+        ? new Request.Ignored()
         : new RequestReader(octets).request(header);
   }
 

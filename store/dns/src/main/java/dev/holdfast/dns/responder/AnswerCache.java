@@ -37,10 +37,10 @@ public final class AnswerCache {
 
   /// Limits the size of the table by the memory for answers. Half of the slots stay free, and an
   /// answer takes about 128 bytes together with its two slots.
-  private static final int OCTETS_PER_SLOT = 64;
+  private static final int BYTES_PER_SLOT = 64;
 
   private final Supplier<Zones> zones;
-  private final long maxOctets;
+  private final long maxBytes;
   private final CountedZones counted;
   private final Map<DomainName, ZoneVersion> zoneVersions = new HashMap<>();
   private final Map<DomainName, ZoneVersion> signingVersions = new HashMap<>();
@@ -48,10 +48,10 @@ public final class AnswerCache {
       new Version(new WeakReference<>(Zones.NONE), new AnswerTable(FIRST_SLOTS));
 
   /// @param counted shared by all caches of a server
-  public AnswerCache(Supplier<Zones> zones, long maxOctets, CountedZones counted) {
+  public AnswerCache(Supplier<Zones> zones, long maxBytes, CountedZones counted) {
     this.counted = counted;
     this.zones = zones;
-    this.maxOctets = maxOctets;
+    this.maxBytes = maxBytes;
   }
 
   /// One version of the zones with the answers that are valid for it.
@@ -120,8 +120,8 @@ public final class AnswerCache {
       return;
     }
     AnswerTable answers = current.answers;
-    boolean full = answers.octets() + answer.octets() > maxOctets;
-    if (full || answers.isCrowded()) {
+    boolean full = answers.heapBytes() + answer.heapBytes() > maxBytes;
+    if (full || answers.isNearlyFull()) {
       answers = new AnswerTable(full ? answers.slots() : larger(answers.slots()));
       current = new Version(current.zones, answers);
     }
@@ -139,12 +139,12 @@ public final class AnswerCache {
         || variants.find(variant) != null) {
       return;
     }
-    if (answers.octets() + answer.octets() > maxOctets) {
+    if (answers.heapBytes() + answer.heapBytes() > maxBytes) {
       current = new Version(current.zones, new AnswerTable(answers.slots()));
       return;
     }
     variants.put(variant, answer);
-    answers.octets += answer.octets();
+    answers.heapBytes += answer.heapBytes();
   }
 
   /// The number of slots for the next table: at least twice as many, and if the memory permits, two
@@ -152,13 +152,13 @@ public final class AnswerCache {
   private int larger(int slots) {
     Zones known = current.zones.get();
     long names = known == null ? 0 : known.all().stream().mapToLong(Zone::answering).sum();
-    long wanted = Math.min(2 * names, maxOctets / OCTETS_PER_SLOT);
+    long wanted = Math.min(2 * names, maxBytes / BYTES_PER_SLOT);
     return Math.max(2 * slots, (int) Math.min(MAX_SLOTS, Long.highestOneBit(2 * wanted)));
   }
 
   /// How many bytes of heap the answers take.
-  synchronized long octets() {
-    return current.answers.octets();
+  synchronized long heapBytes() {
+    return current.answers.heapBytes();
   }
 
   /// The version for answers that any change of the zone `apex` invalidates.
@@ -182,7 +182,7 @@ public final class AnswerCache {
 
     private final CompiledAnswer[] slots;
     private int count;
-    private long octets;
+    private long heapBytes;
 
     /// @param slots a power of two
     AnswerTable(int slots) {
@@ -194,12 +194,12 @@ public final class AnswerCache {
     }
 
     /// How many bytes of heap the answers take.
-    long octets() {
-      return octets;
+    long heapBytes() {
+      return heapBytes;
     }
 
     /// Whether further answers would often displace others.
-    boolean isCrowded() {
+    boolean isNearlyFull() {
       return count > slots.length / 2;
     }
 
@@ -245,11 +245,11 @@ public final class AnswerCache {
       CompiledAnswer before = slots[slot];
       if (before != null) {
         count--;
-        octets -= before.octets();
+        heapBytes -= before.heapBytes();
       }
       if (answer != null) {
         count++;
-        octets += answer.octets();
+        heapBytes += answer.heapBytes();
       }
       slots[slot] = answer;
     }

@@ -24,7 +24,7 @@ public final class CachedResponder {
   private final WeightedDraw draw;
   private final ServerCookies cookies;
   private final RateLimit limit;
-  private final Supplier<GeoIpTable> places;
+  private final Supplier<GeoIpTable> geoIp;
   private final FastPathQuery query = new FastPathQuery();
   private Rcode rcode = Rcode.NOERROR;
   private int scopeBits;
@@ -44,7 +44,7 @@ public final class CachedResponder {
     this.draw = new WeightedDraw(random);
     this.cookies = options.cookies();
     this.limit = limit;
-    this.places = options.places();
+    this.geoIp = options.geoIp();
   }
 
   /// Writes the response to the first `length` octets of `request`, and returns its length. Returns
@@ -88,7 +88,7 @@ public final class CachedResponder {
             .choose(
                 hasSubnet ? query.subnet(request) : ClientSubnet.ofSender(sender),
                 sender,
-                places.get());
+                geoIp.get());
     scopeBits = hasSubnet ? choice.scopeBits() : 0;
     CompiledAnswer answer = variants.find(choice.variant());
     return answer != null ? answer : compiler.compileVariant(version, query, all, choice.variant());
@@ -103,7 +103,7 @@ public final class CachedResponder {
       responseCookies = checked.cookies();
       valid = checked.valid();
     }
-    return switch (valid ? RateLimit.Verdict.SEND : limit.check(sender, answer.group())) {
+    return switch (valid ? RateLimit.Action.SEND : limit.check(sender, answer.group())) {
       case SEND ->
           finish(request, answer.write(request, query, draw, response), responseCookies, response);
       case TRUNCATE -> {

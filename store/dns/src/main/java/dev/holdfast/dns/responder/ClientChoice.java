@@ -15,17 +15,17 @@ import java.util.function.UnaryOperator;
 final class ClientChoice implements UnaryOperator<RecordSet> {
   private final Optional<byte[]> option;
   private final Client sender;
-  private final GeoIpTable places;
+  private final GeoIpTable geoIp;
   private final WeightedDraw draw;
   private int scopeBits;
 
-  ClientChoice(Edns edns, Client sender, GeoIpTable places, WeightedDraw draw) {
+  ClientChoice(Edns edns, Client sender, GeoIpTable geoIp, WeightedDraw draw) {
     this.option =
         edns instanceof Edns.Offered offered
             ? offered.option(EdnsOption.CLIENT_SUBNET).map(EdnsOption::data)
             : Optional.empty();
     this.sender = sender;
-    this.places = places;
+    this.geoIp = geoIp;
     this.draw = draw;
   }
 
@@ -41,10 +41,10 @@ final class ClientChoice implements UnaryOperator<RecordSet> {
     VariantSelector selector = new VariantSelector(set);
     byte[] resolver = sender.address().getAddress();
     if (option.isEmpty() || !ClientSubnet.hasAddress(option.get(), 0)) {
-      return selector.choose(ClientSubnet.ofSender(resolver), resolver, places).variant();
+      return selector.choose(ClientSubnet.ofSender(resolver), resolver, geoIp).variant();
     }
     VariantSelector.Choice choice =
-        selector.choose(ClientSubnet.ofOption(option.get(), 0), resolver, places);
+        selector.choose(ClientSubnet.ofOption(option.get(), 0), resolver, geoIp);
     scopeBits = Math.max(scopeBits, choice.scopeBits());
     return choice.variant();
   }

@@ -36,13 +36,13 @@ record CompiledAnswer(
     int zoneNumber) {
 
   /// The heap for this object, the header of its array, and two slots of the table.
-  static final int OVERHEAD_OCTETS = 72;
+  static final int OVERHEAD_BYTES = 72;
 
   /// How many bytes of heap this answer takes.
-  int octets() {
-    return (message.length + OVERHEAD_OCTETS) * Math.max(1, signedDraws.size())
+  int heapBytes() {
+    return (message.length + OVERHEAD_BYTES) * Math.max(1, signedDraws.size())
         + rotation.heapBytes()
-        + variants.map(CompiledVariants::octets).orElse(0);
+        + variants.map(CompiledVariants::heapBytes).orElse(0);
   }
 
   /// Whether this answers the question in the first `length` octets of `question`.

@@ -10,13 +10,13 @@ import dev.holdfast.dns.subnet.VariantSelector;
 final class CompiledVariants {
   private final VariantSelector selector;
   private final CompiledAnswer[] answers;
-  private int octets;
+  private int heapBytes;
 
   CompiledVariants(VariantSelector selector) {
     this.selector = selector;
     this.answers = new CompiledAnswer[selector.set().variants().size() + 1];
-    this.octets =
-        selector.octets() + CompiledAnswer.OVERHEAD_OCTETS + Integer.BYTES * answers.length;
+    this.heapBytes =
+        selector.heapBytes() + CompiledAnswer.OVERHEAD_BYTES + Integer.BYTES * answers.length;
   }
 
   VariantSelector selector() {
@@ -30,11 +30,11 @@ final class CompiledVariants {
 
   void put(int variant, CompiledAnswer answer) {
     answers[variant] = answer;
-    octets += answer.octets();
+    heapBytes += answer.heapBytes();
   }
 
   /// How many bytes of heap the selector and the answers take.
-  int octets() {
-    return octets;
+  int heapBytes() {
+    return heapBytes;
   }
 }

@@ -68,7 +68,7 @@ public final class RateLimit {
   }
 
   /// What to do with a response.
-  enum Verdict {
+  enum Action {
     SEND,
     TRUNCATE,
     DROP
@@ -97,16 +97,16 @@ public final class RateLimit {
   /// Counts a response to `address`, and decides whether it is sent.
   ///
   /// @param group the result of [#group]
-  Verdict check(byte[] address, int group) {
+  Action check(byte[] address, int group) {
     if (stepsPerResponse == 0 || take(key(address, group))) {
-      return Verdict.SEND;
+      return Action.SEND;
     }
     if (slip > 0 && random.below(slip) == 0) {
       truncated.increment();
-      return Verdict.TRUNCATE;
+      return Action.TRUNCATE;
     }
     dropped.increment();
-    return Verdict.DROP;
+    return Action.DROP;
   }
 
   /// Adds a response to its bucket, and returns false if the bucket is full. Two threads may

@@ -70,7 +70,7 @@ public final class Responder {
   /// The reply to `request`, a whole message.
   public Reply respond(Zones zones, byte[] request, Client client) {
     return switch (RequestReader.read(request)) {
-      case Request.Noise _ -> Reply.SILENCE;
+      case Request.Ignored _ -> Reply.SILENCE;
       case Request.Rejected rejected ->
           reply(ResponseWriter.write(rejected, Transport.UDP_PAYLOAD_OCTETS));
       case Request.CookieQuery query -> cookies(query, client);
@@ -93,7 +93,7 @@ public final class Responder {
 
   private Reply respond(Zones zones, Request.Query query, Client client) {
     Optional<ServerCookies.Checked> cookies = options.cookies(query.edns(), client);
-    return switch (verdict(zones, query, cookies, client)) {
+    return switch (rateLimitAction(zones, query, cookies, client)) {
       case SEND -> send(zones, query, cookies, client);
       case TRUNCATE -> truncated(query, cookies, client);
       case DROP -> Reply.LIMITED;
@@ -148,12 +148,12 @@ public final class Responder {
 
   /// Applies the rate limit. It uses the unsigned answer, so that a dropped response costs no
   /// signature.
-  private RateLimit.Verdict verdict(
+  private RateLimit.Action rateLimitAction(
       Zones zones, Request.Query query, Optional<ServerCookies.Checked> cookies, Client client) {
     return !limit.isOn()
             || client.transport() != Transport.UDP
             || cookies.filter(ServerCookies.Checked::valid).isPresent()
-        ? RateLimit.Verdict.SEND
+        ? RateLimit.Action.SEND
         : limit.check(
             client.address().getAddress(),
             RateLimit.group(
@@ -176,7 +176,7 @@ public final class Responder {
   }
 
   private ClientChoice choice(Request.Query query, Client client) {
-    return new ClientChoice(query.edns(), client, options.places().get(), draw);
+    return new ClientChoice(query.edns(), client, options.geoIp().get(), draw);
   }
 
   private Response write(

@@ -16,7 +16,7 @@ public final class ResponseOptions {
 
   private final Optional<EdnsOption> serverId;
   private final ServerCookies cookies;
-  private final Supplier<GeoIpTable> places;
+  private final Supplier<GeoIpTable> geoIp;
 
   /// For a server without a table of places.
   public ResponseOptions(Optional<String> serverId, ServerCookies cookies) {
@@ -24,10 +24,10 @@ public final class ResponseOptions {
   }
 
   /// @param serverId sent to clients that ask which server answers (NSID, RFC 5001)
-  /// @param places called for each query that needs a variant; must be quick and must not block
+  /// @param geoIp called for each query that needs a variant; must be quick and must not block
   public ResponseOptions(
-      Optional<String> serverId, ServerCookies cookies, Supplier<GeoIpTable> places) {
-    this.places = places;
+      Optional<String> serverId, ServerCookies cookies, Supplier<GeoIpTable> geoIp) {
+    this.geoIp = geoIp;
     this.serverId =
         serverId.map(
             id -> new EdnsOption(EdnsOption.SERVER_ID, id.getBytes(StandardCharsets.US_ASCII)));
@@ -39,8 +39,8 @@ public final class ResponseOptions {
     return new ResponseOptions(Optional.empty(), ServerCookies.random());
   }
 
-  Supplier<GeoIpTable> places() {
-    return places;
+  Supplier<GeoIpTable> geoIp() {
+    return geoIp;
   }
 
   ServerCookies cookies() {

@@ -49,7 +49,7 @@ public final class SignedAnswers {
   /// Whether compiled answers with this node's signatures may be sent, because the signer's last
   /// check is recent and found no problem.
   boolean mayUseCompiled() {
-    return !signer.isTroubled();
+    return !signer.isDegraded();
   }
 
   /// Returns the answer, and computes the signatures that are not cached.

@@ -49,7 +49,7 @@ final class LinuxDatagramSocket implements DatagramSocket {
       InetSocketAddress address,
       boolean shared,
       boolean mayComeLater,
-      int bufferOctets,
+      int bufferBytes,
       DatagramResponder responder)
       throws IOException {
     // An IPv6 socket also takes IPv4 addresses, but more slowly.
@@ -60,8 +60,8 @@ final class LinuxDatagramSocket implements DatagramSocket {
                 : SocketProtocolFamily.INET6);
     try {
       socket.setReusePort(shared);
-      socket.setReceiveBufferSize(bufferOctets);
-      socket.setSendBufferSize(bufferOctets);
+      socket.setReceiveBufferSize(bufferBytes);
+      socket.setSendBufferSize(bufferBytes);
       if (address.getAddress().isAnyLocalAddress()) {
         boolean isIpv4 = address.getAddress() instanceof Inet4Address;
         socket.setIntOpt(

@@ -29,11 +29,11 @@ final class NioDatagramSocket implements DatagramSocket {
   }
 
   static DatagramSocket open(
-      InetSocketAddress address, int bufferOctets, DatagramResponder responder) throws IOException {
+      InetSocketAddress address, int bufferBytes, DatagramResponder responder) throws IOException {
     DatagramChannel channel = DatagramChannel.open();
     try {
-      channel.setOption(StandardSocketOptions.SO_RCVBUF, bufferOctets);
-      channel.setOption(StandardSocketOptions.SO_SNDBUF, bufferOctets);
+      channel.setOption(StandardSocketOptions.SO_RCVBUF, bufferBytes);
+      channel.setOption(StandardSocketOptions.SO_SNDBUF, bufferBytes);
       channel.bind(address);
       if (address.getAddress().isAnyLocalAddress()) {
         LOG.warn(

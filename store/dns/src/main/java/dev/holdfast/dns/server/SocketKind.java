@@ -33,7 +33,7 @@ enum SocketKind {
         DatagramResponder responder)
         throws IOException {
       return LinuxDatagramSocket.open(
-          address, shared, mayComeLater, SOCKET_BUFFER_OCTETS, responder);
+          address, shared, mayComeLater, SOCKET_BUFFER_BYTES, responder);
     }
 
     @Override
@@ -60,7 +60,7 @@ enum SocketKind {
         boolean mayComeLater,
         DatagramResponder responder)
         throws IOException {
-      return NioDatagramSocket.open(address, SOCKET_BUFFER_OCTETS, responder);
+      return NioDatagramSocket.open(address, SOCKET_BUFFER_BYTES, responder);
     }
 
     @Override
@@ -69,7 +69,7 @@ enum SocketKind {
     }
   };
 
-  private static final int SOCKET_BUFFER_OCTETS = 1 << 20;
+  private static final int SOCKET_BUFFER_BYTES = 1 << 20;
 
   /// The kinds that work on this machine, the best first.
   static List<SocketKind> available() {

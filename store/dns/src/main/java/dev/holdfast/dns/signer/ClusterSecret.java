@@ -27,7 +27,7 @@ public final class ClusterSecret {
 
   public static final ClusterSecret NONE = new ClusterSecret(List.of());
 
-  private static final int NONCE_OCTETS = 12;
+  private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;
   private static final int ID_DIGITS = 8;
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -58,7 +58,7 @@ public final class ClusterSecret {
   /// @throws java.util.NoSuchElementException if there is no secret
   public Encrypted encrypt(byte[] key, String purpose) {
     String id = ids().getFirst();
-    byte[] nonce = new byte[NONCE_OCTETS];
+    byte[] nonce = new byte[NONCE_BYTES];
     RANDOM.nextBytes(nonce);
     try {
       byte[] text = cipher(Cipher.ENCRYPT_MODE, byId.get(id), nonce, purpose).doFinal(key);
@@ -80,7 +80,7 @@ public final class ClusterSecret {
     try {
       Cipher cipher = cipher(Cipher.DECRYPT_MODE, secret, nonceAndText, purpose);
       return Optional.of(
-          cipher.doFinal(nonceAndText, NONCE_OCTETS, nonceAndText.length - NONCE_OCTETS));
+          cipher.doFinal(nonceAndText, NONCE_BYTES, nonceAndText.length - NONCE_BYTES));
     } catch (AEADBadTagException _) {
       return Optional.empty();
     } catch (GeneralSecurityException impossible) {
@@ -91,7 +91,7 @@ public final class ClusterSecret {
   private static Cipher cipher(int mode, SecretKeySpec secret, byte[] nonce, String purpose)
       throws GeneralSecurityException {
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-    cipher.init(mode, secret, new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_OCTETS));
+    cipher.init(mode, secret, new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
     cipher.updateAAD(purpose.getBytes(StandardCharsets.UTF_8));
     return cipher;
   }

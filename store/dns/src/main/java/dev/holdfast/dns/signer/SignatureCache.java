@@ -13,7 +13,7 @@ final class SignatureCache {
 
   /// The heap that one entry takes with the JVM's compact object headers: the signature, its hash,
   /// and the map's node and slots.
-  static final int OCTETS_PER_SIGNATURE = 150;
+  static final int BYTES_PER_SIGNATURE = 150;
 
   /// The length of the signatures for which that holds. Those of RSA are longer.
   private static final int USUAL_LENGTH = 64;
@@ -24,13 +24,13 @@ final class SignatureCache {
   private final long half;
 
   /// By how much the signatures in the newer half are longer than usual.
-  private final AtomicLong extraOctets = new AtomicLong();
+  private final AtomicLong extraBytes = new AtomicLong();
 
   private volatile Map<Hash, byte[]> newer = new ConcurrentHashMap<>();
   private volatile Map<Hash, byte[]> older = new ConcurrentHashMap<>();
 
-  SignatureCache(long maxOctets) {
-    this.half = Math.max(1, maxOctets / OCTETS_PER_SIGNATURE / 2);
+  SignatureCache(long maxBytes) {
+    this.half = Math.max(1, maxBytes / BYTES_PER_SIGNATURE / 2);
   }
 
   /// Returns null if the cache has no such signature.
@@ -50,9 +50,9 @@ final class SignatureCache {
     filled.put(hash, signature);
     long extra =
         signature.length > USUAL_LENGTH
-            ? extraOctets.addAndGet(signature.length - USUAL_LENGTH)
-            : extraOctets.get();
-    if (filled.size() + extra / OCTETS_PER_SIGNATURE >= half) {
+            ? extraBytes.addAndGet(signature.length - USUAL_LENGTH)
+            : extraBytes.get();
+    if (filled.size() + extra / BYTES_PER_SIGNATURE >= half) {
       turnOver(filled);
     }
   }
@@ -60,7 +60,7 @@ final class SignatureCache {
   private synchronized void turnOver(Map<Hash, byte[]> filled) {
     if (newer == filled) {
       older = filled;
-      extraOctets.set(0);
+      extraBytes.set(0);
       newer = new ConcurrentHashMap<>();
     }
   }

@@ -46,17 +46,17 @@ public final class Signer {
 
   private final SigningQueue queue = new SigningQueue(threads);
   private volatile Optional<String> warning = Optional.empty();
-  private volatile boolean troubled = true;
+  private volatile boolean degraded = true;
   private volatile long checkedNanos;
 
   /// @param clock decides whether signatures are valid at present. The times inside a signature
   ///   come from the zone, not from this clock
-  /// @param maxOctets how many bytes of heap the cached signatures may take
-  public Signer(Supplier<ClusterSecret> secret, InstantSource clock, long maxOctets) {
+  /// @param maxBytes how many bytes of heap the cached signatures may take
+  public Signer(Supplier<ClusterSecret> secret, InstantSource clock, long maxBytes) {
     this.secret = secret;
     this.clock = clock;
-    this.zoneCache = new SignatureCache(maxOctets - maxOctets / PARTS);
-    this.otherNamesCache = new SignatureCache(maxOctets / PARTS);
+    this.zoneCache = new SignatureCache(maxBytes - maxBytes / PARTS);
+    this.otherNamesCache = new SignatureCache(maxBytes / PARTS);
   }
 
   /// A signer that can decrypt no key.
@@ -112,14 +112,14 @@ public final class Signer {
     decrypted.keySet().retainAll(used);
     warning = remark;
     checkedNanos = System.nanoTime();
-    troubled = !problems.isEmpty() || remark.isPresent();
+    degraded = !problems.isEmpty() || remark.isPresent();
     return problems;
   }
 
   /// Whether the last [#check] found a problem, had a remark, or is too old: the process may have
   /// been suspended.
-  public boolean isTroubled() {
-    return troubled || System.nanoTime() - checkedNanos > CHECK_VALID_NANOS;
+  public boolean isDegraded() {
+    return degraded || System.nanoTime() - checkedNanos > CHECK_VALID_NANOS;
   }
 
   /// The remark of the last [#check].

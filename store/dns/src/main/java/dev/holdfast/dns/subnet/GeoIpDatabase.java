@@ -24,17 +24,17 @@ final class GeoIpDatabase {
   private static final int IPV6_BITS = 128;
 
   private final MaxMindFile file;
-  private final GeoIpTable.Builder places;
+  private final GeoIpTable.Builder tableBuilder;
 
   /// A cache of decoded leaves, because many networks share one value. A slot has a leaf of the
-  /// file in its upper half, and the leaf of [#places] in its lower half.
+  /// file in its upper half, and the leaf of [#tableBuilder] in its lower half.
   private final LongBuffer decoded;
 
   private long visits;
 
   private GeoIpDatabase(MaxMindFile file, Arena scratch) {
     this.file = file;
-    this.places = new GeoIpTable.Builder(file.nodes(), scratch);
+    this.tableBuilder = new GeoIpTable.Builder(file.nodes(), scratch);
     this.decoded =
         scratch
             .allocate(ValueLayout.JAVA_LONG, Math.min(MAX_DECODED, file.nodes()))
@@ -87,7 +87,7 @@ final class GeoIpDatabase {
       throw new IOException(
           "no network in it has a continent or a country; use a database of countries or cities");
     }
-    return places.build(v4, v6, Instant.ofEpochSecond(file.metadata("build_epoch")));
+    return tableBuilder.build(v4, v6, Instant.ofEpochSecond(file.metadata("build_epoch")));
   }
 
   private int v4Subtree(long record, int depth) {
@@ -95,7 +95,7 @@ final class GeoIpDatabase {
       return leaf(record);
     }
     countVisit();
-    return places.node(
+    return tableBuilder.node(
         v4Subtree(file.record(record, 0), depth + 1), v4Subtree(file.record(record, 1), depth + 1));
   }
 
@@ -110,7 +110,7 @@ final class GeoIpDatabase {
       return leaf(record);
     }
     countVisit();
-    return places.node(
+    return tableBuilder.node(
         v6Subtree(file.record(record, 0), depth + 1, v4Root),
         v6Subtree(file.record(record, 1), depth + 1, v4Root));
   }
@@ -136,13 +136,13 @@ final class GeoIpDatabase {
     }
     int slot = (int) (record % decoded.capacity());
     if (decoded.get(slot) >>> Integer.SIZE != record) {
-      int leaf = places.leaf(place(file.valueOf(record)));
+      int leaf = tableBuilder.leaf(location(file.valueOf(record)));
       decoded.put(slot, record << Integer.SIZE | Integer.toUnsignedLong(leaf));
     }
     return (int) decoded.get(slot);
   }
 
-  private long place(long value) {
+  private long location(long value) {
     return GeoIpTable.code(
         code(file.field(value, "continent"), "code"),
         code(file.field(value, "country"), "iso_code"),

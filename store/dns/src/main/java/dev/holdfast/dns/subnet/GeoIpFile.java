@@ -19,7 +19,7 @@ public final class GeoIpFile implements Supplier<GeoIpTable> {
 
   private final Optional<Path> file;
   private final GeoIpTable none = GeoIpTable.none();
-  private volatile GeoIpTable places = none;
+  private volatile GeoIpTable geoIp = none;
   private volatile Optional<String> problem = Optional.empty();
   private Optional<Stamp> lastRead = Optional.empty();
 
@@ -37,9 +37,9 @@ public final class GeoIpFile implements Supplier<GeoIpTable> {
   ///
   /// @param file empty for a node without places
   public static GeoIpFile of(Optional<Path> file) {
-    GeoIpFile places = new GeoIpFile(file);
-    places.reload();
-    return places;
+    GeoIpFile geoIp = new GeoIpFile(file);
+    geoIp.reload();
+    return geoIp;
   }
 
   /// Returns why a node could not use `file`, or empty if it could.
@@ -64,7 +64,7 @@ public final class GeoIpFile implements Supplier<GeoIpTable> {
 
   @Override
   public GeoIpTable get() {
-    return places;
+    return geoIp;
   }
 
   /// Why the file as it is on disk is not in use.
@@ -94,8 +94,8 @@ public final class GeoIpFile implements Supplier<GeoIpTable> {
       // again.
       if (stamp.get().equals(stamp(path))) {
         previous.free();
-        previous = places;
-        places = next;
+        previous = geoIp;
+        geoIp = next;
         problem = Optional.empty();
         LOG.info("Loaded the places in {}, built at {}", path, next.builtAt().orElseThrow());
       } else {
@@ -124,7 +124,7 @@ public final class GeoIpFile implements Supplier<GeoIpTable> {
       LOG.warn(
           "{}. {}",
           now.get(),
-          places == none
+          geoIp == none
               ? "Rules with places match no client until the file is replaced"
               : "The last good table stays in use");
     }

@@ -57,10 +57,10 @@ public final class GeoIpTable {
       this.compared = compared;
     }
 
-    static Detail of(GeoLocation place) {
-      return place.country().isEmpty()
+    static Detail of(GeoLocation location) {
+      return location.country().isEmpty()
           ? CONTINENT
-          : place.province().isEmpty() ? COUNTRY : PROVINCE;
+          : location.province().isEmpty() ? COUNTRY : PROVINCE;
     }
 
     /// The bits in which a client must equal a place of this kind. A country matches on whichever
@@ -157,7 +157,7 @@ public final class GeoIpTable {
       link = tree.get((link >>> LEVEL_BITS) + (int) (client.high() << bits >>> 63));
       bits++;
     }
-    return new Found(codes[firstPlace(tree, link)] & detail.kept, bits);
+    return new Found(codes[firstLocation(tree, link)] & detail.kept, bits);
   }
 
   private static int level(int link) {
@@ -165,7 +165,7 @@ public final class GeoIpTable {
   }
 
   /// The index of the place at the start of a network.
-  private static int firstPlace(IntBuffer tree, int network) {
+  private static int firstLocation(IntBuffer tree, int network) {
     int link = network;
     while (level(link) != LEAF) {
       link = tree.get(link >>> LEVEL_BITS);
@@ -193,8 +193,8 @@ public final class GeoIpTable {
     return text.reverse().toString();
   }
 
-  static long code(GeoLocation place) {
-    return code(place.continent(), place.country(), place.province());
+  static long code(GeoLocation location) {
+    return code(location.continent(), location.country(), location.province());
   }
 
   /// A part that is too long to be a code counts as unknown.
@@ -212,7 +212,7 @@ public final class GeoIpTable {
 
   /// Builds the tree from its leaves upwards, and joins neighbours that have the same place.
   static final class Builder {
-    private static final int MAX_PLACES = 65_535;
+    private static final int MAX_LOCATIONS = 65_535;
 
     private final MemorySegment tree;
     private final IntBuffer words;
@@ -228,9 +228,9 @@ public final class GeoIpTable {
       return leaves.computeIfAbsent(
           code,
           _ -> {
-            if (codes.size() > MAX_PLACES) {
+            if (codes.size() > MAX_LOCATIONS) {
               throw new IllegalArgumentException(
-                  "it has more than %d different places".formatted(MAX_PLACES));
+                  "it has more than %d different places".formatted(MAX_LOCATIONS));
             }
             codes.add(code);
             return (codes.size() - 1) << LEVEL_BITS | LEAF;
@@ -244,7 +244,7 @@ public final class GeoIpTable {
       }
       int level = Math.min(level(lower), level(upper));
       if (level > 0) {
-        long differing = codes.get(firstPlace(words, lower)) ^ codes.get(firstPlace(words, upper));
+        long differing = codes.get(firstLocation(words, lower)) ^ codes.get(firstLocation(words, upper));
         while (level > 0 && (differing & DETAILS.get(level - 1).kept) != 0) {
           level--;
         }

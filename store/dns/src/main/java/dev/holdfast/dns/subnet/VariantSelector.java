@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 /// that has its subnet, or else the first that has its place, or else the catch-all.
 public final class VariantSelector {
   /// An entry of [#v4] or [#v6] has the two halves of the address, the prefix length and the
-  /// variant. An entry of [#places] has the code, its mask and the variant.
+  /// variant. An entry of [#locations] has the code, its mask and the variant.
   private static final int SUBNET_WORDS = 4;
 
-  private static final int PLACE_WORDS = 3;
+  private static final int LOCATION_WORDS = 3;
 
   /// The heap for this object and the headers of its arrays.
-  private static final int OVERHEAD_OCTETS = 80;
+  private static final int OVERHEAD_BYTES = 80;
 
   /// Networks whose addresses show nothing about a client's place. None is longer than 64 bits.
   private static final List<ClientSubnet> UNROUTABLE =
@@ -36,7 +36,7 @@ public final class VariantSelector {
   private final RecordSet set;
   private final long[] v4;
   private final long[] v6;
-  private final long[] places;
+  private final long[] locations;
 
   /// The finest kind of place that a variant names. Coarser kinds give shorter scopes.
   private final GeoIpTable.Detail detail;
@@ -58,15 +58,15 @@ public final class VariantSelector {
         (subnet.isV6() ? six : four)
             .add(new long[] {subnet.high(), subnet.low(), subnet.bits(), i + 1});
       }
-      for (GeoLocation place : set.variants().get(i).clients().places()) {
-        GeoIpTable.Detail own = GeoIpTable.Detail.of(place);
+      for (GeoLocation location : set.variants().get(i).clients().places()) {
+        GeoIpTable.Detail own = GeoIpTable.Detail.of(location);
         finest = own.compareTo(finest) > 0 ? own : finest;
-        named.add(new long[] {GeoIpTable.code(place), own.compared(), i + 1});
+        named.add(new long[] {GeoIpTable.code(location), own.compared(), i + 1});
       }
     }
     this.v4 = packed(four, SUBNET_WORDS);
     this.v6 = packed(six, SUBNET_WORDS);
-    this.places = packed(named, PLACE_WORDS);
+    this.locations = packed(named, LOCATION_WORDS);
     this.detail = finest;
   }
 
@@ -83,8 +83,8 @@ public final class VariantSelector {
   }
 
   /// How many bytes of heap this takes beside the record set.
-  public int octets() {
-    return OVERHEAD_OCTETS + Long.BYTES * (v4.length + v6.length + places.length);
+  public int heapBytes() {
+    return OVERHEAD_BYTES + Long.BYTES * (v4.length + v6.length + locations.length);
   }
 
   /// The scope excludes each subnet that is passed over: it reaches to the first bit in which the
@@ -106,13 +106,13 @@ public final class VariantSelector {
       }
       scope = Math.max(scope, common + 1);
     }
-    if (places.length == 0) {
+    if (locations.length == 0) {
       return new Choice(0, scope);
     }
     GeoIpTable.Found found = table.find(client, detail);
     scope = Math.max(scope, found.scopeBits());
     return found.code() == 0 && table.builtAt().isPresent()
-        ? withoutPlace(client, resolver, table, scope)
+        ? withoutLocation(client, resolver, table, scope)
         : new Choice(variantAt(found.code()), scope);
   }
 
@@ -123,14 +123,14 @@ public final class VariantSelector {
 
   /// An unroutable client has the place of its resolver (RFC 7871, section 11.3). Any other client
   /// gets the catch-all, with a scope that excludes the unroutable networks.
-  private Choice withoutPlace(ClientSubnet client, byte[] resolver, GeoIpTable table, int leastScope) {
+  private Choice withoutLocation(ClientSubnet client, byte[] resolver, GeoIpTable table, int leastScope) {
     int scope = leastScope;
     for (ClientSubnet network : UNROUTABLE) {
       if (network.isV6() == client.isV6()) {
         int common = Long.numberOfLeadingZeros(client.high() ^ network.high());
         if (common >= network.bits()) {
-          long place = table.find(ClientSubnet.ofSender(resolver), detail).code();
-          return new Choice(variantAt(place), Math.max(scope, network.bits()));
+          long location = table.find(ClientSubnet.ofSender(resolver), detail).code();
+          return new Choice(variantAt(location), Math.max(scope, network.bits()));
         }
         scope = Math.max(scope, common + 1);
       }
@@ -139,9 +139,9 @@ public final class VariantSelector {
   }
 
   private int variantAt(long code) {
-    for (int at = 0; at < places.length; at += PLACE_WORDS) {
-      if (((code ^ places[at]) & places[at + 1]) == 0) {
-        return (int) places[at + 2];
+    for (int at = 0; at < locations.length; at += LOCATION_WORDS) {
+      if (((code ^ locations[at]) & locations[at + 1]) == 0) {
+        return (int) locations[at + 2];
       }
     }
     return 0;

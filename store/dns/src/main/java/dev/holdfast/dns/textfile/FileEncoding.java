@@ -11,8 +11,8 @@ import java.util.List;
 
 /// The encoding in which a file was saved, as its first octets show it.
 ///
-/// @param markOctets how many octets the byte-order mark has
-public record FileEncoding(Charset charset, int markOctets) {
+/// @param markBytes how many octets the byte-order mark has
+public record FileEncoding(Charset charset, int markBytes) {
 
   /// @param octets the first octets of the file. UTF-16 and UTF-32 without a byte-order mark are
   ///   recognized by the zeros around the first character, which is ASCII in all files that are
@@ -45,17 +45,17 @@ public record FileEncoding(Charset charset, int markOctets) {
           new Beginning(StandardCharsets.UTF_16LE, false, ANY, 0, ANY, 0),
           new Beginning(StandardCharsets.UTF_16BE, false, 0, ANY, 0, ANY));
 
-  private static final int MAX_OCTETS = 4;
+  private static final int MAX_BYTES = 4;
 
   /// Detects the encoding, and skips the byte-order mark if there is one.
   ///
   /// @param in must support [InputStream#mark]
   public static FileEncoding detect(InputStream in) throws IOException {
-    in.mark(MAX_OCTETS);
-    byte[] first = in.readNBytes(MAX_OCTETS);
+    in.mark(MAX_BYTES);
+    byte[] first = in.readNBytes(MAX_BYTES);
     in.reset();
     FileEncoding encoding = of(first);
-    in.skipNBytes(encoding.markOctets());
+    in.skipNBytes(encoding.markBytes());
     return encoding;
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
 /// Reads small files: configurations, keys and secrets.
 public final class TextFile {
 
-  private static final int MAX_OCTETS = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   private TextFile() {}
 
@@ -20,14 +20,14 @@ public final class TextFile {
   ///
   /// @throws NotTextException if the file is too large or in an unknown encoding
   public static String read(Path file) throws IOException {
-    byte[] octets;
+    byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
-      octets = in.readNBytes(MAX_OCTETS + 1);
+      bytes = in.readNBytes(MAX_BYTES + 1);
     }
-    if (octets.length > MAX_OCTETS) {
-      throw new NotTextException("%s is larger than %d octets".formatted(file, MAX_OCTETS));
+    if (bytes.length > MAX_BYTES) {
+      throw new NotTextException("%s is larger than %d octets".formatted(file, MAX_BYTES));
     }
-    InputStream in = new ByteArrayInputStream(octets);
+    InputStream in = new ByteArrayInputStream(bytes);
     try (Reader text = FileEncoding.detect(in).reader(in)) {
       return text.readAllAsString().replace("\r\n", "\n").replace('\r', '\n');
     } catch (CharacterCodingException unknown) {

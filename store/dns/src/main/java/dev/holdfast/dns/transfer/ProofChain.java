@@ -36,7 +36,7 @@ record ProofChain(Zone zone, TreePMap<DomainName, DomainName> names) {
     zone.endpoints().keySet().forEach(name -> addWithAncestors(zone, name, all));
     for (DomainName name : all) {
       if (hasRecord(zone, name)) {
-        names.put(place(zone, name), name);
+        names.put(proofOwner(zone, name), name);
       }
     }
     return new ProofChain(zone, TreePMap.fromSortedMap(names));
@@ -49,8 +49,8 @@ record ProofChain(Zone zone, TreePMap<DomainName, DomainName> names) {
     }
     TreePMap<DomainName, DomainName> changed = names;
     for (DomainName name : affected(other)) {
-      DomainName place = place(other, name);
-      changed = hasRecord(other, name) ? changed.plus(place, name) : changed.minus(place);
+      DomainName proofOwner = proofOwner(other, name);
+      changed = hasRecord(other, name) ? changed.plus(proofOwner, name) : changed.minus(proofOwner);
     }
     return new ProofChain(other, changed);
   }
@@ -90,7 +90,7 @@ record ProofChain(Zone zone, TreePMap<DomainName, DomainName> names) {
   }
 
   /// The owner of the record for `name`.
-  static DomainName place(Zone zone, DomainName name) {
+  static DomainName proofOwner(Zone zone, DomainName name) {
     return isHashed(zone) ? Nsec.hashed(name, zone.name(), NO_SALT, 0) : name;
   }
 
@@ -117,19 +117,19 @@ record ProofChain(Zone zone, TreePMap<DomainName, DomainName> names) {
     return !name.equals(zone.name()) && zone.contents(name).has(RecordType.NS);
   }
 
-  /// The owner of the record that precedes `place` in the chain, whether or not `place` is in it.
-  DomainName before(DomainName place) {
-    return Optional.ofNullable(names.lowerKey(place)).orElse(names.lastKey());
+  /// The owner of the record that precedes `proofOwner` in the chain, whether or not `proofOwner` is in it.
+  DomainName before(DomainName proofOwner) {
+    return Optional.ofNullable(names.lowerKey(proofOwner)).orElse(names.lastKey());
   }
 
-  /// The record at `place`, if there is one.
-  Optional<RecordSet> record(DomainName place, int ttlSeconds) {
-    DomainName name = names.get(place);
+  /// The record at `proofOwner`, if there is one.
+  Optional<RecordSet> record(DomainName proofOwner, int ttlSeconds) {
+    DomainName name = names.get(proofOwner);
     if (name == null) {
       return Optional.empty();
     }
     Map.Entry<DomainName, DomainName> next =
-        Optional.ofNullable(names.higherEntry(place)).orElse(names.firstEntry());
+        Optional.ofNullable(names.higherEntry(proofOwner)).orElse(names.firstEntry());
     SortedSet<RecordType> types = Nsec.types(zone, name);
     if (!isHashed(zone)) {
       return Optional.of(Nsec.of(next.getKey(), types, ttlSeconds));

@@ -95,20 +95,20 @@ final class SignedTransfers {
           SignedCopy then = new SignedCopy(signer(earlier), now.chain().at(earlier));
           SortedSet<DomainName> names = now.chain().affected(earlier);
           names.add(zone.name());
-          SortedSet<DomainName> places = new TreeSet<>();
+          SortedSet<DomainName> proofOwners = new TreeSet<>();
           for (DomainName name : names) {
-            DomainName place = ProofChain.place(zone, name);
-            places.addAll(List.of(place, then.chain().before(place), now.chain().before(place)));
+            DomainName proofOwner = ProofChain.proofOwner(zone, name);
+            proofOwners.addAll(List.of(proofOwner, then.chain().before(proofOwner), now.chain().before(proofOwner)));
           }
           addRenewed(earlier, zone, zone.endpoints().keySet(), names);
-          addRenewed(earlier, zone, now.chain().names().keySet(), places);
+          addRenewed(earlier, zone, now.chain().names().keySet(), proofOwners);
           return List.of(
               List.of(SignedCopy.soa(then.signer())).iterator(),
               each(names, name -> missing(then.data(name), now.data(name))),
-              each(places, place -> missing(then.proof(place), now.proof(place))),
+              each(proofOwners, proofOwner -> missing(then.proof(proofOwner), now.proof(proofOwner))),
               List.of(SignedCopy.soa(now.signer())).iterator(),
               each(names, name -> missing(now.data(name), then.data(name))),
-              each(places, place -> missing(now.proof(place), then.proof(place))));
+              each(proofOwners, proofOwner -> missing(now.proof(proofOwner), then.proof(proofOwner))));
         });
   }
 
@@ -202,12 +202,12 @@ final class SignedTransfers {
       return records;
     }
 
-    /// The NSEC or NSEC3 record at `place` with its signature, if there is one.
-    List<OwnedSet> proof(DomainName place) {
+    /// The NSEC or NSEC3 record at `proofOwner` with its signature, if there is one.
+    List<OwnedSet> proof(DomainName proofOwner) {
       List<OwnedSet> records = new ArrayList<>(2);
       chain
-          .record(place, signer.denialTtlSeconds())
-          .ifPresent(set -> addSigned(place, set, records));
+          .record(proofOwner, signer.denialTtlSeconds())
+          .ifPresent(set -> addSigned(proofOwner, set, records));
       return records;
     }
 

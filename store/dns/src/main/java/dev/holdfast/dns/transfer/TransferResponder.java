@@ -95,7 +95,7 @@ public final class TransferResponder {
   /// The reply to `request`, for which [#isTransfer] holds.
   public Reply answer(ZoneView view, byte[] request, Client client) {
     return switch (RequestReader.read(request)) {
-      case Request.Noise _, Request.CookieQuery _ -> Reply.SILENCE;
+      case Request.Ignored _, Request.CookieQuery _ -> Reply.SILENCE;
       case Request.Rejected rejected ->
           message(ResponseWriter.write(rejected, Transport.UDP_PAYLOAD_OCTETS), Optional.empty());
       case Request.Query query ->

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 public final class ZoneHistory {
 
   /// A changed name counts as one more entry for each KiB of its contents.
-  private static final int OCTETS_PER_ENTRY = 1 << 10;
+  private static final int BYTES_PER_ENTRY = 1 << 10;
 
   private final long maxEntries;
   private final Predicate<DomainName> hasSecondaries;
@@ -155,7 +155,7 @@ public final class ZoneHistory {
       RecordSets was = contents(before);
       if (was != contents(after) && entries <= maxEntries) {
         changed.add(new Before(name, was));
-        entries += 1 + PlanContents.octets(name, was) / OCTETS_PER_ENTRY;
+        entries += 1 + PlanContents.octets(name, was) / BYTES_PER_ENTRY;
       }
     }
 

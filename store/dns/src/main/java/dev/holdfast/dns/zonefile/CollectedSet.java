@@ -16,21 +16,21 @@ final class CollectedSet {
 
   private static final int INDEX_FROM = 16;
 
-  private final FilePosition place;
+  private final FilePosition position;
   private final RecordType type;
   private final List<Rdata> rdata = new ArrayList<>(1);
   private int ttlSeconds;
   private Set<Rdata> index = Set.of();
 
-  CollectedSet(FilePosition place, RecordType type, int ttlSeconds, Rdata first) {
-    this.place = place;
+  CollectedSet(FilePosition position, RecordType type, int ttlSeconds, Rdata first) {
+    this.position = position;
     this.type = type;
     this.ttlSeconds = ttlSeconds;
     rdata.add(first);
   }
 
-  FilePosition place() {
-    return place;
+  FilePosition position() {
+    return position;
   }
 
   RecordType type() {
@@ -73,11 +73,11 @@ final class CollectedSet {
     boolean known = contains(next);
     if (!known && (type.equals(RecordType.CNAME) || type.equals(RecordType.DNAME))) {
       throw new InvalidRecordException(
-          "a second %s; the first is at %s, and a name may have only one".formatted(type, place));
+          "a second %s; the first is at %s, and a name may have only one".formatted(type, position));
     }
     int chosen = chooseTtl(where, ttlSeconds, apart, remarks);
     if (known) {
-      remarks.add(where, "the same %s record a second time; the set starts at %s", type, place);
+      remarks.add(where, "the same %s record a second time; the set starts at %s", type, position);
     } else {
       rdata.add(next);
       if (rdata.size() > INDEX_FROM) {
@@ -99,7 +99,7 @@ final class CollectedSet {
         "TTL %d differs from the TTL %d of the same record set at %s; the set gets %d",
         other,
         ttlSeconds,
-        place,
+        position,
         chosen);
     ttlSeconds = chosen;
     return chosen;

@@ -12,7 +12,7 @@ sealed interface Entry {
   ///
   /// @param indented whether it starts with white space, which means that it has the previous owner
   /// @param text the entry on one line, without comments and grouping parentheses
-  record Whole(int line, boolean indented, String text, Set<AmbiguousSpelling> oddities)
+  record Whole(int line, boolean indented, String text, Set<AmbiguousSpelling> ambiguities)
       implements Entry {}
 
   /// An entry without a recognisable end.

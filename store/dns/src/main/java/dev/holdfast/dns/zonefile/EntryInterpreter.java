@@ -54,52 +54,52 @@ final class EntryInterpreter {
   void readAll(Reader in) throws IOException {
     EntryReader entries = new EntryReader(in);
     for (Optional<Entry> entry = entries.next(); entry.isPresent(); entry = entries.next()) {
-      FilePosition place = new FilePosition(file, entry.get().line());
+      FilePosition position = new FilePosition(file, entry.get().line());
       switch (entry.get()) {
-        case Entry.Broken broken -> reading.problems().add(place, broken.reason());
-        case Entry.Whole whole -> read(place, whole);
+        case Entry.Broken broken -> reading.problems().add(position, broken.reason());
+        case Entry.Whole whole -> read(position, whole);
       }
     }
   }
 
-  private void read(FilePosition place, Entry.Whole entry) {
-    for (AmbiguousSpelling oddity : entry.oddities()) {
-      remarks.addOnce(place, oddity.remark());
+  private void read(FilePosition position, Entry.Whole entry) {
+    for (AmbiguousSpelling ambiguity : entry.ambiguities()) {
+      remarks.addOnce(position, ambiguity.remark());
     }
     try {
       Words words = new Words(entry.text());
       if (!entry.indented() && entry.text().startsWith("$")) {
-        readDirective(place, words);
+        readDirective(position, words);
       } else if (!entry.indented()) {
-        readOwner(place, words);
-        readRecord(place, words);
+        readOwner(position, words);
+        readRecord(position, words);
       } else if (!ownerIsBad) {
-        readRecord(place, words);
+        readRecord(position, words);
       }
     } catch (SkippedRecordException leftOut) {
-      remarks.add(place, "%s", leftOut.getMessage());
+      remarks.add(position, "%s", leftOut.getMessage());
     } catch (InvalidRecordException problem) {
-      reading.problems().add(place, problem.getMessage());
+      reading.problems().add(position, problem.getMessage());
     }
   }
 
-  private void readDirective(FilePosition place, Words words) {
+  private void readDirective(FilePosition position, Words words) {
     String directive = words.take("the directive");
     switch (directive.toUpperCase(Locale.ROOT)) {
       case "$ORIGIN" -> {
         String text = words.take("the name of $ORIGIN");
-        origin = new Origin.Known(zoneName(place, text).orElseGet(() -> origin.resolve(text)));
+        origin = new Origin.Known(zoneName(position, text).orElseGet(() -> origin.resolve(text)));
         originIsStated = true;
         words.end();
       }
       case "$TTL" -> {
         String text = words.take("the time of $TTL");
         reading.ttls().setDefault(Ttls.parse(text));
-        remarkOnTtl(place, Ttls.isNegative(text));
+        remarkOnTtl(position, Ttls.isNegative(text));
         words.end();
       }
       case "$INCLUDE" -> include(words);
-      case "$GENERATE" -> generate(place, words);
+      case "$GENERATE" -> generate(position, words);
       case "$DATE" -> {
         // The time at which a server wrote the file does not affect the zone.
       }
@@ -111,14 +111,14 @@ final class EntryInterpreter {
   }
 
   /// Returns the zone's name, with a remark, if `text` is that name without its final dot.
-  private Optional<DomainName> zoneName(FilePosition place, String text) {
+  private Optional<DomainName> zoneName(FilePosition position, String text) {
     Optional<DomainName> name = origin.wholeName(text);
     name.ifPresent(whole ->
-        remarks.add(place, "'%s' has no final dot and is taken for '%s'", Excerpt.of(text), whole));
+        remarks.add(position, "'%s' has no final dot and is taken for '%s'", Excerpt.of(text), whole));
     return name;
   }
 
-  private void readOwner(FilePosition place, Words words) {
+  private void readOwner(FilePosition position, Words words) {
     owner = Optional.empty();
     ownerIsBad = true;
     String text = words.take("the owner");
@@ -126,55 +126,55 @@ final class EntryInterpreter {
       // Knot puts the zone's name before each record that it prints.
       text = words.take("the owner");
     }
-    owner = Optional.of(owner(place, unquoted(text), words));
+    owner = Optional.of(owner(position, unquoted(text), words));
     ownerIsBad = false;
   }
 
-  private DomainName owner(FilePosition place, String text, Words words) {
+  private DomainName owner(FilePosition position, String text, Words words) {
     if (!reading.zone().hasSoa() && SOA.matcher(words.rest()).matches()) {
-      Optional<DomainName> apex = zoneName(place, text);
+      Optional<DomainName> apex = zoneName(position, text);
       if (apex.isPresent()) {
         apexIsDotless = true;
         return apex.get();
       }
     }
     if (text.endsWith(".@") && !text.endsWith("\\.@")) {
-      remarks.add(place, "the '@' at the end of '%s' is taken for the origin", Excerpt.of(text));
+      remarks.add(position, "the '@' at the end of '%s' is taken for the origin", Excerpt.of(text));
       return origin.resolve(text.substring(0, text.length() - 2));
     }
     return origin.resolve(text);
   }
 
-  private void readRecord(FilePosition place, Words words) {
+  private void readRecord(FilePosition position, Words words) {
     DomainName name =
         owner.orElseThrow(() ->
             new InvalidRecordException(
                 "an indented record takes the owner of the previous record, but there is none"));
     RecordLine line = RecordLine.parse(words);
-    remarkOnTtl(place, line.ttlIsBeyond());
+    remarkOnTtl(position, line.ttlIsBeyond());
     if (line.type().equals(RecordType.SOA)) {
-      readSoa(place, name, line);
+      readSoa(position, name, line);
       return;
     }
     Rdata rdata = rdata(line);
     int ttlSeconds = reading.ttls().of(line.ttlSeconds());
-    int taken = reading.zone().add(place, name, line.type(), ttlSeconds, rdata);
+    int taken = reading.zone().add(position, name, line.type(), ttlSeconds, rdata);
     if (taken != ttlSeconds) {
       reading.ttls().adopt(taken);
     }
   }
 
-  private void readSoa(FilePosition place, DomainName name, RecordLine line) {
+  private void readSoa(FilePosition position, DomainName name, RecordLine line) {
     reading.zone().attemptSoa();
     origin = origin.atSoa(name);
     if (apexIsDotless && !originIsStated && Origin.isDotless(new Words(line.rdata()).peek())) {
       origin = new Origin.Dotless(new Origin.Known(name));
       remarks.add(
-          place, "the file has no final dots, so names with several labels are read as absolute");
+          position, "the file has no final dots, so names with several labels are read as absolute");
     }
-    SoaText soa = SoaText.parse(line.rdata(), origin, remark -> remarks.add(place, "%s", remark));
+    SoaText soa = SoaText.parse(line.rdata(), origin, remark -> remarks.add(position, "%s", remark));
     int ttlSeconds = reading.ttls().ofSoa(line.ttlSeconds(), soa.minimumSeconds());
-    reading.zone().addSoa(place, name, soa, ttlSeconds);
+    reading.zone().addSoa(position, name, soa, ttlSeconds);
   }
 
   private Rdata rdata(RecordLine line) {
@@ -183,9 +183,9 @@ final class EntryInterpreter {
         line.type(), line.type().equals(RecordType.TXT) ? AsciiText.of(text) : text);
   }
 
-  private void remarkOnTtl(FilePosition place, boolean isBeyond) {
+  private void remarkOnTtl(FilePosition position, boolean isBeyond) {
     if (isBeyond) {
-      remarks.add(place, "a TTL above %d seconds counts as 0", Integer.MAX_VALUE);
+      remarks.add(position, "a TTL above %d seconds counts as 0", Integer.MAX_VALUE);
     }
   }
 
@@ -210,15 +210,15 @@ final class EntryInterpreter {
     return quoted ? word.substring(1, word.length() - 1) : word;
   }
 
-  private void generate(FilePosition place, Words words) {
+  private void generate(FilePosition position, Words words) {
     GenerateDirective directive = GenerateDirective.parse(words);
     RecordLine line = directive.line();
-    remarkOnTtl(place, line.ttlIsBeyond());
+    remarkOnTtl(position, line.ttlIsBeyond());
     int ttlSeconds = reading.ttls().of(line.ttlSeconds());
     reading.zone().attemptGenerated(directive.range().size());
     directive.expand((name, rdata) -> {
       Rdata data = origin.rdata(line.type(), rdata);
-      reading.zone().addGenerated(place, origin.resolve(name), line.type(), ttlSeconds, data);
+      reading.zone().addGenerated(position, origin.resolve(name), line.type(), ttlSeconds, data);
     });
   }
 

@@ -22,7 +22,7 @@ final class EntryReader {
 
   private final Characters in;
   private final StringBuilder text = new StringBuilder();
-  private final EnumSet<AmbiguousSpelling> oddities = EnumSet.noneOf(AmbiguousSpelling.class);
+  private final EnumSet<AmbiguousSpelling> ambiguities = EnumSet.noneOf(AmbiguousSpelling.class);
 
   private boolean quoted;
   private boolean quotedTypographically;
@@ -44,7 +44,7 @@ final class EntryReader {
       }
       if (!text.isEmpty() && !isBlank()) {
         boolean indented = text.charAt(0) == ' ';
-        Set<AmbiguousSpelling> found = oddities.isEmpty() ? Set.of() : Set.copyOf(oddities);
+        Set<AmbiguousSpelling> found = ambiguities.isEmpty() ? Set.of() : Set.copyOf(ambiguities);
         return Optional.of(new Entry.Whole(start, indented, stripped(), found));
       }
       if (ended) {
@@ -56,7 +56,7 @@ final class EntryReader {
   /// Reads to the end of an entry, and returns whether that was the end of the file.
   private boolean readEntry() throws IOException {
     text.setLength(0);
-    oddities.clear();
+    ambiguities.clear();
     quoted = false;
     openParentheses = 0;
     problem = "";
@@ -160,21 +160,21 @@ final class EntryReader {
       }
     }
     if (matched == ROUTING.length()) {
-      oddities.add(AmbiguousSpelling.ROUTING);
+      ambiguities.add(AmbiguousSpelling.ROUTING);
     }
   }
 
   /// A character between quotes that is not ASCII.
   private void acceptInText(char c) {
     if (FileText.isOctet(c)) {
-      oddities.add(AmbiguousSpelling.OCTETS);
+      ambiguities.add(AmbiguousSpelling.OCTETS);
       appendOctet(FileText.octet(c));
     } else if (quotedTypographically && isQuote(c)) {
       quoted = false;
       append('"');
     } else {
       if (Character.isSpaceChar(c)) {
-        oddities.add(AmbiguousSpelling.BLANK_IN_TEXT);
+        ambiguities.add(AmbiguousSpelling.BLANK_IN_TEXT);
       }
       append(c);
     }
@@ -183,12 +183,12 @@ final class EntryReader {
   /// A character outside of quotes that is not ASCII.
   private void acceptNonAscii(char c) {
     if (Character.isSpaceChar(c)) {
-      oddities.add(AmbiguousSpelling.BLANK);
+      ambiguities.add(AmbiguousSpelling.BLANK);
       append(' ');
     } else if (isInvisible(c)) {
-      oddities.add(AmbiguousSpelling.INVISIBLE);
+      ambiguities.add(AmbiguousSpelling.INVISIBLE);
     } else if (isQuote(c)) {
-      oddities.add(AmbiguousSpelling.QUOTES);
+      ambiguities.add(AmbiguousSpelling.QUOTES);
       quoted = true;
       quotedTypographically = true;
       append('"');

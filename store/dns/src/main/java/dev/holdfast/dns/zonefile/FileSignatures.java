@@ -69,8 +69,8 @@ public final class FileSignatures {
     FileSignatures signatures = new FileSignatures(keys);
     List<Signed> sets = sets(zone, apex);
     int step = Math.max(1, Math.ceilDiv(sets.size(), mostCompared));
-    IntStream places = IntStream.range(0, sets.size());
-    return (parallel ? places.parallel() : places)
+    IntStream indexes = IntStream.range(0, sets.size());
+    return (parallel ? indexes.parallel() : indexes)
         .filter(i -> !signatures.fit(sets.get(i), i % step == 0))
         .mapToObj(sets::get)
         .findFirst()

@@ -20,8 +20,8 @@ final class OwnerRecords {
   private final List<CollectedSet> sets = new ArrayList<>(2);
 
   /// Where the owner was named first.
-  FilePosition place() {
-    return sets.getFirst().place();
+  FilePosition position() {
+    return sets.getFirst().position();
   }
 
   List<CollectedSet> sets() {
@@ -66,7 +66,7 @@ final class OwnerRecords {
       if (conflict(set.type(), other.type()) || conflict(other.type(), set.type())) {
         throw new InvalidRecordException(
             "%s beside the %s at %s; a CNAME stands alone"
-                .formatted(set.type(), other.type(), other.place()));
+                .formatted(set.type(), other.type(), other.position()));
       }
     }
     sets.add(set);
@@ -75,7 +75,7 @@ final class OwnerRecords {
   private static boolean isLeftOutBesideCname(CollectedSet set, Remarks remarks) {
     boolean obsolete = OBSOLETE.contains(set.type().code());
     if (obsolete) {
-      remarks.add(set.place(), "%s beside a CNAME is left out", TypeText.print(set.type()));
+      remarks.add(set.position(), "%s beside a CNAME is left out", TypeText.print(set.type()));
     }
     return obsolete;
   }

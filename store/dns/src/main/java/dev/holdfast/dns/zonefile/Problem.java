@@ -3,7 +3,7 @@ package dev.holdfast.dns.zonefile;
 /// A problem in one line of a zone file.
 ///
 /// @param reason shortened if it is long, because it may quote a whole line of any length
-public record Problem(FilePosition place, String reason) {
+public record Problem(FilePosition position, String reason) {
 
   private static final int MAX_CHARACTERS = 500;
 
@@ -14,6 +14,6 @@ public record Problem(FilePosition place, String reason) {
 
   @Override
   public String toString() {
-    return place + ": " + reason;
+    return position + ": " + reason;
   }
 }

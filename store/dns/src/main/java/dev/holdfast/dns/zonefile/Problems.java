@@ -12,10 +12,10 @@ final class Problems {
   private final List<Problem> kept = new ArrayList<>();
   private long total;
 
-  void add(FilePosition place, String reason) {
+  void add(FilePosition position, String reason) {
     total++;
     if (kept.size() < LIMIT) {
-      kept.add(new Problem(place, reason));
+      kept.add(new Problem(position, reason));
     }
   }
 

@@ -26,19 +26,19 @@ final class Remarks {
   private final Set<String> once = new HashSet<>();
 
   /// Adds a remark. Remarks with the same `format` are of the same kind.
-  void add(FilePosition place, String format, Object... values) {
+  void add(FilePosition position, String format, Object... values) {
     Kind kind = kinds.computeIfAbsent(format, _ -> new Kind());
     kind.total++;
-    kind.last = place;
+    kind.last = position;
     if (kind.total <= LIMIT) {
-      kept.add(new Problem(place, format.formatted(values)));
+      kept.add(new Problem(position, format.formatted(values)));
     }
   }
 
   /// Adds a remark that concerns the whole file, unless the file has it already.
-  void addOnce(FilePosition place, String text) {
-    if (once.add(place.file() + text)) {
-      kept.add(new Problem(place, text));
+  void addOnce(FilePosition position, String text) {
+    if (once.add(position.file() + text)) {
+      kept.add(new Problem(position, text));
     }
   }
 
@@ -54,8 +54,8 @@ final class Remarks {
       }
     }
     remarks.sort(
-        Comparator.comparing((Problem remark) -> remark.place().file())
-            .thenComparing(remark -> remark.place().line()));
+        Comparator.comparing((Problem remark) -> remark.position().file())
+            .thenComparing(remark -> remark.position().line()));
     return List.copyOf(remarks);
   }
 }

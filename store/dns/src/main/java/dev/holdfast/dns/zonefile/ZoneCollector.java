@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
 /// added, and the whole zone at the end.
 final class ZoneCollector {
 
-  private record Apex(FilePosition place, DomainName name, Soa soa, long serial) {}
+  private record Apex(FilePosition position, DomainName name, Soa soa, long serial) {}
 
   private final Optional<DomainName> wanted;
   private final Problems problems;
@@ -40,10 +40,10 @@ final class ZoneCollector {
     this.remarks = remarks;
   }
 
-  void places(BiConsumer<DomainName, FilePosition> receiver) {
+  void positions(BiConsumer<DomainName, FilePosition> receiver) {
     owners.forEach((owner, records) -> {
       if (!records.sets().isEmpty()) {
-        receiver.accept(owner, records.place());
+        receiver.accept(owner, records.position());
       }
     });
   }
@@ -58,9 +58,9 @@ final class ZoneCollector {
   }
 
   /// Gives a file that has records but no SOA one for `owner`.
-  void assumeSoa(FilePosition place, DomainName owner) {
+  void assumeSoa(FilePosition position, DomainName owner) {
     if (!soaAttempted && !owners.isEmpty()) {
-      addSoa(place, owner, new SoaText(owner, owner, 0, 0, 0, 0, 0), 0);
+      addSoa(position, owner, new SoaText(owner, owner, 0, 0, 0, 0, 0), 0);
     }
   }
 
@@ -79,8 +79,8 @@ final class ZoneCollector {
   /// Adds the SOA. It may be repeated at the end of the file, as in a zone transfer.
   ///
   /// @throws InvalidRecordException if it differs from an earlier SOA
-  void addSoa(FilePosition place, DomainName owner, SoaText text, int ttlSeconds) {
-    Apex next = new Apex(place, owner, text.soa(ttlSeconds), text.serial());
+  void addSoa(FilePosition position, DomainName owner, SoaText text, int ttlSeconds) {
+    Apex next = new Apex(position, owner, text.soa(ttlSeconds), text.serial());
     if (apex.isEmpty()) {
       apex = Optional.of(next);
       leaveOutWhatLiesOutside(next);
@@ -89,7 +89,7 @@ final class ZoneCollector {
       if (first.serial() != text.serial()
           || !first.soa().equals(text.soa(first.soa().ttlSeconds()))) {
         throw new InvalidRecordException(
-            "a second SOA; the first is at " + first.place() + ", and a zone may have only one");
+            "a second SOA; the first is at " + first.position() + ", and a zone may have only one");
       }
     } else {
       chooseZone(apex.get(), next);
@@ -98,16 +98,16 @@ final class ZoneCollector {
 
   private void chooseZone(Apex first, Apex next) {
     if (wanted.equals(Optional.of(next.name()))) {
-      remarks.add(first.place(), "the zone %s is left out", first.name());
+      remarks.add(first.position(), "the zone %s is left out", first.name());
       owners.clear();
       endOwner();
       apex = Optional.of(next);
     } else if (wanted.equals(Optional.of(first.name())) && !next.name().isBelow(first.name())) {
-      remarks.add(next.place(), "the zone %s is left out", next.name());
+      remarks.add(next.position(), "the zone %s is left out", next.name());
     } else {
       throw new InvalidRecordException(
           "a second zone, %s, starts here, after %s at %s; import one at a time with --origin, or put each in its own file"
-              .formatted(next.name(), first.name(), first.place()));
+              .formatted(next.name(), first.name(), first.position()));
     }
   }
 
@@ -121,17 +121,17 @@ final class ZoneCollector {
   ///
   /// @return the TTL that it gets, which is that of its set
   /// @throws InvalidRecordException if it conflicts with other records of its owner
-  int add(FilePosition place, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
-    if (isOutside(place, name)) {
+  int add(FilePosition position, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
+    if (isOutside(position, name)) {
       endOwner();
       return ttlSeconds;
     }
     OwnerRun at = runOf(name);
     Optional<CollectedSet> known = at.records().find(type, rdata);
     if (known.isPresent()) {
-      return known.get().add(place, ttlSeconds, rdata, at.begins(known.get()), remarks);
+      return known.get().add(position, ttlSeconds, rdata, at.begins(known.get()), remarks);
     }
-    CollectedSet set = new CollectedSet(place, type, ttlSeconds, rdata);
+    CollectedSet set = new CollectedSet(position, type, ttlSeconds, rdata);
     at.records().add(set, remarks);
     at.begins(set);
     return ttlSeconds;
@@ -151,29 +151,29 @@ final class ZoneCollector {
   }
 
   /// Like [#add], for a record of `$GENERATE`. Such a record does not interrupt a run.
-  void addGenerated(FilePosition place, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
-    if (isOutside(place, name)) {
+  void addGenerated(FilePosition position, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
+    if (isOutside(position, name)) {
       return;
     }
     OwnerRecords records = owners.computeIfAbsent(name, _ -> new OwnerRecords());
     Optional<CollectedSet> known = records.find(type, rdata);
     if (known.isPresent()) {
-      known.get().add(place, ttlSeconds, rdata, true, remarks);
+      known.get().add(position, ttlSeconds, rdata, true, remarks);
     } else {
-      records.add(new CollectedSet(place, type, ttlSeconds, rdata), remarks);
+      records.add(new CollectedSet(position, type, ttlSeconds, rdata), remarks);
     }
   }
 
-  private boolean isOutside(FilePosition place, DomainName name) {
+  private boolean isOutside(FilePosition position, DomainName name) {
     boolean outside = apex.isPresent() && !name.isWithin(apex.get().name());
     if (outside) {
-      remarkOnOutside(place, name, apex.get());
+      remarkOnOutside(position, name, apex.get());
     }
     return outside;
   }
 
-  private void remarkOnOutside(FilePosition place, DomainName name, Apex apex) {
-    remarks.add(place, "%s lies outside the zone %s and is left out", name, apex.name());
+  private void remarkOnOutside(FilePosition position, DomainName name, Apex apex) {
+    remarks.add(position, "%s lies outside the zone %s and is left out", name, apex.name());
   }
 
   /// Returns the zone, or empty if a problem was found.
@@ -205,7 +205,7 @@ final class ZoneCollector {
         .removeIf(entry -> {
           boolean outside = !entry.getKey().isWithin(apex.name());
           if (outside) {
-            remarkOnOutside(entry.getValue().place(), entry.getKey(), apex);
+            remarkOnOutside(entry.getValue().position(), entry.getKey(), apex);
           }
           return outside;
         });
@@ -214,7 +214,7 @@ final class ZoneCollector {
   private void checkNameServers(Apex apex) {
     OwnerRecords atApex = owners.get(apex.name());
     if (atApex == null || !atApex.has(RecordType.NS)) {
-      problems.add(apex.place(), "the zone %s has no NS record at its apex".formatted(apex.name()));
+      problems.add(apex.position(), "the zone %s has no NS record at its apex".formatted(apex.name()));
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /// together; it is used whole or not at all.
 public final class ZoneFileReader {
 
-  private record Planned(DomainName zone, BiConsumer<DomainName, FilePosition> places) {}
+  private record Planned(DomainName zone, BiConsumer<DomainName, FilePosition> positions) {}
 
   private ZoneFileReader() {}
 
@@ -48,13 +48,13 @@ public final class ZoneFileReader {
   /// plan does not change it.
   ///
   /// @param included receives each file that `$INCLUDE` reads
-  /// @param places receives the place of each name
+  /// @param positions receives the place of each name
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
   public static ZoneFile readPlan(
-      Path file, DomainName zone, Consumer<Path> included, BiConsumer<DomainName, FilePosition> places)
+      Path file, DomainName zone, Consumer<Path> included, BiConsumer<DomainName, FilePosition> positions)
       throws IOException {
-    return read(file, new Origin.Known(zone), Optional.of(new Planned(zone, places)), included);
+    return read(file, new Origin.Known(zone), Optional.of(new Planned(zone, positions)), included);
   }
 
   /// Reads the zone in `in`, which messages call `name`. A stream cannot include files.
@@ -87,7 +87,7 @@ public final class ZoneFileReader {
           .readAll(characters(in));
       planned.ifPresent(plan -> {
         zone.assumeSoa(new FilePosition(name, 1), plan.zone());
-        zone.places(plan.places());
+        zone.positions(plan.positions());
       });
       return zone.finish(name).orElseThrow(() -> problems.toException(name));
     } catch (InvalidRecordException noText) {

@@ -36,7 +36,7 @@ final class ZoneReview implements DelegationReview.Subject<OwnerRecords> {
         .find(RecordType.RRSIG)
         .ifPresent(signatures ->
             remarks.add(
-                signatures.place(),
+                signatures.position(),
                 "the zone %s is signed: only an import of the zone with new signatures can change it",
                 apex));
   }
@@ -59,7 +59,7 @@ final class ZoneReview implements DelegationReview.Subject<OwnerRecords> {
         break;
       }
       remarks.add(
-          entry.getValue().place(),
+          entry.getValue().position(),
           "%s ends in the zone's name twice; is a final dot missing?",
           entry.getKey());
     }
@@ -72,7 +72,7 @@ final class ZoneReview implements DelegationReview.Subject<OwnerRecords> {
       DomainName target = Targets.of(set.type(), rdata).orElse(DomainName.ROOT);
       if (target.isWithin(twice) && !owners.containsKey(target)) {
         remarks.add(
-            set.place(),
+            set.position(),
             "%s of %s leads to %s, which ends in the zone's name twice; is a final dot missing?",
             set.type(),
             owner,
@@ -103,7 +103,7 @@ final class ZoneReview implements DelegationReview.Subject<OwnerRecords> {
 
   @Override
   public void report(DelegationReview.Finding finding) {
-    FilePosition place = owners.get(finding.owner()).find(finding.type()).orElseThrow().place();
-    remarks.add(place, finding.format(), finding.values().toArray());
+    FilePosition position = owners.get(finding.owner()).find(finding.type()).orElseThrow().position();
+    remarks.add(position, finding.format(), finding.values().toArray());
   }
 }

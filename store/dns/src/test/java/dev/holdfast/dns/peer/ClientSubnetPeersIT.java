@@ -60,8 +60,8 @@ class ClientSubnetPeersIT {
   /// The rules with subnets. Those with places follow them.
   private static final int OF_SUBNETS = 6;
 
-  private static final List<String> RULED_PLACES = List.of("NA-US-KY", "NA-US", "EU");
-  private static final List<String> PLACES =
+  private static final List<String> RULED_LOCATIONS = List.of("NA-US-KY", "NA-US", "EU");
+  private static final List<String> LOCATIONS =
       List.of("NA-US-KY", "NA-US-CA", "NA-CA", "EU-DE", "EU-FR", "AS-JP");
 
   private static final String GEOIP =
@@ -110,7 +110,7 @@ class ClientSubnetPeersIT {
   private final List<Set<String>> subnets = new ArrayList<>();
   private final AtomicLong queries = new AtomicLong();
   @TempDir Path directory;
-  private Path places;
+  private Path geoIp;
   private DnsServer holdfast;
   private DatagramSocket socket;
   private int id;
@@ -128,14 +128,14 @@ class ClientSubnetPeersIT {
       subnets.add(own);
       rules.add(String.join(" ", own) + " -> 192.0.2." + (rule + 1));
     }
-    RULED_PLACES.forEach(place -> rules.add(place + " -> 192.0.2." + (rules.size() + 1)));
+    RULED_LOCATIONS.forEach(location -> rules.add(location + " -> 192.0.2." + (rules.size() + 1)));
     Map<String, String> world = new TreeMap<>();
     for (int i = 0; i < 4000; i++) {
       world.put(
           text(subnet(i % 2 == 0, i % 2 == 0 ? 43 : 19)),
-          PLACES.get(random.nextInt(PLACES.size())));
+          LOCATIONS.get(random.nextInt(LOCATIONS.size())));
     }
-    places = GeoIpDatabaseFile.write(directory.resolve("places.mmdb"), 1000, world);
+    geoIp = GeoIpDatabaseFile.write(directory.resolve("places.mmdb"), 1000, world);
     Zones zones =
         Zones.NONE.with(
             TestZones.enact(
@@ -149,7 +149,7 @@ class ClientSubnetPeersIT {
                     new ResponseOptions(
                         Optional.empty(),
                         ServerCookies.random(),
-                        GeoIpFile.of(Optional.of(places))))
+                        GeoIpFile.of(Optional.of(geoIp))))
                 .build(),
             () -> zones,
             () -> queries.incrementAndGet() > 0,
@@ -216,10 +216,10 @@ class ClientSubnetPeersIT {
       }
     }
     StringBuilder addresses = new StringBuilder();
-    for (int variant = 0; variant <= OF_SUBNETS + RULED_PLACES.size(); variant++) {
+    for (int variant = 0; variant <= OF_SUBNETS + RULED_LOCATIONS.size(); variant++) {
       addresses.append("v%1$d => 192.0.2.%1$d, ".formatted(variant));
     }
-    return GEOIP.formatted(places, nets, addresses);
+    return GEOIP.formatted(geoIp, nets, addresses);
   }
 
   /// gdnsd joins neighbouring networks that have the same answer, so its scope may be shorter.
@@ -248,7 +248,7 @@ class ClientSubnetPeersIT {
         }
         seen.add(Varied.values(ours));
       }
-      assertThat(seen).hasSize(1 + OF_SUBNETS + RULED_PLACES.size());
+      assertThat(seen).hasSize(1 + OF_SUBNETS + RULED_LOCATIONS.size());
     }
   }
 

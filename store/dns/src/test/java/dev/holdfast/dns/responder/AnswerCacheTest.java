@@ -99,10 +99,10 @@ class AnswerCacheTest {
     AnswerCache.Version current = cache.current();
 
     cache.add(earlier, answer);
-    assertThat(cache.octets()).isZero();
+    assertThat(cache.heapBytes()).isZero();
 
     cache.add(current, answer);
-    assertThat(cache.octets()).isEqualTo(answer.octets());
+    assertThat(cache.heapBytes()).isEqualTo(answer.heapBytes());
   }
 
   /// A table that grows starts empty, so it grows to the size of the zones at once.
@@ -138,7 +138,7 @@ class AnswerCacheTest {
               CountedZones.OTHER);
       cache.add(cache.current(), answer);
     }
-    assertThat(cache.octets()).isGreaterThan(3000L * answer.octets());
+    assertThat(cache.heapBytes()).isGreaterThan(3000L * answer.heapBytes());
   }
 
   private void publish(int version) {

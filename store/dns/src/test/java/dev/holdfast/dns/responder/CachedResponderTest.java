@@ -38,7 +38,7 @@ import org.xbill.DNS.NSIDOption;
 @Tag("long")
 class CachedResponderTest {
 
-  private static final int MAX_OCTETS = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   private static final ResponseOptions OPTIONS =
       new ResponseOptions(
@@ -50,7 +50,7 @@ class CachedResponderTest {
   private final byte[] response = new byte[Transport.UDP_PAYLOAD_OCTETS];
   private Zones zones = Zones.NONE;
   private long draw;
-  private AnswerCache cache = new AnswerCache(() -> zones, MAX_OCTETS, new CountedZones());
+  private AnswerCache cache = new AnswerCache(() -> zones, MAX_BYTES, new CountedZones());
   private final RandomSource chance = bound -> Math.floorMod(draw, bound);
   private final Responder responder =
       Responders.withoutKeys(AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
@@ -174,13 +174,13 @@ class CachedResponderTest {
   void queriesForRandomNamesTakeNoMemory() {
     zones = SampleZones.ALL;
     compare(Messages.query("ns1.example. A").toWire());
-    long before = cache.octets();
+    long before = cache.heapBytes();
     for (int i = 0; i < 10_000; i++) {
       assertThat(compare(Messages.query("x" + i + ".example. A").toWire())).isTrue();
       assertThat(compare(Messages.query("x" + i + ".wild.example. A").toWire())).isTrue();
     }
     assertThat(before).isPositive();
-    assertThat(cache.octets()).isEqualTo(before);
+    assertThat(cache.heapBytes()).isEqualTo(before);
   }
 
   @Test
@@ -201,7 +201,7 @@ class CachedResponderTest {
     long most = 0;
     for (int i = 1; i <= 5000; i++) {
       assertThat(compare(Messages.query("h" + i + ".example. A").toWire())).isTrue();
-      most = Math.max(most, cache.octets());
+      most = Math.max(most, cache.heapBytes());
     }
     assertThat(most).isBetween(90_000L, 100_000L);
   }

@@ -2,7 +2,7 @@ package dev.holdfast.dns.responder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.dns.responder.RateLimit.Verdict;
+import dev.holdfast.dns.responder.RateLimit.Action;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -44,7 +44,7 @@ class RateLimitTest {
   private int sent(byte[] address, int group, int responses) {
     return Collections.frequency(
         IntStream.range(0, responses).mapToObj(_ -> limit.check(address, group)).toList(),
-        Verdict.SEND);
+        Action.SEND);
   }
 
   @Test
@@ -63,7 +63,7 @@ class RateLimitTest {
     sent(ADDRESS, 1, PER_SECOND);
 
     assertThat(List.of(limit.check(ADDRESS, 1), limit.check(ADDRESS, 1)))
-        .containsExactly(Verdict.TRUNCATE, Verdict.DROP);
+        .containsExactly(Action.TRUNCATE, Action.DROP);
     assertThat(limit.truncated()).isEqualTo(1);
     assertThat(limit.dropped()).isEqualTo(1);
   }

@@ -50,7 +50,7 @@ class RequestFuzzTest {
     for (Transport transport : Transport.values()) {
       Reply reply = responder.respond(SampleZones.ALL, message, Messages.client(transport));
       switch (RequestReader.read(message)) {
-        case Request.Noise _ -> {
+        case Request.Ignored _ -> {
           assertThat(message.length < HEADER_OCTETS || (u16(message, 2) & RESPONSE) != 0).isTrue();
           assertThat(reply).isEqualTo(Reply.SILENCE);
         }

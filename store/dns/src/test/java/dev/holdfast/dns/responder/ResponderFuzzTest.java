@@ -58,29 +58,29 @@ class ResponderFuzzTest {
     try {
       reply = responder.respond(SampleZones.ALL, request, Messages.client(transport));
     } catch (RuntimeException thrown) {
-      throw new AssertionError(place(round, request), thrown);
+      throw new AssertionError(position(round, request), thrown);
     }
     if (reply instanceof Reply.Message message) {
-      checkMessage(place(round, request), request, message, transport);
+      checkMessage(position(round, request), request, message, transport);
     }
     return reply;
   }
 
   private static void checkMessage(
-      String place, byte[] request, Reply.Message reply, Transport transport) {
+      String position, byte[] request, Reply.Message reply, Transport transport) {
     Message response = Messages.read(reply.octets());
-    assertThat(Arrays.copyOf(reply.octets(), 2)).as(place).isEqualTo(Arrays.copyOf(request, 2));
-    assertThat(response.getHeader().getFlag(Flags.QR)).as(place).isTrue();
-    assertThat(response.getRcode()).as(place).isEqualTo(reply.rcode().code());
-    assertThat(response.getHeader().getFlag(Flags.TC)).as(place).isEqualTo(reply.truncated());
+    assertThat(Arrays.copyOf(reply.octets(), 2)).as(position).isEqualTo(Arrays.copyOf(request, 2));
+    assertThat(response.getHeader().getFlag(Flags.QR)).as(position).isTrue();
+    assertThat(response.getRcode()).as(position).isEqualTo(reply.rcode().code());
+    assertThat(response.getHeader().getFlag(Flags.TC)).as(position).isEqualTo(reply.truncated());
     if (transport == Transport.UDP) {
       int limit = response.getOPT() == null ? 512 : Transport.UDP_PAYLOAD_OCTETS;
-      assertThat(reply.octets().length).as(place).isLessThanOrEqualTo(limit);
+      assertThat(reply.octets().length).as(position).isLessThanOrEqualTo(limit);
     } else {
-      assertThat(reply.truncated()).as(place).isFalse();
+      assertThat(reply.truncated()).as(position).isFalse();
     }
     if (response.getQuestion() == null) {
-      assertThat(response.getSection(Section.ANSWER)).as(place).isEmpty();
+      assertThat(response.getSection(Section.ANSWER)).as(position).isEmpty();
     }
   }
 
@@ -125,7 +125,7 @@ class ResponderFuzzTest {
     return changed;
   }
 
-  private String place(int round, byte[] request) {
+  private String position(int round, byte[] request) {
     return "-Dholdfast.seed=%d, round %d, request %s"
         .formatted(seed, round, HexFormat.of().formatHex(request));
   }

@@ -73,9 +73,9 @@ class ServerCookiesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 8, 9, 15, 16, 23})
-  void rejectsCookiesWithAChangedOctet(int place) {
+  void rejectsCookiesWithAChangedOctet(int index) {
     byte[] cookies = checked(NOW, hex(CLIENT), SECRET).cookies().clone();
-    cookies[place] ^= 1;
+    cookies[index] ^= 1;
 
     assertThat(checked(NOW, cookies, SECRET).valid()).isFalse();
   }

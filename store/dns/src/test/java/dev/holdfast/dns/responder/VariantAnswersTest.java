@@ -218,7 +218,7 @@ class VariantAnswersTest {
         new String[] {"10.0.5.0/24", "10.0.1.0/24", "127.0.0.0/24", "1.0.0.0/24"}) {
       answer("www.example. A", subnet);
     }
-    long octets = cache.octets();
+    long bytes = cache.heapBytes();
     Random random = new Random(1);
     for (int i = 0; i < 2000; i++) {
       answer(
@@ -227,6 +227,6 @@ class VariantAnswersTest {
       assertThat(wasCompiled).isTrue();
     }
 
-    assertThat(cache.octets()).isPositive().isEqualTo(octets);
+    assertThat(cache.heapBytes()).isPositive().isEqualTo(bytes);
   }
 }

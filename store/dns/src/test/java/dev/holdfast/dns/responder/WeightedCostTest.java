@@ -22,13 +22,13 @@ class WeightedCostTest {
 
   @Test
   void aThousandAddressesTakeNoMoreMemoryThanTwo() {
-    long few = octetsPerQuery(zonesWith(2));
-    long many = octetsPerQuery(zonesWith(1_000));
+    long few = bytesPerQuery(zonesWith(2));
+    long many = bytesPerQuery(zonesWith(1_000));
 
     assertThat(many).as("octets a query; with two addresses %d", few).isLessThan(few + 500);
   }
 
-  private long octetsPerQuery(Zones zones) {
+  private long bytesPerQuery(Zones zones) {
     byte[] request = Messages.query("api.example. A").toWire();
     respond(zones, request);
     long before = threads.getCurrentThreadAllocatedBytes();

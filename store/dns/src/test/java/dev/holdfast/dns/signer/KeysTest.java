@@ -115,7 +115,7 @@ class KeysTest {
 
   @Test
   void theCacheKeepsWhatIsUsedWithinItsLimit() {
-    SignatureCache cache = new SignatureCache(100L * SignatureCache.OCTETS_PER_SIGNATURE);
+    SignatureCache cache = new SignatureCache(100L * SignatureCache.BYTES_PER_SIGNATURE);
     SignatureCache.Hash used = new SignatureCache.Hash(-1, -1);
     cache.add(used, new byte[64]);
 
@@ -129,10 +129,10 @@ class KeysTest {
 
   @Test
   void longSignaturesTakeMoreOfTheCache() {
-    SignatureCache cache = new SignatureCache(100L * SignatureCache.OCTETS_PER_SIGNATURE);
+    SignatureCache cache = new SignatureCache(100L * SignatureCache.BYTES_PER_SIGNATURE);
 
     for (int i = 0; i < 1000; i++) {
-      cache.add(new SignatureCache.Hash(i, 0), new byte[64 + SignatureCache.OCTETS_PER_SIGNATURE]);
+      cache.add(new SignatureCache.Hash(i, 0), new byte[64 + SignatureCache.BYTES_PER_SIGNATURE]);
       assertThat(cache.size()).isLessThanOrEqualTo(50);
     }
   }

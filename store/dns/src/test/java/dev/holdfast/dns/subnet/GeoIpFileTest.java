@@ -44,33 +44,33 @@ class GeoIpFileTest {
     return directory.resolve("places.mmdb");
   }
 
-  private static String choice(GeoIpFile places, String client, String... rules) {
+  private static String choice(GeoIpFile geoIp, String client, String... rules) {
     var selector =
         new VariantSelector(Varied.set(RecordType.A, "192.0.2.9", rules).asList().getFirst());
-    var choice = selector.choose(Network.of(client), places.get());
+    var choice = selector.choose(Network.of(client), geoIp.get());
     return "%d /%d %s"
         .formatted(
             choice.variant(),
             choice.scopeBits(),
-            selector.matched(choice, Network.of(client), places.get()))
+            selector.matched(choice, Network.of(client), geoIp.get()))
         .strip();
   }
 
-  private static String place(GeoIpFile places, String client) {
-    return places.get().describe(ClientSubnet.of(Network.of(client)));
+  private static String location(GeoIpFile geoIp, String client) {
+    return geoIp.get().describe(ClientSubnet.of(Network.of(client)));
   }
 
   @Test
   void scopeIsAsWideAsTheFinestKindOfPlaceInTheRulesAllows() throws IOException {
-    GeoIpFile places = world();
+    GeoIpFile geoIp = world();
 
-    assertThat(choice(places, "10.0.0.0/24", "NA -> 192.0.2.1")).isEqualTo("1 /22 NA");
-    assertThat(choice(places, "10.0.0.0/24", "NA-US -> 192.0.2.1")).isEqualTo("1 /23 NA-US");
-    assertThat(choice(places, "10.0.1.0/24", "NA-US-KY -> 192.0.2.1", "NA -> 192.0.2.2"))
+    assertThat(choice(geoIp, "10.0.0.0/24", "NA -> 192.0.2.1")).isEqualTo("1 /22 NA");
+    assertThat(choice(geoIp, "10.0.0.0/24", "NA-US -> 192.0.2.1")).isEqualTo("1 /23 NA-US");
+    assertThat(choice(geoIp, "10.0.1.0/24", "NA-US-KY -> 192.0.2.1", "NA -> 192.0.2.2"))
         .isEqualTo("2 /24 NA");
-    assertThat(choice(places, "2001:db8::/56", "EU -> 192.0.2.1")).isEqualTo("1 /48 EU");
-    assertThat(choice(places, "255.255.255.255/32", "OC -> 192.0.2.1")).isEqualTo("1 /8 OC");
-    assertThat(choice(places, "11.0.0.0/24", "NA -> 192.0.2.1")).isEqualTo("0 /8");
+    assertThat(choice(geoIp, "2001:db8::/56", "EU -> 192.0.2.1")).isEqualTo("1 /48 EU");
+    assertThat(choice(geoIp, "255.255.255.255/32", "OC -> 192.0.2.1")).isEqualTo("1 /8 OC");
+    assertThat(choice(geoIp, "11.0.0.0/24", "NA -> 192.0.2.1")).isEqualTo("0 /8");
   }
 
   @Test
@@ -86,45 +86,45 @@ class GeoIpFileTest {
 
   @Test
   void keepsTheLastGoodTableWhileTheFileIsDamagedOrMissing() throws IOException {
-    GeoIpFile places = world();
+    GeoIpFile geoIp = world();
     byte[] whole = Files.readAllBytes(file());
 
     Files.write(file(), Arrays.copyOf(whole, whole.length / 2));
-    places.reload();
-    assertThat(places.problem()).isPresent();
+    geoIp.reload();
+    assertThat(geoIp.problem()).isPresent();
     Arrays.fill(whole, 0, 64, (byte) 0);
     Files.write(file(), whole);
-    places.reload();
-    assertThat(places.problem()).as("a search tree with a loop").isPresent();
+    geoIp.reload();
+    assertThat(geoIp.problem()).as("a search tree with a loop").isPresent();
     GeoIpDatabaseFile.write(file(), 1500, Map.of("10.0.0.0/8", ""));
-    places.reload();
-    assertThat(places.problem().orElseThrow()).contains("no network in it has a continent");
+    geoIp.reload();
+    assertThat(geoIp.problem().orElseThrow()).contains("no network in it has a continent");
     Files.delete(file());
-    places.reload();
-    assertThat(places.problem().orElseThrow()).contains("does not exist");
-    assertThat(place(places, "10.0.0.1/32")).isEqualTo("NA-US-KY");
+    geoIp.reload();
+    assertThat(geoIp.problem().orElseThrow()).contains("does not exist");
+    assertThat(location(geoIp, "10.0.0.1/32")).isEqualTo("NA-US-KY");
 
     GeoIpDatabaseFile.write(file(), 2000, Map.of("10.0.0.0/8", "EU-FR"));
-    places.reload();
-    assertThat(places.problem()).isEmpty();
-    assertThat(place(places, "10.0.0.1/32")).isEqualTo("EU-FR");
-    assertThat(places.get().builtAt()).contains(Instant.ofEpochSecond(2000));
+    geoIp.reload();
+    assertThat(geoIp.problem()).isEmpty();
+    assertThat(location(geoIp, "10.0.0.1/32")).isEqualTo("EU-FR");
+    assertThat(geoIp.get().builtAt()).contains(Instant.ofEpochSecond(2000));
   }
 
   @Test
   void withoutATableGivesTheCatchAllForOnlyTheClientsSubnet() {
-    GeoIpFile places = GeoIpFile.of(Optional.of(file()));
+    GeoIpFile geoIp = GeoIpFile.of(Optional.of(file()));
 
-    assertThat(choice(places, "10.0.0.0/24", "NA -> 192.0.2.1")).isEqualTo("0 /24");
-    assertThat(places.problem()).isPresent();
-    assertThat(places.misses()).isEqualTo(1);
+    assertThat(choice(geoIp, "10.0.0.0/24", "NA -> 192.0.2.1")).isEqualTo("0 /24");
+    assertThat(geoIp.problem()).isPresent();
+    assertThat(geoIp.misses()).isEqualTo(1);
   }
 
   /// MaxMind's own reader confirms that the file has the real format.
   @ParameterizedTest
   @CsvSource({"24,0", "24,70000", "28,17000000", "32,600000"})
   void readsEachSizeOfRecordsAndPointers(int recordBits, int offset) throws IOException {
-    GeoIpFile places =
+    GeoIpFile geoIp =
         GeoIpFile.of(Optional.of(GeoIpDatabaseFile.write(file(), 1, WORLD, recordBits, offset)));
 
     try (Reader library = new Reader(file().toFile())) {
@@ -133,14 +133,14 @@ class GeoIpFileTest {
             InetAddress.getByAddress(Network.of(network.getKey()).base().toBytes());
         assertThat(library.get(address, Map.class).toString())
             .contains(network.getValue().split("-", -1));
-        assertThat(place(places, network.getKey())).isEqualTo(network.getValue());
+        assertThat(location(geoIp, network.getKey())).isEqualTo(network.getValue());
       }
     }
   }
 
   @Test
   void aLargeFileTakesAlmostNoHeap() throws IOException {
-    GeoIpFile places = world();
+    GeoIpFile geoIp = world();
     Map<String, String> many = new HashMap<>();
     for (int i = 0; i < 1 << 16; i++) {
       many.put("10." + (i >> 8) + "." + (i & 0xff) + ".0/24", i % 2 == 0 ? "EU-DE" : "NA-US");
@@ -149,11 +149,11 @@ class GeoIpFileTest {
     ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
     long before = threads.getCurrentThreadAllocatedBytes();
-    places.reload();
+    geoIp.reload();
     long allocated = threads.getCurrentThreadAllocatedBytes() - before;
 
     assertThat(allocated).isLessThan(Files.size(file()));
-    assertThat(place(places, "10.200.1.0/24")).isEqualTo("NA-US");
+    assertThat(location(geoIp, "10.200.1.0/24")).isEqualTo("NA-US");
   }
 
   @Test
@@ -165,8 +165,8 @@ class GeoIpFileTest {
       damaged[at] = (byte) random.nextInt();
       Path path = Files.write(directory.resolve("damaged-" + at), damaged);
       try {
-        GeoIpTable places = GeoIpDatabase.read(path);
-        WORLD.keySet().forEach(it -> places.describe(ClientSubnet.of(Network.of(it))));
+        GeoIpTable geoIp = GeoIpDatabase.read(path);
+        WORLD.keySet().forEach(it -> geoIp.describe(ClientSubnet.of(Network.of(it))));
       } catch (IOException rejected) {
         assertThat(rejected).hasMessageMatching("it is damaged.*|no network.*");
       }
@@ -201,19 +201,19 @@ class GeoIpFileTest {
 
   @Test
   void reportsARuleForAProvinceUntilTheFileHasProvinces() throws IOException {
-    GeoIpFile places =
+    GeoIpFile geoIp =
         GeoIpFile.of(
             Optional.of(GeoIpDatabaseFile.write(file(), 1, Map.of("10.0.0.0/8", "NA-US"))));
 
-    choice(places, "10.0.0.0/24", "NA-US -> 192.0.2.1");
-    place(places, "10.0.0.0/24");
-    assertThat(places.get().hasMissedProvince()).isFalse();
-    choice(places, "10.0.0.0/24", "NA-US-KY -> 192.0.2.1");
-    assertThat(places.get().hasMissedProvince()).isTrue();
+    choice(geoIp, "10.0.0.0/24", "NA-US -> 192.0.2.1");
+    location(geoIp, "10.0.0.0/24");
+    assertThat(geoIp.get().hasMissedProvince()).isFalse();
+    choice(geoIp, "10.0.0.0/24", "NA-US-KY -> 192.0.2.1");
+    assertThat(geoIp.get().hasMissedProvince()).isTrue();
 
     GeoIpDatabaseFile.write(file(), 2, WORLD);
-    places.reload();
-    choice(places, "10.0.0.0/24", "NA-US-KY -> 192.0.2.1");
-    assertThat(places.get().hasMissedProvince()).isFalse();
+    geoIp.reload();
+    choice(geoIp, "10.0.0.0/24", "NA-US-KY -> 192.0.2.1");
+    assertThat(geoIp.get().hasMissedProvince()).isFalse();
   }
 }

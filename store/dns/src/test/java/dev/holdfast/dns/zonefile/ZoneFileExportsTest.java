@@ -129,7 +129,7 @@ class ZoneFileExportsTest {
             """);
 
     assertThat(zone.endpoints().get(APEX)).hasSize(1);
-    assertThat(zone.remarks()).extracting(remark -> remark.place().line()).containsExactly(4, 5);
+    assertThat(zone.remarks()).extracting(remark -> remark.position().line()).containsExactly(4, 5);
   }
 
   /// The SOA comes first and last.

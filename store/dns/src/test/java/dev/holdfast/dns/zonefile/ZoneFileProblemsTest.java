@@ -79,7 +79,7 @@ class ZoneFileProblemsTest {
     assertThat(problems)
         .singleElement()
         .satisfies(problem -> {
-          assertThat(problem.place()).isEqualTo(new FilePosition("test.zone", line));
+          assertThat(problem.position()).isEqualTo(new FilePosition("test.zone", line));
           assertThat(problem.reason()).contains(reason);
         });
   }
@@ -184,7 +184,7 @@ class ZoneFileProblemsTest {
                 d 60 A 7.8.9
                 """);
 
-    assertThat(problems).extracting(problem -> problem.place().line()).containsExactly(3, 4, 5, 9);
+    assertThat(problems).extracting(problem -> problem.position().line()).containsExactly(3, 4, 5, 9);
   }
 
   @Test

@@ -45,7 +45,7 @@ class ZoneFileRemarksTest {
     assertThat(zone.remarks())
         .singleElement()
         .satisfies(problem -> {
-          assertThat(problem.place()).isEqualTo(new FilePosition("test.zone", line));
+          assertThat(problem.position()).isEqualTo(new FilePosition("test.zone", line));
           assertThat(problem.reason()).contains(remark);
         });
   }

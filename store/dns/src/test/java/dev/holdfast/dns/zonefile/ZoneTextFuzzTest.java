@@ -65,7 +65,7 @@ class ZoneTextFuzzTest {
     assertThat(reported.problems()).isNotEmpty();
     assertThat(reported.total()).isGreaterThanOrEqualTo(reported.problems().size());
     for (Problem problem : reported.problems()) {
-      assertThat(problem.place().line()).isBetween(1, (int) lines);
+      assertThat(problem.position().line()).isBetween(1, (int) lines);
       assertThat(problem.reason()).isNotBlank();
     }
   }

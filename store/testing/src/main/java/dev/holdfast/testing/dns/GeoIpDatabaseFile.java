@@ -26,7 +26,7 @@ public final class GeoIpDatabaseFile {
   private static final int ARRAY = 11;
   private static final int BOOLEAN = 14;
   private static final int LONG_SIZE = 29;
-  private static final int SEPARATOR_OCTETS = 16;
+  private static final int SEPARATOR_BYTES = 16;
 
   /// The two records of each node: [#EMPTY], the number of a node, or `~offset` of data.
   private final List<int[]> nodes = new ArrayList<>(List.of(new int[2]));
@@ -40,26 +40,26 @@ public final class GeoIpDatabaseFile {
 
   /// Replaces `file` in one step, as an updater does.
   ///
-  /// @param places networks that do not overlap, each with a place such as `NA-US-KY`, or with an
+  /// @param locations networks that do not overlap, each with a place such as `NA-US-KY`, or with an
   ///   empty text for data without a place
-  public static Path write(Path file, long builtAtSeconds, Map<String, String> places)
+  public static Path write(Path file, long builtAtSeconds, Map<String, String> locations)
       throws IOException {
-    return write(file, builtAtSeconds, places, Integer.SIZE, 0);
+    return write(file, builtAtSeconds, locations, Integer.SIZE, 0);
   }
 
   /// @param recordBits 24, 28 or 32
-  /// @param unusedOctets the offset of the first value, which decides the length of pointers
+  /// @param unusedBytes the offset of the first value, which decides the length of pointers
   public static Path write(
-      Path file, long builtAtSeconds, Map<String, String> places, int recordBits, int unusedOctets)
+      Path file, long builtAtSeconds, Map<String, String> locations, int recordBits, int unusedBytes)
       throws IOException {
     GeoIpDatabaseFile database = new GeoIpDatabaseFile();
-    database.data.writeBytes(new byte[unusedOctets]);
-    places.forEach(database::add);
-    Path next = Files.write(Path.of(file + ".new"), database.octets(builtAtSeconds, recordBits));
+    database.data.writeBytes(new byte[unusedBytes]);
+    locations.forEach(database::add);
+    Path next = Files.write(Path.of(file + ".new"), database.bytes(builtAtSeconds, recordBits));
     return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private void add(String network, String place) {
+  private void add(String network, String location) {
     String[] parts = network.split("/", -1);
     byte[] own = InetAddress.ofLiteral(parts[0]).getAddress();
     byte[] address = ByteBuffer.allocate(16).put(16 - own.length, own).array();
@@ -72,10 +72,10 @@ public final class GeoIpDatabaseFile {
       }
       node = nodes.get(node[bit(address, i)]);
     }
-    String[] codes = place.split("-", -1);
+    String[] codes = location.split("-", -1);
     Map<String, Object> entry =
         new LinkedHashMap<>(Map.of("note", List.of("for a test".repeat(4), true)));
-    if (!place.isEmpty()) {
+    if (!location.isEmpty()) {
       entry.put("continent", Map.of("code", codes[0], "names", Map.of("en", "a continent")));
     }
     if (codes.length > 1) {
@@ -95,23 +95,23 @@ public final class GeoIpDatabaseFile {
   }
 
   private long stored(int record) {
-    return record > 0 ? record : nodes.size() + (record == EMPTY ? 0L : SEPARATOR_OCTETS + ~record);
+    return record > 0 ? record : nodes.size() + (record == EMPTY ? 0L : SEPARATOR_BYTES + ~record);
   }
 
-  private static void number(long value, int octets, ByteArrayOutputStream out) {
-    out.write(ByteBuffer.allocate(Long.BYTES).putLong(value).array(), Long.BYTES - octets, octets);
+  private static void number(long value, int bytes, ByteArrayOutputStream out) {
+    out.write(ByteBuffer.allocate(Long.BYTES).putLong(value).array(), Long.BYTES - bytes, bytes);
   }
 
   private void pointer(int offset) {
-    int octets = offset < 2048 ? 1 : offset < 526_336 ? 2 : 3;
-    long head = POINTER << 5 | (octets - 1) << 3;
+    int bytes = offset < 2048 ? 1 : offset < 526_336 ? 2 : 3;
+    long head = POINTER << 5 | (bytes - 1) << 3;
     number(
-        head << 8 * octets | (offset - List.of(0, 2048, 526_336).get(octets - 1)),
-        octets + 1,
+        head << 8 * bytes | (offset - List.of(0, 2048, 526_336).get(bytes - 1)),
+        bytes + 1,
         data);
   }
 
-  private byte[] octets(long builtAtSeconds, int recordBits) {
+  private byte[] bytes(long builtAtSeconds, int recordBits) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (int[] node : nodes) {
       number(stored(node[0]), recordBits / 8, out);
@@ -120,7 +120,7 @@ public final class GeoIpDatabaseFile {
       }
       number(stored(node[1]), recordBits / 8, out);
     }
-    out.writeBytes(new byte[SEPARATOR_OCTETS]);
+    out.writeBytes(new byte[SEPARATOR_BYTES]);
     out.writeBytes(data.toByteArray());
     out.writeBytes("\u00ab\u00cd\u00efMaxMind.com".getBytes(StandardCharsets.ISO_8859_1));
     write(
@@ -173,9 +173,9 @@ public final class GeoIpDatabaseFile {
     }
   }
 
-  private static void write(int type, byte[] octets, ByteArrayOutputStream out) {
-    head(type, octets.length, out);
-    out.writeBytes(octets);
+  private static void write(int type, byte[] bytes, ByteArrayOutputStream out) {
+    head(type, bytes.length, out);
+    out.writeBytes(bytes);
   }
 
   /// @param size less than 285

@@ -10,10 +10,10 @@ public final class SelectiveClassLoader extends URLClassLoader {
 
   private final Predicate<String> own;
 
-  /// @param places where its own classes are, changed ones first
+  /// @param classPath where its own classes are, changed ones first
   /// @param own names of the classes that it loads itself
-  public SelectiveClassLoader(URL[] places, ClassLoader parent, Predicate<String> own) {
-    super(places, parent);
+  public SelectiveClassLoader(URL[] classPath, ClassLoader parent, Predicate<String> own) {
+    super(classPath, parent);
     this.own = own;
   }
 

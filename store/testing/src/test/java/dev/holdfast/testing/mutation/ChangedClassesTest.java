@@ -33,9 +33,9 @@ class ChangedClassesTest {
 
   @Test
   void compilesAndLoadsTheChangedSource() throws Exception {
-    URL[] places = {changed("a + b", "a - b").toUri().toURL()};
+    URL[] classPath = {changed("a + b", "a - b").toUri().toURL()};
     try (SelectiveClassLoader loader =
-        new SelectiveClassLoader(places, getClass().getClassLoader(), "Sum"::equals)) {
+        new SelectiveClassLoader(classPath, getClass().getClassLoader(), "Sum"::equals)) {
       Class<?> sum = loader.loadClass("Sum");
 
       assertThat(sum.getMethod("of", int.class, int.class).invoke(null, 3, 1)).isEqualTo(2);

@@ -33,14 +33,14 @@ public record PlanCheck(
     PlannedContents contents) {
 
   public static PlanCheck of(PlanSource source) throws IOException {
-    Map<DomainName, Map<DomainName, FilePosition>> places = new HashMap<>();
+    Map<DomainName, Map<DomainName, FilePosition>> positions = new HashMap<>();
     PlanDirectory directory;
     try {
       directory =
           new PlanDirectory(
               source,
-              (zone, owner, place) ->
-                  places.computeIfAbsent(zone, _ -> new HashMap<>()).putIfAbsent(owner, place));
+              (zone, owner, position) ->
+                  positions.computeIfAbsent(zone, _ -> new HashMap<>()).putIfAbsent(owner, position));
     } catch (InvalidPlanException invalid) {
       return new PlanCheck(invalid.all(), invalid.total(), List.of(), PlannedContents.NONE);
     }
@@ -61,16 +61,16 @@ public record PlanCheck(
     PlannedContents files = directory.readSoFar();
     for (DomainName owner : files.pools().keySet()) {
       if (new AliasTargets(files).isLoop(owner)) {
-        FilePosition place = places.get(Delegation.zoneOf(owner, files).orElseThrow()).get(owner);
+        FilePosition position = positions.get(Delegation.zoneOf(owner, files).orElseThrow()).get(owner);
         errors.add(
-            new PlanProblem(place.file(), place.line(), "", "the ALIAS leads back to " + owner));
+            new PlanProblem(position.file(), position.line(), "", "the ALIAS leads back to " + owner));
       }
     }
     if (errors.isEmpty() && files.isEmpty()) {
       errors.add(new PlanProblem(source.path().toString(), 0, "", "it names no endpoint"));
     }
     List<PlanProblem> warnings =
-        Stream.concat(onFiles(directory, files).stream(), onRecords(directory, files, places).stream())
+        Stream.concat(onFiles(directory, files).stream(), onRecords(directory, files, positions).stream())
             .toList();
     return new PlanCheck(errors, errors.size() + unlisted, warnings, files);
   }
@@ -83,13 +83,13 @@ public record PlanCheck(
   }
 
   private static List<PlanProblem> onRecords(
-      PlanDirectory directory, PlannedContents files, Map<DomainName, Map<DomainName, FilePosition>> places) {
+      PlanDirectory directory, PlannedContents files, Map<DomainName, Map<DomainName, FilePosition>> positions) {
     StatedNames names = new StatedNames(files, directory.zones());
     Map<DomainName, DomainName> loops = names.cnameLoops();
     List<PlanProblem> warnings = new ArrayList<>();
     for (DomainName zone : files.zones().stream().sorted().toList()) {
       warnings.addAll(
-          new ZoneCheck(zone, directory.contentsOf(zone), places.getOrDefault(zone, Map.of()), names)
+          new ZoneCheck(zone, directory.contentsOf(zone), positions.getOrDefault(zone, Map.of()), names)
               .run(loops, directory.hasYaml(zone)));
       if (!files.isEmpty() && !files.mentions(zone) && !files.hasNamesBelow(zone)) {
         warnings.add(

@@ -43,16 +43,16 @@ final class ZoneCheck {
 
   private final DomainName zone;
   private final PlannedContents own;
-  private final Map<DomainName, FilePosition> places;
+  private final Map<DomainName, FilePosition> positions;
   private final StatedNames all;
   private final List<PlanProblem> warnings = new ArrayList<>();
   private final Set<DomainName> shadowed = new HashSet<>();
 
   /// @param own the contents of this zone's files alone
-  ZoneCheck(DomainName zone, PlannedContents own, Map<DomainName, FilePosition> places, StatedNames all) {
+  ZoneCheck(DomainName zone, PlannedContents own, Map<DomainName, FilePosition> positions, StatedNames all) {
     this.zone = zone;
     this.own = own;
-    this.places = places;
+    this.positions = positions;
     this.all = all;
   }
 
@@ -270,9 +270,9 @@ final class ZoneCheck {
 
   /// @param cause warnings with the same format and cause form a group
   private void warn(DomainName owner, Object cause, String format, Object... values) {
-    FilePosition place = places.get(owner);
+    FilePosition position = positions.get(owner);
     warnings.add(
-        new PlanProblem(place.file(), place.line(), "", format.formatted(values), format + cause));
+        new PlanProblem(position.file(), position.line(), "", format.formatted(values), format + cause));
   }
 
   private final class Entries implements DelegationReview.Subject<RecordSets> {

@@ -20,14 +20,14 @@ public final class PlanSize {
           "it names %d endpoints; the limit of a plan is %d; split it"
               .formatted(endpoints.size(), Limit.PLAN_ENDPOINTS.usual()));
     }
-    long octets = 0;
+    long bytes = 0;
     for (Map.Entry<DomainName, RecordSets> endpoint : endpoints.entrySet()) {
-      octets += PlanContents.octets(endpoint.getKey(), endpoint.getValue());
+      bytes += PlanContents.octets(endpoint.getKey(), endpoint.getValue());
     }
-    return octets > Limit.STAGED_OCTETS_OF_CALLER.usual()
+    return bytes > Limit.STAGED_OCTETS_OF_CALLER.usual()
         ? Optional.of(
             "its record sets have %d octets; the limit of a plan is %d; split it"
-                .formatted(octets, Limit.STAGED_OCTETS_OF_CALLER.usual()))
+                .formatted(bytes, Limit.STAGED_OCTETS_OF_CALLER.usual()))
         : Optional.empty();
   }
 }

@@ -133,11 +133,11 @@ final class OctodnsConfigurationReader {
     return new OctodnsConfiguration(zones, aliases, wildcards, remarks.all(), included);
   }
 
-  private static DomainName zoneName(String text, Fields place, String key) {
+  private static DomainName zoneName(String text, Fields parent, String key) {
     try {
       return DomainName.of(Idn.toAscii(text));
     } catch (InvalidRecordException invalid) {
-      throw place.problem(key, invalid.getMessage());
+      throw parent.problem(key, invalid.getMessage());
     }
   }
 

@@ -29,7 +29,7 @@ public final class PlanProblems {
         .forEach(problem ->
             add(
                 new PlanProblem(
-                    problem.place().file(), problem.place().line(), "", problem.reason())));
+                    problem.position().file(), problem.position().line(), "", problem.reason())));
     total += invalid.total() - invalid.problems().size();
   }
 

@@ -15,12 +15,12 @@ public final class PlanRemarks {
 
   private record Text(String file, String reason) {}
 
-  private static final class Places {
+  private static final class Occurrences {
 
     private final PlanProblem first;
     private int more;
 
-    Places(PlanProblem first) {
+    Occurrences(PlanProblem first) {
       this.first = first;
     }
 
@@ -37,17 +37,17 @@ public final class PlanRemarks {
     }
   }
 
-  private final SequencedMap<Text, Places> places = new LinkedHashMap<>();
+  private final SequencedMap<Text, Occurrences> occurrences = new LinkedHashMap<>();
   private final List<PlanProblem> skipped = new ArrayList<>();
   private long beyondLimit;
 
   public void add(PlanProblem remark) {
     Text text = new Text(remark.file(), remark.reason());
-    Places known = places.get(text);
+    Occurrences known = occurrences.get(text);
     if (known != null) {
       known.more++;
-    } else if (places.size() < LIMIT) {
-      places.put(text, new Places(remark));
+    } else if (occurrences.size() < LIMIT) {
+      occurrences.put(text, new Occurrences(remark));
     } else {
       beyondLimit++;
     }
@@ -65,7 +65,7 @@ public final class PlanRemarks {
   }
 
   public List<PlanProblem> all() {
-    List<PlanProblem> all = new ArrayList<>(places.values().stream().map(Places::summary).toList());
+    List<PlanProblem> all = new ArrayList<>(occurrences.values().stream().map(Occurrences::summary).toList());
     if (beyondLimit > 0) {
       all.add(
           new PlanProblem(

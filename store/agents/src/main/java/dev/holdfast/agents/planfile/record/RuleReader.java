@@ -41,14 +41,14 @@ final class RuleReader {
     }
     List<Rule> rules = new ArrayList<>();
     List<Network> earlierSubnets = new ArrayList<>();
-    List<GeoLocation> earlierPlaces = new ArrayList<>();
+    List<GeoLocation> earlierLocations = new ArrayList<>();
     for (YamlTree item : items) {
       Fields rule = Fields.of(item, YamlPath.item(key, rules.size()));
       rule.allowOnly(List.of(POOL, SUBNETS, GEOS), "a rule");
       List<Network> subnets =
           entries(rule, SUBNETS, ConditionText::subnet, earlierSubnets, RuleReader::holds);
-      List<GeoLocation> places = entries(rule, GEOS, ConditionText::place, earlierPlaces, GeoLocation::holds);
-      if (subnets.isEmpty() && places.isEmpty()) {
+      List<GeoLocation> locations = entries(rule, GEOS, ConditionText::place, earlierLocations, GeoLocation::holds);
+      if (subnets.isEmpty() && locations.isEmpty()) {
         if (rules.size() + 1 < items.size()) {
           throw new YamlProblem(
               item.line(),
@@ -57,8 +57,8 @@ final class RuleReader {
         }
         return new Rules(rules, rule);
       }
-      rules.add(new Rule(new Clients(subnets, places), rule));
-      int conditions = earlierSubnets.size() + earlierPlaces.size();
+      rules.add(new Rule(new Clients(subnets, locations), rule));
+      int conditions = earlierSubnets.size() + earlierLocations.size();
       if (conditions > RecordSet.MAX_CONDITIONS) {
         throw dynamic.problem(
             KEY,

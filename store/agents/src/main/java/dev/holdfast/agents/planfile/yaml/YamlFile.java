@@ -52,12 +52,12 @@ public final class YamlFile {
 
   /// @throws YamlProblem if the file is too large to be read as YAML
   public static void requireSize(Path path) throws IOException {
-    if (Files.size(path) > YamlReader.MAX_OCTETS) {
+    if (Files.size(path) > YamlReader.MAX_BYTES) {
       throw new YamlProblem(
           0,
           "",
           "it has %d octets; the limit of a YAML file is %d; split the plan, or write a zone file"
-              .formatted(Files.size(path), YamlReader.MAX_OCTETS));
+              .formatted(Files.size(path), YamlReader.MAX_BYTES));
     }
   }
 

@@ -39,7 +39,7 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
 public final class YamlReader {
 
   /// The largest file in bytes, which also limits its characters.
-  public static final int MAX_OCTETS = 64 << 20;
+  public static final int MAX_BYTES = 64 << 20;
 
   /// The most nodes in one file, including those that aliases repeat.
   static final int MAX_NODES = 4_000_000;
@@ -49,7 +49,7 @@ public final class YamlReader {
   static final int MAX_DEPTH = 8;
 
   private static final LoadSettings SETTINGS =
-      LoadSettings.builder().setCodePointLimit(MAX_OCTETS).build();
+      LoadSettings.builder().setCodePointLimit(MAX_BYTES).build();
 
   private static final String YAML_TAGS = "tag:yaml.org,2002:";
   private static final String INCLUDE = "!include";
@@ -104,7 +104,7 @@ public final class YamlReader {
       String reason =
           Optional.ofNullable(problem.getProblem()).orElse("it is not well-formed YAML");
       throw new YamlProblem(
-          mark.map(place -> place.getLine() + 1 + linesBefore).orElse(0),
+          mark.map(position -> position.getLine() + 1 + linesBefore).orElse(0),
           "",
           "YAML: " + reason + advice(reason) + mark.flatMap(LookalikeBlanks::near).orElse(""),
           problem);
@@ -305,11 +305,11 @@ public final class YamlReader {
           line, key(depth), "the file holds more than %d values".formatted(MAX_NODES));
     }
     characters += length;
-    if (characters > MAX_OCTETS) {
+    if (characters > MAX_BYTES) {
       throw new YamlProblem(
           line,
           key(depth),
-          "aliases expand the file to more than %d characters".formatted(MAX_OCTETS));
+          "aliases expand the file to more than %d characters".formatted(MAX_BYTES));
     }
     if (depth > MAX_DEPTH) {
       throw new YamlProblem(

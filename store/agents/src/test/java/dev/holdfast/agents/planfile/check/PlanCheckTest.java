@@ -27,7 +27,7 @@ class PlanCheckTest {
     Files.writeString(directory.resolve(name), text);
   }
 
-  private static List<String> places(List<PlanProblem> problems) {
+  private static List<String> positions(List<PlanProblem> problems) {
     return problems.stream().map(it -> Path.of(it.file()).getFileName() + ":" + it.line()).toList();
   }
 
@@ -51,7 +51,7 @@ class PlanCheckTest {
     PlanCheck check = PlanCheck.of(PlanSource.of(directory));
 
     assertThat(check.errors()).isEmpty();
-    assertThat(places(check.warnings()))
+    assertThat(positions(check.warnings()))
         .containsExactly(
             "eu.example.yaml:1", "eu.example.yaml:2", "eu.example.yaml:3", "us.example.zone:3");
   }
@@ -67,8 +67,8 @@ class PlanCheckTest {
 
     PlanCheck check = PlanCheck.of(PlanSource.of(directory));
 
-    assertThat(places(check.errors())).hasSize(900).endsWith("eu.example.yaml:901");
-    assertThat(places(check.warnings())).containsExactly("eu.example.yaml:1");
+    assertThat(positions(check.errors())).hasSize(900).endsWith("eu.example.yaml:901");
+    assertThat(positions(check.warnings())).containsExactly("eu.example.yaml:1");
   }
 
   @Test
@@ -105,8 +105,8 @@ class PlanCheckTest {
     write("eu.example./mail.yaml", "mail: {type: A, value: 192.0.2.1}");
     write("eu.example./web.yml", "web: {type: A, value: 192.0.2.1}");
     try (WatchedDirectory watched = new WatchedDirectory(PlanSource.of(directory), Duration.ZERO)) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> !watched.look().contents().isEmpty());
-      assertThat(watched.look().zones().get(DomainName.of("eu.example.")).problem())
+      await().atMost(Duration.ofMinutes(1)).until(() -> !watched.poll().contents().isEmpty());
+      assertThat(watched.poll().zones().get(DomainName.of("eu.example.")).problem())
           .get()
           .asString()
           .contains("web.yml");
