@@ -300,7 +300,7 @@ public final class DnsComparison {
     QueryLoad.Result during = load(address, options.measured());
     enacted.join();
     table.note(
-        "While a plan is enacted: 99th percentile %.2f ms (before: %.2f ms), longest %.1f ms,"
+        "While a plan is enacted: p99 latency %.2f ms (before: %.2f ms), max %.1f ms,"
             + " %d of %d queries lost",
         during.nanos().getValueAtPercentile(99) / 1e6,
         before.nanos().getValueAtPercentile(99) / 1e6,

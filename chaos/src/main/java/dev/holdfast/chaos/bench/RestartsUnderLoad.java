@@ -38,14 +38,14 @@ final class RestartsUnderLoad {
           table.step(
               "write at the full rate",
               () -> Load.run(target, load.lasting(WARM_UP, FULL_LOAD)),
-              report -> "%,.0f writes a second".formatted(report.perSecond()));
+              report -> "%,.0f writes per second".formatted(report.perSecond()));
       LoadOptions half =
           load.withRate(Math.max(1, (int) full.perSecond() / 2)).withInFlight(MAX_IN_FLIGHT);
       table.step(
           "restart one node after the other, at half that rate",
           () -> restartUnder(half, target, cluster),
           report ->
-              "%,d writes, %,d failed; median %,.0f ms, 99th percentile %,.0f ms, longest %,.0f ms"
+              "%,d writes, %,d failed; median %,.0f ms, p99 %,.0f ms, max %,.0f ms"
                   .formatted(
                       report.done(),
                       report.failed() + report.refused(),

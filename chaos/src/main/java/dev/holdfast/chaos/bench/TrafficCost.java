@@ -67,7 +67,7 @@ public final class TrafficCost {
   }
 
   private String compare(NodeProcess withLists, NodeProcess without) throws InterruptedException {
-    Comparison comparison = new Comparison("lists on", "lists off", rounds);
+    Comparison comparison = new Comparison("statistics on", "statistics off", rounds);
     rounds.repeat(
         "round",
         options.rounds(),
@@ -83,7 +83,7 @@ public final class TrafficCost {
     return comparison.markdown()
         + String.format(
             Locale.ROOT,
-            "%nWith the lists: %.1f %% of the rate without them%n",
+            "%nWith traffic statistics: %.1f %% of the throughput without them%n",
             100 * comparison.rows().getFirst().ratios().median());
   }
 

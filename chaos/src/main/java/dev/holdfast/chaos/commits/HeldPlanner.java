@@ -37,7 +37,7 @@ final class HeldPlanner implements AutoCloseable {
         Thread.ofVirtual()
             .name(name)
             .uncaughtExceptionHandler(
-                (_, problem) -> failures.accept("%s broke down: %s".formatted(name, problem)))
+                (_, problem) -> failures.accept("%s failed: %s".formatted(name, problem)))
             .start(() -> run(name));
   }
 

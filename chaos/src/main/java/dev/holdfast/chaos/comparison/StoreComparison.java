@@ -45,7 +45,11 @@ public final class StoreComparison {
   private static final String RATE = "/s";
 
   private static final Quantity WRITES = new Quantity("durable writes, 256 in flight, 256 B", RATE);
-  private static final Quantity WRITE_TAIL = new Quantity("their 99th percentile", "ms");
+  private static final Quantity WRITE_TAIL = new Quantity("durable writes, p99 latency", "ms");
+
+  /// The name of [#WRITE_TAIL] in JSON, by which scripts find its row.
+  private static final String WRITE_TAIL_IN_JSON = "their 99th percentile";
+
   private static final Quantity SINGLE = new Quantity("one write at a time, median", "ms");
   private static final Quantity READS = new Quantity("linearizable reads, 256 in flight", RATE);
   private static final Quantity LOCAL_READS = new Quantity("local reads, 256 in flight", RATE);
@@ -94,7 +98,8 @@ public final class StoreComparison {
       boolean moreIsBetter = row.quantity().unit().equals(RATE);
       double ratio = row.ratios().median();
       JsonObject json = new JsonObject();
-      json.addProperty("work", row.quantity().name());
+      json.addProperty(
+          "work", row.quantity().equals(WRITE_TAIL) ? WRITE_TAIL_IN_JSON : row.quantity().name());
       json.addProperty("unit", row.quantity().unit());
       json.addProperty("goal", moreIsBetter ? ">= 1.0" : "<= 1.0");
       json.add("holdfast", gson.toJsonTree(row.ours().values()));

@@ -19,7 +19,7 @@ public record Change(
 
   @Override
   public String toString() {
-    return "%s %s: %s %s, asked for %s -> %s"
+    return "%s %s: %s %s, requested %s -> %s"
         .formatted(span, session, call, request, requestedChanges, outcome);
   }
 }

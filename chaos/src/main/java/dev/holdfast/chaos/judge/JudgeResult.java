@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.judge;
 
+import dev.holdfast.dns.text.Plural;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -27,7 +28,7 @@ public record JudgeResult(
         new StringBuilder(
             held()
                 ? "%s: held %s".formatted(judge, counts)
-                : "%s: %d findings %s".formatted(judge, found, counts));
+                : "%s: %s %s".formatted(judge, Plural.of(found, "violation"), counts));
     violations.forEach(violation -> text.append(System.lineSeparator()).append("  ").append(violation));
     return text.toString();
   }

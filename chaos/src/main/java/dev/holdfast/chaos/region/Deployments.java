@@ -55,7 +55,7 @@ final class Deployments implements RegionLoad.Part {
       if (Instant.now().isAfter(deadline)) {
         load.times()
             .add(
-                "plan %d is not live at %d of %d endpoints"
+                "plan %d is not live at %d of %d names"
                     .formatted(plan.getGeneration(), waiting, plan.getEndpointCount()));
         return false;
       }

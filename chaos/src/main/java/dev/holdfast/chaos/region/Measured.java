@@ -6,7 +6,7 @@ enum Measured {
       "backend_down", "a backend is down, from the decision to the new answer at all nodes"),
   BACKEND_UP("backend_up", "a backend is up again, from the decision to the new answer"),
   CHANGED_LINE("changed_line", "a changed line of a plan file, from the complete file to live"),
-  DEPLOYMENT("deployment", "a plan of %,d endpoints, from submit to live"),
+  DEPLOYMENT("deployment", "a plan of %,d names, from submit to live"),
   PUT("put", "`records put` meanwhile");
 
   private final String key;

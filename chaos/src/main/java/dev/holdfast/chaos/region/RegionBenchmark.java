@@ -50,7 +50,7 @@ public final class RegionBenchmark {
         HoldfastClient putClient = cluster.client(Cluster.OPERATOR)) {
       enableAccess(client);
       Path plans = cluster.createDirectory("plans");
-      progress.accept("filling the store with %,d endpoints".formatted(options.endpoints()));
+      progress.accept("filling the store with %,d names".formatted(options.endpoints()));
       try (RegionLoad load = RegionLoad.prepare(options, cluster, client, putClient, plans)) {
         progress.accept("starting planners and enactors");
         List<AgentProcess> planners = startPlanners(cluster, plans);

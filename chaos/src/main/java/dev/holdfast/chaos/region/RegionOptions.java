@@ -57,7 +57,7 @@ public record RegionOptions(
     }
     if (backends / PoolStates.BACKENDS + changed >= endpoints) {
       throw new IllegalArgumentException(
-          "--endpoints is %d, which is too few: %d endpoints have a pool of backends, and deployments change %d others. Set --endpoints higher, or --backends or --changed lower."
+          "--endpoints is %d, which is too few: %d names have a pool of backends, and deployments change %d others. Set --endpoints higher, or --backends or --changed lower."
               .formatted(endpoints, backends / PoolStates.BACKENDS, changed));
     }
     if (!duration.isPositive() || duration.compareTo(MAX) > 0) {

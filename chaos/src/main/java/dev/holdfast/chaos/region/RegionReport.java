@@ -61,8 +61,8 @@ public record RegionReport(
   public String text() {
     StringBuilder text = new StringBuilder();
     String region =
-        "%,d endpoints, %,d backends".formatted(options.endpoints(), options.backends());
-    text.append(Table.heading(region, "count", "median", "99th percentile"));
+        "%,d names, %,d backends".formatted(options.endpoints(), options.backends());
+    text.append(Table.heading(region, "count", "median", "p99"));
     for (Measured measured : Measured.values()) {
       text.append(row(measured.text(options), micros.get(measured)));
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.report;
 
+import dev.holdfast.dns.text.Plural;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -62,15 +63,17 @@ public final class Page {
             "",
             String.format(
                 Locale.ROOT,
-                "%s, %s: %d faults of %d kinds in %d min %d s; seed %d.",
+                "%s, %s: %s of %s in %d min %d s; seed %d.",
                 report.startedAt(),
                 "three nodes",
-                happened,
-                report.faults().stream()
-                    .filter(FaultBar::happened)
-                    .map(FaultBar::name)
-                    .distinct()
-                    .count(),
+                Plural.of(happened, "fault"),
+                Plural.of(
+                    report.faults().stream()
+                        .filter(FaultBar::happened)
+                        .map(FaultBar::name)
+                        .distinct()
+                        .count(),
+                    "kind"),
                 report.time().toMinutes(),
                 report.time().toSecondsPart(),
                 report.seed()))

@@ -33,15 +33,15 @@ final class Timeline {
   }
 
   private String draw() {
-    heading("What went wrong", List.of());
+    heading("Injected faults", List.of());
     Lanes lanes = new Lanes(axis, y, report.faults());
     lanes.draw(body);
     y = lanes.bottom();
     heading(
-        "What clients asked for, per second",
+        "Client requests per second",
         List.of(new Key("done", "answered"), new Key("failed", "not")));
     report.work().forEach(this::throughput);
-    heading("How long it took", List.of(new Key("p50", "half of it"), new Key("p99", "99 in 100")));
+    heading("Latency", List.of(new Key("p50", "median"), new Key("p99", "99 in 100")));
     report.work().forEach(this::latency);
     heading(
         "DNS queries per second",

@@ -48,9 +48,9 @@ public record WrongPlanReport(int names, Damage atOnce, Damage staged, Duration 
         row("", "without stages", "with stages"),
         row("names that were wrong", share(atOnce), share(staged)),
         row("longest time for one name", seconds(atOnce.longest()), seconds(staged.longest())),
-        row("names times seconds", whole(atOnce.nameSeconds()), whole(staged.nameSeconds())),
+        row("wrong names x seconds", whole(atOnce.nameSeconds()), whole(staged.nameSeconds())),
         row(
-            "from the verdict until all right",
+            "from alert to full recovery",
             seconds(atOnce.sinceVerdict()),
             seconds(staged.sinceVerdict())),
         row("repaired by", "an operator", "the store"),

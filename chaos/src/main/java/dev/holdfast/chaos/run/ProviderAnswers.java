@@ -87,7 +87,7 @@ final class ProviderAnswers implements AutoCloseable {
     List<String> against = new ArrayList<>(behind);
     against.addAll(breaches);
     if (tally.answers() == 0) {
-      against.add("the outside server gave no answer");
+      against.add("the external DNS server gave no answer");
     }
     Map<String, Long> counts = new LinkedHashMap<>();
     counts.put("answers", tally.answers());

@@ -227,7 +227,7 @@ final class ProviderRun implements ProviderDns, AutoCloseable {
     return Zone.PLANNED.stream()
         .filter(name -> held.at(DomainName.of(name)).generation() <= newest)
         .map(name ->
-            "the outside server still has plan %d at %s, and the store had plan %d"
+            "the external DNS server still has plan %d at %s, and the store had plan %d"
                 .formatted(held.at(DomainName.of(name)).generation(), name, newest))
         .toList();
   }

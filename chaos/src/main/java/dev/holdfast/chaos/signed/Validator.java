@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.signed;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -83,7 +84,12 @@ final class Validator {
       } catch (DNSSEC.DNSSECException wrong) {
         found(
             "node %s at %s: %s %s: %s"
-                .formatted(node, sent, set.getName(), Type.string(set.getType()), wrong));
+                .formatted(
+                    node,
+                    sent.truncatedTo(ChronoUnit.MILLIS),
+                    set.getName(),
+                    Type.string(set.getType()),
+                    wrong));
       }
     }
     return signers;

@@ -229,7 +229,7 @@ final class Run {
     AsWantedOrListed judge = environment.sources().judge();
     awaitRest(judge);
     judge.countDrift(witness.state());
-    eventLog.log("judge", () -> "all names are as wanted or listed; freezes and guards are lifted");
+    eventLog.log("judge", () -> "all names are in their desired state or listed as drift; freezes and guards are lifted");
     Clearance clearance = new Clearance();
     SimulatedProcesses.clearer(environment, random, clearance).start();
     await(clearance::isDone, "freezes and guards are not lifted");
@@ -247,7 +247,7 @@ final class Run {
     while (timeline.nowMicros() < restsAt) {
       if (timeline.nowMicros() > until || !timeline.step()) {
         throw new BreachException(
-            AsWantedOrListed.PROMISE, objection.orElse("the planners do not come to rest"));
+            AsWantedOrListed.PROMISE, objection.orElse("the planners do not converge"));
       }
       if (judged != witness.last()) {
         judged = witness.last();

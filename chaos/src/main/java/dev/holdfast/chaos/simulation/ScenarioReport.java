@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation;
 
 import com.google.gson.JsonObject;
 import dev.holdfast.chaos.simulation.judge.BreachException;
+import dev.holdfast.dns.text.Plural;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -85,7 +86,7 @@ public record ScenarioReport<S extends Enum<S> & Scenario.Counted>(
 
   /// In one line.
   public String summary() {
-    return "%,d seeds in %.1f s".formatted(seeds, took.toMillis() / 1e3);
+    return "%s in %.1f s".formatted(Plural.grouped(seeds, "seed"), took.toMillis() / 1e3);
   }
 
   public String text() {

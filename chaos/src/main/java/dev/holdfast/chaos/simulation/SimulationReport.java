@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation;
 
 import com.google.gson.JsonObject;
 import dev.holdfast.chaos.simulation.engine.Tally;
+import dev.holdfast.dns.text.Plural;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,8 +29,9 @@ public record SimulationReport(
 
   /// In one line.
   public String summary() {
-    return "%,d seeds, %,d events, %s of simulated time, in %s (%,d events a second)"
-        .formatted(seeds, events, hours(simulated), hours(took), eventsPerSecond());
+    return "%s, %,d events, %s of simulated time, in %s (%,d events per second)"
+        .formatted(
+            Plural.grouped(seeds, "seed"), events, hours(simulated), hours(took), eventsPerSecond());
   }
 
   private long eventsPerSecond() {

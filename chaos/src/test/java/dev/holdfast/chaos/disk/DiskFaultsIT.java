@@ -150,7 +150,7 @@ class DiskFaultsIT {
       assertAllNodesRecoverWithoutLoss();
       lost = cutPowerAndStart();
     }
-    assertThat(lost).as("octets that the power cut took").isPositive();
+    assertThat(lost).as("bytes that the power cut took").isPositive();
   }
 
   /// @return the octets that the logs of all nodes have lost

@@ -32,6 +32,6 @@ class RegionReportTest {
     assertThat(report.text().lines())
         .contains(
             "| `records put` meanwhile | 1 | 12 ms | 12 ms |",
-            "| a plan of 100 endpoints, from submit to live | 0 | | |");
+            "| a plan of 100 names, from submit to live | 0 | | |");
   }
 }

@@ -26,7 +26,7 @@ public record NarrowNetwork() implements Fault {
 
   @Override
   public String words() {
-    return "%d to %d kbit a second for each node".formatted(MIN_KILOBITS, MAX_KILOBITS);
+    return "%d to %d kbit/s for each node".formatted(MIN_KILOBITS, MAX_KILOBITS);
   }
 
   @Override
@@ -41,6 +41,6 @@ public record NarrowNetwork() implements Fault {
     for (NodeProcess node : faultContext.cluster().nodes()) {
       obstacles.add(faultContext.network().narrow(node.id(), kilobits));
     }
-    return Optional.of(NetworkFaults.activeFault("%d kbit a second".formatted(kilobits), obstacles));
+    return Optional.of(NetworkFaults.activeFault("%d kbit/s".formatted(kilobits), obstacles));
   }
 }

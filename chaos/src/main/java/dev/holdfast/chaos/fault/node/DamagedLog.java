@@ -45,7 +45,7 @@ public record DamagedLog() implements Fault {
     node.expectExit();
     return Optional.of(
         new ActiveFault(
-            "%s, octet %d".formatted(node.id(), middle),
+            "%s, byte %d".formatted(node.id(), middle),
             () -> {
               try {
                 awaitRefusal(node, logged);

@@ -52,7 +52,7 @@ public record PowerCut(NodeSelection victims) implements Fault {
     }
     return Optional.of(
         new ActiveFault(
-            "%s, %d octets".formatted(NodeFaults.names(nodes), lost),
+            "%s, %d bytes".formatted(NodeFaults.names(nodes), lost),
             () -> {
               nodes.forEach(NodeProcess::start);
               faultContext.letGo(nodes);

@@ -17,11 +17,11 @@ public record ProviderFault(Kind kind) implements Fault {
 
   /// What happens.
   public enum Kind {
-    KILLED_ENACTOR("kill-target-enactor", "an enactor killed before it writes to a target"),
-    DOWN("target-down", "a target that is down"),
-    SLOW("target-slow", "a target that stops again and again"),
-    EDITED("target-edited", "records and markers of a target changed by hand"),
-    RESTORED("target-restored", "a target restored from an old copy");
+    KILLED_ENACTOR("kill-target-enactor", "an enactor killed before it writes to an external DNS server"),
+    DOWN("target-down", "an external DNS server that is down"),
+    SLOW("target-slow", "an external DNS server that is paused repeatedly"),
+    EDITED("target-edited", "records and markers of an external DNS server changed manually"),
+    RESTORED("target-restored", "an external DNS server restored from an old copy");
 
     private final String fault;
     private final String words;

@@ -21,15 +21,15 @@ final class Criteria {
     return List.of(
         new Criterion(
             target.lateUpdates() > 0 && target.refused() == target.lateUpdates(),
-            "The outside server refused %d of %d late updates"
+            "The external DNS server refused %d of %d late updates"
                 .formatted(target.refused(), target.lateUpdates())),
         new Criterion(
             target.liveGeneration() == target.newestGeneration(),
-            "The outside server has plan %d, and plan %d is the newest"
+            "The external DNS server has plan %d, and plan %d is the newest"
                 .formatted(target.liveGeneration(), target.newestGeneration())),
         new Criterion(
             legacy.providerEmptyAnswers() > 0,
-            "The outside server of the old protocol answered without an address %d times"
+            "The external DNS server of the old protocol answered without an address %d times"
                 .formatted(legacy.providerEmptyAnswers())));
   }
 
@@ -78,7 +78,7 @@ final class Criteria {
             .formatted(
                 holdfast.heldPlansCleaned(),
                 holdfast.lateWrites(),
-                claimed ? "; they were claimed for the outside server" : ""));
+                claimed ? "; they were claimed for the external DNS server" : ""));
   }
 
   private static Criterion enough(String who, Tally tally, long required) {

@@ -61,7 +61,7 @@ public final class IncidentSummary {
   private void printConclusion(IncidentReport report) {
     if (report.passed()) {
       out.println(
-          paint.paint("The old protocol lost its endpoint, and could not recover.", Line.Style.BAD));
+          paint.paint("The old protocol left the name without addresses, and could not recover.", Line.Style.BAD));
       out.println(
           paint.paint(
               "Holdfast refused the same late writes, and its answers only moved forward.",

@@ -136,8 +136,8 @@ public final class HoldfastSide implements Side {
     if (provider.isPresent()) {
       lines.add(
           provider.get().letLateGo()
-              ? Line.good("A's late update is refused by the outside server")
-              : Line.bad("A's late update is carried out by the outside server"));
+              ? Line.good("A's late update is refused by the external DNS server")
+              : Line.bad("A's late update is carried out by the external DNS server"));
     }
     return lines;
   }
@@ -150,7 +150,7 @@ public final class HoldfastSide implements Side {
     if (!plans.isCleaned(late)) {
       return List.of(
           provider.isPresent()
-              ? Line.plain("cleanup keeps plan %d, claimed for the outside server", late)
+              ? Line.plain("cleanup keeps plan %d, claimed for the external DNS server", late)
               : Line.bad("cleanup spares plan %d", late));
     }
     heldPlansCleaned++;

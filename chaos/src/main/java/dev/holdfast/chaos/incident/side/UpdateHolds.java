@@ -27,7 +27,7 @@ final class UpdateHolds {
   }
 
   void awaitLate() throws InterruptedException, TimeoutException {
-    late.awaitArrival("the enactor of the outside server", TIMEOUT);
+    late.awaitArrival("the enactor of the external DNS server", TIMEOUT);
     others.open();
   }
 
@@ -36,7 +36,7 @@ final class UpdateHolds {
     late.open();
     Boolean result = overtaken.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
     if (result == null) {
-      throw new TimeoutException("The outside server did not answer the late update.");
+      throw new TimeoutException("The external DNS server did not answer the late update.");
     }
     updates++;
     refused += result ? 1 : 0;

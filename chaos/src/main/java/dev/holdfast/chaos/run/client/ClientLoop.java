@@ -65,7 +65,7 @@ final class ClientLoop {
       task.get();
       return Optional.empty();
     } catch (ExecutionException problem) {
-      return Optional.of("%s broke down: %s".formatted(name, problem.getCause()));
+      return Optional.of("%s failed: %s".formatted(name, problem.getCause()));
     }
   }
 }

@@ -54,12 +54,12 @@ final class EnactorProgram implements Process.Program {
   private static String words(EnactorStep step) {
     return switch (step) {
       case EnactorStep.TookPlan took ->
-          "takes plan %d, %d endpoints to write".formatted(took.generation(), took.endpoints());
+          "takes plan %d; names to write: %d".formatted(took.generation(), took.endpoints());
       case EnactorStep.BeforeWrite write ->
           "is about to write slice %d of %d of plan %d"
               .formatted(write.slice(), write.slices(), write.generation());
       case EnactorStep.Wrote wrote ->
-          "wrote slice %d of plan %d: %d live, %d live before, %d refused"
+          "wrote slice %d of plan %d: %d live, %d already live, %d refused"
               .formatted(
                   wrote.slice(),
                   wrote.generation(),
@@ -70,7 +70,7 @@ final class EnactorProgram implements Process.Program {
           "leaves plan %d alone, which is gone".formatted(gone.generation());
       case EnactorStep.BeforeCleanUp _ -> "is about to ask for cleanup";
       case EnactorStep.PassDone done ->
-          "is through with its pass, the newest plan being %d".formatted(done.generation());
+          "has finished its pass; the newest plan is %d".formatted(done.generation());
     };
   }
 }

@@ -164,7 +164,7 @@ final class StateReplica {
       throw new UncheckedIOException("nothing is written here that could fail", impossible);
     }
     if (!disk.hasSpaceFor(out.size())) {
-      member.log(() -> "has no room for a snapshot");
+      member.log(() -> "has no disk space for a snapshot");
       return;
     }
     disk.write(

@@ -9,7 +9,7 @@ public enum CoverageGoal {
   CLOCK_JUMPED("clock jumps"),
   DISK_FULL("nodes that ended for a full disk"),
   COPY_RESTORED("directories put back to an old copy"),
-  MEMORY_SHORT("requests refused for want of memory"),
+  MEMORY_SHORT("requests refused for lack of memory"),
   TIME_PASSED("times in which nothing happened anywhere"),
   PARTITION("partitions"),
   MESSAGE_LOST("messages lost"),
@@ -60,10 +60,10 @@ public enum CoverageGoal {
   PLANNER_RESTARTED("restarts of planners"),
   PROPOSAL_REFUSED("proposals of planners that the store refused"),
   DRIFT_HELD_BACK("names that a freeze or guard held back until it was lifted"),
-  DRIFT_BY_HAND("names that stayed as changed by hand"),
+  DRIFT_BY_HAND("names that kept a manual change"),
   READ_CONFIRMED("reads confirmed by a majority"),
   DNS_ANSWER("DNS answers"),
-  STATE_COMPARED("states summed up and compared"),
+  STATE_COMPARED("state checksums compared"),
   CONVERGED("runs that converged with a quorum alone");
 
   private final String words;

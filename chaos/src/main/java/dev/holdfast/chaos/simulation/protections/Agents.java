@@ -266,7 +266,7 @@ final class Agents {
 
     for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
       if (rounds > MAX_ROUNDS) {
-        throw Property.PROGRESS.broken("the agents do not come to rest", rounds + " rounds");
+        throw Property.PROGRESS.broken("the agents do not converge", rounds + " rounds");
       }
       // A planner looks at some names only every ten seconds.
       world.pass(Duration.ofSeconds(quiet == 0 ? 3 : 11));

@@ -140,7 +140,7 @@ final class CauseJudge {
                             && !keptOut.get(owner).contains(value)
                             && !world.ballots().isFresh(owner, record.probe(value)))) {
               throw Property.FAIL_OVER.broken(
-                  "a drain moves clients because of an old verdict", was, name);
+                  "a drain moves clients because of a stale health state", was, name);
             }
           }
         });

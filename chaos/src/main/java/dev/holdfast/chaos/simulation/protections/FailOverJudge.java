@@ -151,7 +151,7 @@ final class FailOverJudge {
     voters.forEach(it -> votes.put(it, world.seenBy(it.caller(), probe, view)));
     if (!voters.isEmpty() && !verdict.equals(Optional.of(Ballots.majority(votes)))) {
       throw Property.FAIL_OVER.broken(
-          "answers rest on a verdict that is not true", zone, probe, truth, count);
+          "answers rest on a wrong health state", zone, probe, truth, count);
     }
     world.count(Situation.EXCUSED_BY_PLANNERS);
   }
@@ -346,7 +346,7 @@ final class FailOverJudge {
                 && (mayBeLowered
                     ? weight <= was.weight(value, client)
                     : weight == was.weight(value, client)))) {
-          throw broken(Property.CONTAINMENT, "a write gives a value a weight that is not wanted");
+          throw broken(Property.CONTAINMENT, "a write gives a value a weight that is not in the desired state");
         }
         if (isDead(value)
             && weight > lightest
@@ -386,7 +386,7 @@ final class FailOverJudge {
     void judgeWrite(Act act, Set<String> earlier) {
       if (answer.stream()
           .anyMatch(value -> !members.contains(value) && !value.equals(record.own()))) {
-        throw broken(Property.CONTAINMENT, "an answer has a value that is not wanted");
+        throw broken(Property.CONTAINMENT, "an answer has a value that is not in the desired state");
       }
       if (act.isEnactment()
           && !act.plan().orElseThrow().isManual()
@@ -407,7 +407,7 @@ final class FailOverJudge {
               .anyMatch(value ->
                   isOld(value) && !act.before().at(name.owner()).answer(type).contains(value))) {
         throw broken(
-            Property.FAIL_OVER, "a planner's edit moves clients because of an old verdict");
+            Property.FAIL_OVER, "a planner's edit moves clients because of a stale health state");
       }
       if (type.isAddress()
           && added.stream().anyMatch(value -> !isGood(value))

@@ -122,7 +122,7 @@ final class VerdictJudge {
       if (!world.reports().has(probe)
           && Catalogue.ZONES.stream()
               .noneMatch(zone -> view.uses(zone, probe) || view.uses(zone, probe.sibling()))) {
-        throw Property.ROOM.broken("a verdict stays that nothing needs", probe);
+        throw Property.ROOM.broken("a health state stays that nothing needs", probe);
       }
     }
   }
@@ -175,7 +175,7 @@ final class VerdictJudge {
           votes.isEmpty()
               ? before.map(Ballots.Count::verdict).orElse(verdict)
               : Ballots.majority(votes))) {
-        throw broken("a verdict is neither that of the majority nor the last one", verdict);
+        throw broken("a health state is neither that of the majority nor the last one", verdict);
       }
       long changed =
           before
@@ -194,7 +194,7 @@ final class VerdictJudge {
                   || stepEvents.view.uses(zone, probe.sibling())
                       && !world.ballots().at(zone).containsKey(probe.sibling());
       if (isNeeded) {
-        throw broken("a verdict is forgotten while it is needed", last.verdict());
+        throw broken("a health state is forgotten while it is needed", last.verdict());
       }
       world.count(Situation.VERDICT_FORGOTTEN);
     }
@@ -217,7 +217,7 @@ final class VerdictJudge {
       if (contradicts
           && (result.isTentative()
               || earlier.isEmpty() && result.began() < before.get().changed())) {
-        throw broken("a result counts against a verdict although it is no news", result);
+        throw broken("a stale result counts against a health state", result);
       }
     }
 

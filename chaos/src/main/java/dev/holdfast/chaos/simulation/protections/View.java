@@ -110,7 +110,7 @@ record View(Map<DomainName, Name> names) {
 
     @Override
     public String toString() {
-      return "%s wants %s and answers %s".formatted(owner, wanted, answers)
+      return "%s has the desired state %s and answers %s".formatted(owner, wanted, answers)
           + (weights.isEmpty() ? "" : " with the weights " + weights);
     }
   }

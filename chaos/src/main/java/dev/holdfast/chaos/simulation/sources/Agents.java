@@ -138,10 +138,10 @@ final class Agents {
   /// Runs the agents until nothing changes any more, and has that state judged. Paused ones stay
   /// paused, and no clone pulls.
   void rest() {
-    world.eventLog().log("judge", () -> "lets the agents come to rest");
+    world.eventLog().log("judge", () -> "lets the agents converge");
     for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
       if (rounds > MAX_ROUNDS) {
-        throw Property.PROGRESS.broken("the agents do not come to rest", rounds + " rounds");
+        throw Property.PROGRESS.broken("the agents do not converge", rounds + " rounds");
       }
       world.pass(quiet == 0 ? Duration.ofSeconds(2) : QUIET_TIME);
       quiet = round() ? 0 : quiet + 1;

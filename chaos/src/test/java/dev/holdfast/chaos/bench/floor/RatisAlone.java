@@ -68,7 +68,7 @@ public final class RatisAlone {
     LoadReport ours = write(ratis, IN_FLIGHT, MEASURED);
     LoadReport theirs = write(etcd, IN_FLIGHT, MEASURED);
     add("writes, 256 in flight", "/s", ours.perSecond(), theirs.perSecond());
-    add("their 99th percentile", "ms", ours.millis(99), theirs.millis(99));
+    add("p99 latency", "ms", ours.millis(99), theirs.millis(99));
     add(
         "one write at a time",
         "ms",

@@ -28,7 +28,7 @@ final class DirectoryLog {
 
   static void zone(DomainName zone, List<String> problems, boolean isRead) {
     if (problems.isEmpty()) {
-      log.info("The plan files of zone {} have no problem any more.", zone);
+      log.info("The plan files of zone {} are valid again.", zone);
       return;
     }
     problems.forEach(line -> log.warn("{}", line));
@@ -40,7 +40,7 @@ final class DirectoryLog {
   }
 
   static void checkout(String problem) {
-    log.warn("Plan files change nothing while their commit or number is not known. {}", problem);
+    log.warn("No plan is proposed while the commit or version number of the plan files is unknown. {}", problem);
   }
 
   static void waiting(List<Path> files) {
@@ -74,7 +74,7 @@ final class DirectoryLog {
 
   static void empty() {
     log.warn(
-        "The plan files name no endpoint: nothing is proposed, and live records stay as they are.");
+        "The plan files contain no names: nothing is proposed, and live records stay as they are.");
   }
 
   static void left(List<DomainName> names) {

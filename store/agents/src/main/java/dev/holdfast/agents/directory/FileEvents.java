@@ -78,7 +78,7 @@ final class FileEvents implements AutoCloseable {
       return Optional.of(FileSystems.getDefault().newWatchService());
     } catch (IOException | UnsupportedOperationException e) {
       log.warn(
-          "The system reports no changes of files, so only scans find them: {}", e.getMessage());
+          "File system events are unavailable, so changes are found only by polling: {}", e.getMessage());
       return Optional.empty();
     }
   }
@@ -120,7 +120,7 @@ final class FileEvents implements AutoCloseable {
   private synchronized void warnOnce(Path directory, IOException cause) {
     if (!hasWarned) {
       log.warn(
-          "The system reports no changes in {}, so only scans find them: {}",
+          "File system events are unavailable for {}, so changes are found only by polling: {}",
           directory,
           cause.getMessage());
     }

@@ -46,7 +46,7 @@ record FileStamp(
       Map<String, Object> all = Files.readAttributes(file, isUnix ? WITH_CTIME : ATTRIBUTES);
       boolean isFile = (Boolean) all.get("isRegularFile");
       if (!isFile && !(Boolean) all.get("isDirectory")) {
-        return without(Kind.UNUSABLE, "it is no regular file; remove or replace it");
+        return without(Kind.UNUSABLE, "it is not a regular file; remove or replace it");
       }
       FileTime written = (FileTime) all.get("lastModifiedTime");
       return new FileStamp(

@@ -22,7 +22,7 @@ public record EnactorOptions(
   public EnactorOptions {
     if (sliceSize < 1 || sliceSize > Limits.NAMES_PER_CALL) {
       throw new IllegalArgumentException(
-          "a slice has 1 to %d endpoints, not %d".formatted(Limits.NAMES_PER_CALL, sliceSize));
+          "a slice has 1 to %d names, not %d".formatted(Limits.NAMES_PER_CALL, sliceSize));
     }
     if (keepPlans < 1) {
       throw new IllegalArgumentException(

@@ -6,6 +6,7 @@ import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.client.OutcomeUnknownException;
 import dev.holdfast.client.UnauthenticatedException;
 import dev.holdfast.client.UnreachableException;
+import dev.holdfast.dns.text.Plural;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.v1.CleanUpResponse;
@@ -280,7 +281,7 @@ public final class EnactorPass {
         newer.read(() -> false);
         endpoints.addAll(newer.names());
       } catch (PlanGoneException | NotPermittedException unreadable) {
-        log.debug("Plan {} takes no endpoints from older ones.", generation, unreadable);
+        log.debug("Plan {} is ignored while older plans are enacted.", generation, unreadable);
       }
     }
     return endpoints;
@@ -455,15 +456,15 @@ public final class EnactorPass {
             && !rule.equals(Rule.UNCHECKED)
             && !Guards.OF_ZONES.contains(rule)) {
           log.warn(
-              "Plan {}: {} more refusals by {}.",
+              "Plan {}: {} by {}.",
               generation,
-              count - LoggedRefusals.LINES_PER_RULE,
+              Plural.of(count - LoggedRefusals.LINES_PER_RULE, "more refusal"),
               rule);
         }
       });
       if (hasNewRefusals || enacted > 0 || refused == 0 && alreadyLive > 0) {
         log.info(
-            "Plan {} by endpoints: {} made live, {} live before, {} refused.",
+            "Plan {} by names: {} made live, {} already live, {} refused.",
             generation,
             enacted,
             alreadyLive,

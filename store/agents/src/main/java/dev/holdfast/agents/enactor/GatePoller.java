@@ -6,6 +6,7 @@ import dev.holdfast.client.HoldfastException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.dns.text.Plural;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.v1.GateAnswer;
@@ -106,7 +107,7 @@ final class GatePoller implements AutoCloseable {
         return false;
       }
       if (!failsToList && isOpen) {
-        log.warn("Cannot read the rollouts, so no gate is asked. {}", failure.getMessage());
+        log.warn("Cannot read the rollouts, so no gate is polled. {}", failure.getMessage());
       }
       failsToList = true;
       return true;
@@ -220,7 +221,7 @@ final class GatePoller implements AutoCloseable {
     } catch (HoldfastException failure) {
       if (failure instanceof RefusedException refused
           && (refused.names(Rule.STALE_VERDICT) || refused.names(Rule.NO_SUCH_ROLLOUT))) {
-        log.debug("The rollout of {} has moved while its gate was asked.", zone.getZone());
+        log.debug("The rollout of {} has moved on while its gate was polled.", zone.getZone());
       } else if (isOpen && failingToReport.add(zone.getZone())) {
         log.warn("Cannot report the gate of {}. {}", zone.getZone(), failure.getMessage());
       }
@@ -243,14 +244,15 @@ final class GatePoller implements AutoCloseable {
     int stage = zone.getRollout().getStage();
     if (result.getPhase() == RollOutPhase.ROLL_OUT_PHASE_ABORTED) {
       log.warn(
-          "{} is aborted in stage {}; {} endpoints are restored, and {} are not. The gate failed: {}",
+          "{} is aborted in stage {}; restored: {}, not restored: {}. The gate failed: {}",
           name,
           stage,
-          result.getEndpointCount(),
+          Plural.of(result.getEndpointCount(), "name"),
           result.getNotRestoredCount(),
           answer.getText());
     } else if (result.getPhase() == RollOutPhase.ROLL_OUT_PHASE_DONE) {
-      log.info("{} is done, and has changed {} endpoints.", name, result.getEndpointCount());
+      log.info(
+          "{} is done, and has changed {}.", name, Plural.of(result.getEndpointCount(), "name"));
     } else if (result.getPassed()) {
       log.info("{} has passed stage {}.", name, stage);
     } else if (answer.getVerdict() == GateVerdict.GATE_VERDICT_UNCLEAR) {

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import dev.holdfast.dns.text.Plural;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.v1.GateAnswer;
 import dev.holdfast.v1.GateKind;
@@ -173,7 +174,9 @@ final class GateProbe implements AutoCloseable {
             : "0";
     return answer(
         failing > 0 ? GateVerdict.GATE_VERDICT_FAILED : GateVerdict.GATE_VERDICT_PASSED,
-        "%d of %d values are %s".formatted(failing, values.size(), what));
+        "%d of %s %s %s"
+            .formatted(
+                failing, Plural.of(values.size(), "value"), failing == 1 ? "is" : "are", what));
   }
 
   private static boolean isOutside(RollOutPolicy policy, double value) {
@@ -184,7 +187,7 @@ final class GateProbe implements AutoCloseable {
   /// The values of a scalar, `[TIME, "1"]`, or of a vector, `[{"value": [TIME, "1"]}]`.
   private static List<Double> values(JsonElement response) {
     if (!(member(member(response, "data"), "result") instanceof JsonArray result)) {
-      throw new JsonParseException("the result is no array");
+      throw new JsonParseException("the result is not an array");
     }
     if (!result.isEmpty() && result.get(0).isJsonPrimitive()) {
       return List.of(value(result));
@@ -203,7 +206,7 @@ final class GateProbe implements AutoCloseable {
     if (sample instanceof JsonArray pair && pair.size() == 2 && pair.get(1).isJsonPrimitive()) {
       return Double.parseDouble(pair.get(1).getAsString().replace("Inf", "Infinity"));
     }
-    throw new JsonParseException("a sample is no pair of a time and a value");
+    throw new JsonParseException("a sample is not a pair of a time and a value");
   }
 
   private static GateAnswer unclear(String text) {

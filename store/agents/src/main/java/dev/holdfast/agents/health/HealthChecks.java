@@ -415,7 +415,7 @@ public final class HealthChecks implements AutoCloseable {
       }
     } catch (Probe.NoSocketException lacking) {
       noteTrouble(
-          ("Health checks are left out, because the planner cannot open a socket: %s. Raise its"
+          ("Health checks are skipped, because the planner cannot open a socket: %s. Raise its"
                   + " limit of open files")
               .formatted(lacking.getMessage()));
       return;

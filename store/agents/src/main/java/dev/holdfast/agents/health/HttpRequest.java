@@ -31,7 +31,7 @@ record HttpRequest(String host, String path) {
     skipHeaders(in);
     byte[] body = in.readNBytes(MAX_BODY + 1);
     if (body.length > MAX_BODY) {
-      throw new IOException("the answer is longer than %d octets".formatted(MAX_BODY));
+      throw new IOException("the answer is longer than %d bytes".formatted(MAX_BODY));
     }
     return new String(body, StandardCharsets.UTF_8);
   }

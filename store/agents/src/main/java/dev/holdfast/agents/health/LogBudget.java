@@ -14,7 +14,7 @@ final class LogBudget {
   private long endNanos = System.nanoTime();
   private int lines;
 
-  /// @param what completes the sentence "12 more backends ..."
+  /// @param what completes the phrase "Further backends that ..."
   LogBudget(Logger log, String what) {
     this.log = log;
     this.what = what;
@@ -33,7 +33,8 @@ final class LogBudget {
   synchronized void summarise() {
     if (System.nanoTime() - endNanos >= 0) {
       if (lines > LINES) {
-        log.warn("{} more backends {}; 'holdfast health' shows them all", lines - LINES, what);
+        log.warn(
+            "Further backends that {}: {}; 'holdfast health' shows them all", what, lines - LINES);
       }
       lines = 0;
     }

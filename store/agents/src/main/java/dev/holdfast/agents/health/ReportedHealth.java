@@ -429,7 +429,7 @@ public final class ReportedHealth implements PoolHealth {
     return backends.unstarted() == 0
         ? Optional.empty()
         : Optional.of(
-            "This planner leaves checks out, because it has %d checks, and a report holds %d. Divide the zones among more planners"
+            "This planner skips some health checks, because it has %d checks, and a report holds %d. Divide the zones among more planners"
                 .formatted(backends.size() + backends.unstarted(), mostChecks));
   }
 

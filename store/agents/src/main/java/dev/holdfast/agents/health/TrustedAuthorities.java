@@ -61,7 +61,7 @@ final class TrustedAuthorities {
       // Reported below.
     }
     throw new IOException(
-        "%s has no certificates. Give those of the authority, in PEM format.".formatted(file));
+        "%s has no certificates. Give the CA certificates, in PEM format.".formatted(file));
   }
 
   /// @param store null for the authorities that Java trusts

@@ -144,7 +144,7 @@ public final class Adoption {
     throw TargetException.refused(
         target.toString(),
         zone,
-        "markers change while they are removed. Delete those below %s by hand."
+        "markers change while they are removed. Delete those below %s manually."
             .formatted(EndpointMarker.root(zone)));
   }
 }

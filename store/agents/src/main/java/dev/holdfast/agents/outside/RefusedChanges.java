@@ -1,5 +1,6 @@
 package dev.holdfast.agents.outside;
 
+import dev.holdfast.dns.text.Plural;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,8 +55,8 @@ final class RefusedChanges {
         lines.add(
             all.size() == 1
                 ? "%s stays as it is: %s".formatted(all.getFirst(), cause)
-                : "%s and %d more endpoints stay as they are: %s"
-                    .formatted(all.getFirst(), all.size() - 1, cause)));
+                : "%s and %s stay as they are: %s"
+                    .formatted(all.getFirst(), Plural.of(all.size() - 1, "more name"), cause)));
     return lines;
   }
 

@@ -191,7 +191,7 @@ public final class TargetEnactor {
   /// @param kept earlier notices that this pass has not checked again
   private void log(DomainName zone, TargetPass.Summary summary, Set<String> kept) {
     if (summary.written() > 0) {
-      log.info("{}: {} was updated, endpoints written: {}", target, zone, summary.written());
+      log.info("{}: {} was updated, names written: {}", target, zone, summary.written());
     }
     Set<String> before = logged.getOrDefault(zone, Set.of());
     summary.notices().stream()

@@ -151,7 +151,7 @@ final class TargetGuard {
         .setOfferedGeneration(live)
         .setLiveGeneration(held)
         .setMessage(
-            "%s is at generation %d at the target, and generation %d of the store is older (stale-generation)"
+            "%s is at generation %d at the provider, and generation %d of the store is older (stale-generation)"
                 .formatted(difference.owner(), held, live))
         .build();
   }
@@ -161,7 +161,7 @@ final class TargetGuard {
       String rule, DomainName owner, DomainName overrideScope, Guard.Violation violation) {
     String message =
         """
-        the change of %s at the target would break %s (%s): %s. To allow it: \
+        the change of %s at the provider would break %s (%s): %s. To allow it: \
         holdfast override grant --rule %s --at %s --for 10m --reason TEXT%s\
         """
             .formatted(

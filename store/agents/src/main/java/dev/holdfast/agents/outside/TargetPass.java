@@ -281,7 +281,7 @@ public final class TargetPass {
     notices.addAll(held.unwritable(live));
     if (changed.isEmpty() && store.needsSignatures()) {
       notices.add(
-          "The nodes sign %s, but this target gets no signatures. Once the parent has a DS record, validating resolvers reject the target's answers. Make the server a secondary, or run 'holdfast zone sign %s --ignore-targets' if no such resolver asks it."
+          "The nodes sign %s, but this provider gets no signatures. Once the parent has a DS record, validating resolvers reject the provider's answers. Make the server a secondary, or run 'holdfast zone sign %s --ignore-targets' if no such resolver asks it."
               .formatted(zone, zone));
     }
     live.endpoints()
@@ -319,7 +319,7 @@ public final class TargetPass {
   }
 
   private String edit(Difference difference) {
-    return "%s was changed by hand and %s. The target held %s; the store has %s."
+    return "%s was changed manually and %s. The provider held %s; the store has %s."
         .formatted(
             difference.owner(),
             repair ? "is repaired" : "stays so until its next generation",

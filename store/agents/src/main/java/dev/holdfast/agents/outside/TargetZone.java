@@ -108,7 +108,7 @@ public record TargetZone(
         types.forEach((type, reason) -> {
           if (store.at(owner).contents().has(type)) {
             lines.add(
-                "%s at %s stays as it is: %s. To have the store's records, delete it at the target."
+                "%s at %s stays as it is: %s. To have the store's records, delete it at the provider."
                     .formatted(TypeText.print(type), owner, reason));
           }
         }));

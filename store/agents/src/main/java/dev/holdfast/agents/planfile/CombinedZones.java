@@ -242,7 +242,7 @@ public final class CombinedZones {
         position(own),
         0,
         "",
-        "%s is also in %s; put each endpoint in one file".formatted(owner, position(other)));
+        "%s is also in %s; put each name in one file".formatted(owner, position(other)));
   }
 
   private static String position(Claim claim) {

@@ -128,7 +128,7 @@ final class ContentsBuilder {
     }
     if (!other.isPart() || !source.isPart()) {
       throw new InvalidRecordException(
-          "%s is also in %s; put each endpoint in one file".formatted(owner, other.file()));
+          "%s is also in %s; put each name in one file".formatted(owner, other.file()));
     }
     List<RecordSet> all = new ArrayList<>(endpoints.get(owner).asList());
     all.addAll(contents.asList());

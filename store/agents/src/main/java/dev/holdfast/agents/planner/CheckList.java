@@ -64,7 +64,7 @@ final class CheckList {
       part = store.definitions(planner, position);
     } catch (PlannerStore.NotAcceptedException refusal) {
       String text =
-          "This planner cannot read which backends the store wants. " + refusal.getMessage();
+          "This planner cannot read from the store which backends to check. " + refusal.getMessage();
       if (trouble.isEmpty()) {
         log.warn("{}", text);
       }

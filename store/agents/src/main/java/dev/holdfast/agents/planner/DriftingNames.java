@@ -173,8 +173,8 @@ final class DriftingNames {
 
   private static String words(Drift drift) {
     return drift.cause() == Drift.Cause.CHANGED_BY_HAND
-        ? "was changed by hand, and stays so until the files change that record set or it is given back"
-        : "is not as its files say";
+        ? "was changed manually, and stays so until the files change that record set or the name is given back"
+        : "differs from its plan files";
   }
 
   private void warn(String line) {
@@ -187,7 +187,7 @@ final class DriftingNames {
       log.warn("{}", line);
     } else if (lines == LINES_PER_MINUTE + 1) {
       log.warn(
-          "Further warnings about names are left out for a minute. 'holdfast drift' lists them.");
+          "Further drift warnings are suppressed for a minute. 'holdfast drift' lists them.");
     }
   }
 

@@ -188,7 +188,7 @@ public final class FollowedHeads {
       throw failure;
     }
     String text =
-        "The store does not take the version of this planner's files. " + failure.getMessage();
+        "The store refuses the version of this planner's files. " + failure.getMessage();
     if (!refusal.equals(Optional.of(text))) {
       log.warn("{}", text);
     }

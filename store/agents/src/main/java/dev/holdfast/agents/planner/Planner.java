@@ -9,6 +9,7 @@ import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.agents.planner.ReconcileResult.Action;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.dns.text.Plural;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.protocol.reports.EndpointStatus;
@@ -336,7 +337,7 @@ public final class Planner {
 
   private void withdraw() {
     for (long generation : List.copyOf(withdrawals)) {
-      withdraw(List.of(generation), "it names what has left the plan files");
+      withdraw(List.of(generation), "it changes names that were removed from the plan files");
       withdrawals.remove(generation);
     }
   }
@@ -359,7 +360,7 @@ public final class Planner {
     List<Long> waiting =
         drifting.ownPlans().stream().filter(plan -> !known.irrevocable().contains(plan)).toList();
     if (waiting.size() > MAX_WAITING_PLANS) {
-      withdraw(waiting, "many plans wait, and one takes their place");
+      withdraw(waiting, "too many plans are waiting, so they are merged into one");
     }
   }
 
@@ -429,8 +430,8 @@ public final class Planner {
     if (isWatching && !missed.isEmpty()) {
       report.countMissed(missed.size());
       log.warn(
-          "Only the comparison of all names has found that {} of them differ, for example {}",
-          missed.size(),
+          "The full comparison found drift at {} that no event had reported, for example {}",
+          Plural.of(missed.size(), "name"),
           missed.getFirst());
     }
     comparedUpTo = names.size() < Proposer.BATCH ? Optional.empty() : Optional.of(names.getLast());
@@ -510,7 +511,7 @@ public final class Planner {
     @Override
     public void sealed(long generation, List<Command.Desired> contents, FilesInForce from) {
       log.info(
-          "Plan {} is sealed; endpoints: {}, record sets: {}, plan files: {}.",
+          "Plan {} is sealed; names: {}, record sets: {}, plan files: {}.",
           generation,
           contents.size(),
           contents.stream().mapToLong(it -> it.contents().size()).sum(),

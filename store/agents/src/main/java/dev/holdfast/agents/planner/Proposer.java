@@ -243,13 +243,13 @@ final class Proposer {
     PlannerStore.Opened plan = store.open(origin, reason);
     if (!listener.confirms(plan.generation(), owners.size())) {
       listener.postponed(owners);
-      giveUp(plan.generation(), "newer files or another planner's plan make it needless");
+      giveUp(plan.generation(), "newer files or another planner's plan supersede it");
       return;
     }
     // The store is read after the generation was drawn, so any later edit has a greater one.
     collect(owners, files, source, plan.revision(), proposed);
     if (proposed.isEmpty()) {
-      giveUp(plan.generation(), "the store has what it would have said");
+      giveUp(plan.generation(), "the store already has the desired state");
       return;
     }
     List<Command.Desired> contents =

@@ -60,7 +60,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
         .orElseGet(() ->
             ReconcileResult.leave(
                 Cause.FILE_ERROR,
-                "The entry cannot stand beside the live record sets that it keeps, because a CNAME must be alone"));
+                "The entry conflicts with the live record sets that it keeps, because a CNAME cannot coexist with other records"));
   }
 
   /// What is live at a name that has left the files stays, but no plan may still change it.

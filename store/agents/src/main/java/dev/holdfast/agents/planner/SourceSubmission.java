@@ -257,7 +257,7 @@ public final class SourceSubmission {
     for (long generation : outdated) {
       // Nobody would repeat what the plan has for other zones, so a part of the files only
       // overtakes it.
-      if (request.isWhole() && abandons(generation, "it names what has left the plan files")) {
+      if (request.isWhole() && abandons(generation, "it changes names that were removed from the plan files")) {
         withdrawn.add(generation);
         hasChanged = true;
         toPropose.add(waiting.keySet());
@@ -327,7 +327,7 @@ public final class SourceSubmission {
         EndpointStatus name = stored.get(owner);
         if (name == null && files.has(owner)) {
           throw new PlannerStore.NotAcceptedException(
-              "The caller lacks the role planner at %s Grant it with 'holdfast access grant', or remove the name from the files."
+              "This principal lacks the role planner at %s Grant it with 'holdfast access grant', or remove the name from the files."
                   .formatted(owner),
               true);
         }

@@ -98,7 +98,7 @@ final class StoreWatch implements AutoCloseable {
         | ThrottledException refusal) {
       if (!isRefused) {
         log.warn(
-            "The planner cannot watch its names, and finds changes by others only by comparing all names. {}",
+            "The planner cannot watch its names, and finds changes by others only by a full comparison. {}",
             refusal.getMessage());
       }
       followers = List.of();

@@ -90,7 +90,7 @@ class CompleteFilesTest extends DirectoryFixture {
     now = FileStamp.of(directory.resolve(FILE)).changed().plus(SETTLE).minusSeconds(1);
     start(directory, SETTLE, FileEvents.ofSystem());
     assertThat(names(poll())).isEmpty();
-    assertThat(logged("name no endpoint")).hasSize(1);
+    assertThat(logged("contain no names")).hasSize(1);
     now = now.plusSeconds(1);
     start(directory, SETTLE, FileEvents.ofSystem());
     assertThat(addresses(poll(), WWW)).containsExactly(1);

@@ -197,7 +197,7 @@ class WatchedDirectoryTest extends DirectoryFixture {
     start();
     DirectoryContents read = poll();
     assertThat(zone(read, "eu.example.")).isEqualTo(GOOD);
-    assertThat(zone(read, "us.example.").problem().orElseThrow()).contains("no regular file");
+    assertThat(zone(read, "us.example.").problem().orElseThrow()).contains("not a regular file");
     assertThat(zone(read, "asia.example.").problem().orElseThrow()).contains("symbolic link");
     assertThat(zone(read, "loop.example.").problem().orElseThrow()).contains("cannot be read");
     Files.delete(directory.resolve("us.example.yaml"));
@@ -318,7 +318,7 @@ class WatchedDirectoryTest extends DirectoryFixture {
     assertThat(poll().zones()).isEmpty();
     assertThat(logged("names are relative to the zone")).hasSize(1);
     assertThat(logged("no longer in the plan files")).singleElement().asString().contains("api.eu");
-    assertThat(logged("The plan files name no endpoint")).hasSize(1);
+    assertThat(logged("The plan files contain no names")).hasSize(1);
   }
 
   private static Path makePipe(Path path) throws IOException, InterruptedException {

@@ -50,7 +50,7 @@ class RefusedChangesTest {
 
     assertThat(RefusedChanges.lines(causes))
         .containsExactly(
-            "a.example. and 2 more endpoints stay as they are: the zone is full",
+            "a.example. and 2 more names stay as they are: the zone is full",
             "b.example. stays as it is: too long");
   }
 

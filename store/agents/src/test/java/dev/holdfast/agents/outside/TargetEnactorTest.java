@@ -349,7 +349,7 @@ class TargetEnactorTest {
     Endpoint edited = held("api");
     List<String> repaired = pass(true).notices();
 
-    assertThat(left).singleElement().asString().contains("changed by hand", "A 192.0.2.66");
+    assertThat(left).singleElement().asString().contains("changed manually", "A 192.0.2.66");
     assertThat(edited.contents()).isEqualTo(Samples.address("192.0.2.66"));
     assertThat(repaired).singleElement().asString().contains("is repaired");
     assertThat(held("api")).isEqualTo(new Endpoint(generation, Samples.address("192.0.2.1")));

@@ -42,7 +42,7 @@ class BadBackendsTest {
   @CsvSource({
     "60000, 1: moved: .* is down: status 302 .*; redirects are not followed",
     "500, 2: silent: .* is down: no answer within 500 ms",
-    "60000, 3: endless: .* keeps its weight: the answer is longer than 65536 octets"
+    "60000, 3: endless: .* keeps its weight: the answer is longer than 65536 bytes"
   })
   void logsFileRecordAndCause(int timeoutMillis, String message) throws IOException {
     InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");

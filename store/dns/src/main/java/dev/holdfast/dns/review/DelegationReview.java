@@ -148,7 +148,7 @@ public final class DelegationReview<R> {
               zone,
               RecordType.NS,
               server,
-              "the name server %s of %s is an alias; resolvers want its addresses there",
+              "the name server %s of %s is a CNAME; an NS record must point to a name with A or AAAA records",
               List.of(server, zone)));
     } else if (!isBelowOtherCut(server, zone) && !hasWildcardAddress(server)) {
       subject.report(

@@ -128,7 +128,7 @@ public record ParentQuery(DomainName zone) {
             .anyMatch(record -> record.getType() == Type.SOA && record.getName().equals(name));
     if (isError(response) || isChild || !response.getHeader().getFlag(Flags.AA)) {
       throw new IOException(
-          "%s is no server of the parent: it answers %s, without authority for the DS"
+          "%s is not a server of the parent zone: it answers %s, without authority for the DS"
               .formatted(server.name(), Rcode.string(response.getRcode())));
     }
     return Optional.of(records(response, name, Type.DS));

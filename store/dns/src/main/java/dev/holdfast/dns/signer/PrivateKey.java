@@ -42,7 +42,7 @@ public final class PrivateKey {
     this.rsa =
         Optional.of(octets).filter(_ -> algorithm == Algorithm.RSASHA256).map(RsaKeys::decode);
     if (rsa.isEmpty() && !isKey(algorithm, octets)) {
-      throw new IllegalArgumentException("the octets are no private key for " + algorithm);
+      throw new IllegalArgumentException("the bytes are not a private key for " + algorithm);
     }
     this.algorithm = algorithm;
     this.octets = octets.clone();

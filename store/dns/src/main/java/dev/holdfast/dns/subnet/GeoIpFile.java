@@ -59,7 +59,7 @@ public final class GeoIpFile implements Supplier<GeoIpTable> {
           case AccessDeniedException _ -> "this user may not read it";
           default -> unusable.getMessage();
         };
-    return "Cannot use the places in %s: %s".formatted(file, reason);
+    return "Cannot use the GeoIP database %s: %s".formatted(file, reason);
   }
 
   @Override
@@ -97,7 +97,7 @@ public final class GeoIpFile implements Supplier<GeoIpTable> {
         previous = geoIp;
         geoIp = next;
         problem = Optional.empty();
-        LOG.info("Loaded the places in {}, built at {}", path, next.builtAt().orElseThrow());
+        LOG.info("Loaded the GeoIP database {}, built at {}", path, next.builtAt().orElseThrow());
       } else {
         next.free();
       }
@@ -125,8 +125,8 @@ public final class GeoIpFile implements Supplier<GeoIpTable> {
           "{}. {}",
           now.get(),
           geoIp == none
-              ? "Rules with places match no client until the file is replaced"
-              : "The last good table stays in use");
+              ? "Rules with locations match no client until the file is replaced"
+              : "The last good database stays in use");
     }
     problem = now;
   }

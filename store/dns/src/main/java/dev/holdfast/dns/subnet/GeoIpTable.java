@@ -145,7 +145,7 @@ public final class GeoIpTable {
     if (detail == Detail.PROVINCE && !hasProvinces && !hasMissedProvince) {
       hasMissedProvince = true;
       LOG.warn(
-          "A rule names a province and matches no client, because the file in dns.places has no provinces. Use a City database");
+          "A rule names a province and matches no client, because the GeoIP database in dns.places has no provinces. Use a City database");
     }
     return search(client, detail);
   }
@@ -230,7 +230,7 @@ public final class GeoIpTable {
           _ -> {
             if (codes.size() > MAX_LOCATIONS) {
               throw new IllegalArgumentException(
-                  "it has more than %d different places".formatted(MAX_LOCATIONS));
+                  "it has more than %d different locations".formatted(MAX_LOCATIONS));
             }
             codes.add(code);
             return (codes.size() - 1) << LEVEL_BITS | LEAF;

@@ -75,7 +75,7 @@ final class AddressText {
     try {
       return Inet6Address.getByAddress(null, octets, -1);
     } catch (UnknownHostException impossible) {
-      throw new IllegalStateException("16 octets are no IPv6 address", impossible);
+      throw new IllegalStateException("16 octets are not an IPv6 address", impossible);
     }
   }
 }

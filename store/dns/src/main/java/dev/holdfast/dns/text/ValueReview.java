@@ -40,7 +40,7 @@ public final class ValueReview {
     for (String name : relativeNames(type, meant)) {
       if (!name.contains(".")) {
         throw new InvalidRecordException(
-            "'%s' is no whole name; write it with its zone and its final dot".formatted(name));
+            "'%s' is not a fully qualified name; write it with its zone and its final dot".formatted(name));
       }
     }
     return meant;
@@ -58,7 +58,7 @@ public final class ValueReview {
     return relativeNames(type, value).stream()
         .findFirst()
         .map(name ->
-            "'%s' lacks its final dot, and is read as the whole name '%s.'"
+            "'%s' lacks its final dot, and is read as the fully qualified name '%s.'"
                 .formatted(name, name.equals("@") ? "" : name));
   }
 

@@ -59,7 +59,9 @@ final class WireReader {
   /// @throws InvalidRecordException if octets are left
   void end() {
     if (remaining() > 0) {
-      throw new InvalidRecordException("%d octets are left over at the end".formatted(remaining()));
+      throw new InvalidRecordException(
+          "%s %s left over at the end"
+              .formatted(Plural.of(remaining(), "octet"), remaining() == 1 ? "is" : "are"));
     }
   }
 

@@ -25,7 +25,7 @@ public final class TextFile {
       bytes = in.readNBytes(MAX_BYTES + 1);
     }
     if (bytes.length > MAX_BYTES) {
-      throw new NotTextException("%s is larger than %d octets".formatted(file, MAX_BYTES));
+      throw new NotTextException("%s is larger than %d bytes".formatted(file, MAX_BYTES));
     }
     InputStream in = new ByteArrayInputStream(bytes);
     try (Reader text = FileEncoding.detect(in).reader(in)) {

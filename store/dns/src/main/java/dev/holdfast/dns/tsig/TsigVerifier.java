@@ -3,6 +3,7 @@ package dev.holdfast.dns.tsig;
 import dev.holdfast.access.Token;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
 import org.xbill.DNS.Message;
@@ -61,7 +62,10 @@ public final class TsigVerifier {
           new Verification.Rejected(
               ResponseSigner.with(key, signature, error),
               "key %s signed at %s, but it is %s"
-                  .formatted(id, signature.getTimeSigned(), clock.instant()));
+                  .formatted(
+                      id,
+                      signature.getTimeSigned(),
+                      clock.instant().truncatedTo(ChronoUnit.SECONDS)));
       case Rcode.FORMERR -> new Verification.Malformed();
       default ->
           new Verification.Rejected(

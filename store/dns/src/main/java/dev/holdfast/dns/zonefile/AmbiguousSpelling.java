@@ -7,7 +7,7 @@ enum AmbiguousSpelling {
   BLANK_IN_TEXT("there is a no-break space between the quotes; if a blank is meant, write one"),
   INVISIBLE("an invisible character is left out"),
   QUOTES("typographic quotes are taken for plain ones"),
-  OCTETS("some text is not UTF-8; its octets are kept as they are"),
+  OCTETS("some text is not UTF-8; its bytes are kept as they are"),
   ROUTING("the routing policy of AWS is not kept; all of these records are answered");
 
   private final String remark;

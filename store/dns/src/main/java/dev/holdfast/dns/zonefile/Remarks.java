@@ -1,5 +1,6 @@
 package dev.holdfast.dns.zonefile;
 
+import dev.holdfast.dns.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,7 +51,7 @@ final class Remarks {
       if (kind.total > LIMIT) {
         remarks.add(
             new Problem(
-                kind.last, "the last of %d more such remarks".formatted(kind.total - LIMIT)));
+                kind.last, "the last of " + Plural.of(kind.total - LIMIT, "more such remark")));
       }
     }
     remarks.sort(

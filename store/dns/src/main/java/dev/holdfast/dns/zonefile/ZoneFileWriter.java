@@ -94,7 +94,7 @@ public final class ZoneFileWriter {
         weights(set);
       }
       if (set.hasVariants()) {
-        out.append("; variants are not kept in zone files; this is the catch-all\n");
+        out.append("; variants are not kept in zone files; this is the default rule\n");
       }
       for (Rdata rdata : set.flattened().rdata()) {
         out.append(name).append(' ').append(String.valueOf(signatures.of(rdata))).append(type);

@@ -19,7 +19,7 @@ public record ZoneGenerator(DomainName apex, int endpoints, int addresses, long 
   public ZoneGenerator {
     if (endpoints < 0 || addresses < 1 || addresses > 255) {
       throw new IllegalArgumentException(
-          "%d endpoints with %d addresses cannot be generated".formatted(endpoints, addresses));
+          "%d names with %d addresses each cannot be generated".formatted(endpoints, addresses));
     }
   }
 

@@ -25,7 +25,7 @@ class WeightedCostTest {
     long few = bytesPerQuery(zonesWith(2));
     long many = bytesPerQuery(zonesWith(1_000));
 
-    assertThat(many).as("octets a query; with two addresses %d", few).isLessThan(few + 500);
+    assertThat(many).as("bytes per query; with two addresses %d", few).isLessThan(few + 500);
   }
 
   private long bytesPerQuery(Zones zones) {

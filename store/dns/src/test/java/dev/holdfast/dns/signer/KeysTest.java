@@ -81,7 +81,7 @@ class KeysTest {
     assertThatThrownBy(() -> KeyFile.parse("example. IN DNSKEY 257 3 13 AQI="))
         .hasMessageContaining("neither a .private file");
     assertThatThrownBy(() -> KeyFile.parse("Algorithm: 13\nPrivateKey: AA=="))
-        .hasMessageContaining("no private key");
+        .hasMessageContaining("not a private key");
   }
 
   @ParameterizedTest

@@ -53,7 +53,7 @@ class ParentQueryTest {
         .hasMessage("the parent's server x has no address");
     for (SigningServer wrong : List.of(one, two)) {
       assertThatThrownBy(() -> query.ask(List.of(server(wrong.address()))))
-          .hasMessageContaining("is no server of the parent");
+          .hasMessageContaining("is not a server of the parent zone");
     }
   }
 

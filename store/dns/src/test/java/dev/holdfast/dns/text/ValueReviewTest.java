@@ -44,7 +44,7 @@ class ValueReviewTest {
   })
   void refusesANameWithoutADotAndWarnsOfItInTheApi(String type, String value, String name) {
     assertThatThrownBy(() -> ValueReview.typed(TypeText.parse(type), value))
-        .hasMessageStartingWith("'%s' is no whole name", name);
+        .hasMessageStartingWith("'%s' is not a fully qualified name", name);
     assertThat(ValueReview.warning(TypeText.parse(type), value))
         .get()
         .asString()

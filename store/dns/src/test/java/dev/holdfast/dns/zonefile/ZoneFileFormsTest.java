@@ -62,7 +62,7 @@ class ZoneFileFormsTest {
         .isEqualTo(ZoneFiles.read(HEAD + "a 60 TXT \"Z\\252rich\"\nb 60 TXT \"K\\246ln\"\n"));
     assertThat(zone.remarks())
         .singleElement()
-        .hasToString("test.zone:3: some text is not UTF-8; its octets are kept as they are");
+        .hasToString("test.zone:3: some text is not UTF-8; its bytes are kept as they are");
   }
 
   @Test

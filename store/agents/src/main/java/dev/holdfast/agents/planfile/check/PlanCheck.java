@@ -67,7 +67,7 @@ public record PlanCheck(
       }
     }
     if (errors.isEmpty() && files.isEmpty()) {
-      errors.add(new PlanProblem(source.path().toString(), 0, "", "it names no endpoint"));
+      errors.add(new PlanProblem(source.path().toString(), 0, "", "it contains no names"));
     }
     List<PlanProblem> warnings =
         Stream.concat(onFiles(directory, files).stream(), onRecords(directory, files, positions).stream())

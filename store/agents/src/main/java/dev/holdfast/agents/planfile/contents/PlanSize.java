@@ -17,7 +17,7 @@ public final class PlanSize {
   public static Optional<String> problem(Map<DomainName, RecordSets> endpoints) {
     if (endpoints.size() > Limit.PLAN_ENDPOINTS.usual()) {
       return Optional.of(
-          "it names %d endpoints; the limit of a plan is %d; split it"
+          "it has %d names; the limit of a plan is %d; split it"
               .formatted(endpoints.size(), Limit.PLAN_ENDPOINTS.usual()));
     }
     long bytes = 0;
@@ -26,7 +26,7 @@ public final class PlanSize {
     }
     return bytes > Limit.STAGED_OCTETS_OF_CALLER.usual()
         ? Optional.of(
-            "its record sets have %d octets; the limit of a plan is %d; split it"
+            "its record sets have %d bytes; the limit of a plan is %d; split it"
                 .formatted(bytes, Limit.STAGED_OCTETS_OF_CALLER.usual()))
         : Optional.empty();
   }

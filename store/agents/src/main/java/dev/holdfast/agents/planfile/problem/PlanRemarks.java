@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planfile.problem;
 
+import dev.holdfast.dns.text.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class PlanRemarks {
     if (beyondLimit > 0) {
       all.add(
           new PlanProblem(
-              all.getLast().file(), 0, "", "%d more remarks are not shown".formatted(beyondLimit)));
+              all.getLast().file(), 0, "", Plural.of(beyondLimit, "more remark") + " not shown"));
     }
     all.addAll(skipped);
     return all;

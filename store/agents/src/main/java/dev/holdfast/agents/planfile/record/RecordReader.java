@@ -205,7 +205,7 @@ final class RecordReader {
       reason = "it has both 'value' and 'values'; write one";
     } else if (fields.has(PoolReader.KEY)) {
       reason =
-          "it lacks 'values', the last resort of its pools; add them, or do without 'dynamic': "
+          "it lacks 'values', the default answer if all its pools fail; add them, or do without 'dynamic': "
               + ShortForm.ADVICE;
     } else if (fields.mapping().entries().keySet().stream().anyMatch(ShortForm::suggestsPool)) {
       reason = "it lacks 'values'; " + ShortForm.ADVICE;
@@ -223,7 +223,7 @@ final class RecordReader {
     if (given instanceof YamlTree.Sequence(int line, List<YamlTree> items)) {
       if (items.isEmpty()) {
         throw new YamlProblem(
-            line, key, "the list is empty; to retire the endpoint, write [] after its name");
+            line, key, "the list is empty; to retire the name, write [] after it");
       }
       for (int i = 0; i < items.size(); i++) {
         values.add(items.get(i), YamlPath.item(key, i));

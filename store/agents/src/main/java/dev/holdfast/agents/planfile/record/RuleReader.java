@@ -36,7 +36,7 @@ final class RuleReader {
     if (items.size() > RecordSet.MAX_VARIANTS + 1) {
       throw dynamic.problem(
           KEY,
-          "it has %d rules; it may have %d and the catch-all"
+          "it has %d rules; it may have %d and the default rule"
               .formatted(items.size(), RecordSet.MAX_VARIANTS));
     }
     List<Rule> rules = new ArrayList<>();
@@ -53,7 +53,7 @@ final class RuleReader {
           throw new YamlProblem(
               item.line(),
               rule.key(),
-              "a rule without 'subnets' and 'geos' is the catch-all, and must be the last rule");
+              "a rule without 'subnets' and 'geos' is the default rule, and must come last");
         }
         return new Rules(rules, rule);
       }
@@ -62,11 +62,11 @@ final class RuleReader {
       if (conditions > RecordSet.MAX_CONDITIONS) {
         throw dynamic.problem(
             KEY,
-            "the rules have more than %d subnets and places".formatted(RecordSet.MAX_CONDITIONS));
+            "the rules have more than %d subnets and locations".formatted(RecordSet.MAX_CONDITIONS));
       }
     }
     throw dynamic.problem(
-        KEY, "it lacks a catch-all; end it with a rule for all other clients, as in {pool: a}");
+        KEY, "it lacks a default rule; end it with a rule for all other clients, as in {pool: a}");
   }
 
   private static boolean holds(Network outer, Network inner) {

@@ -52,7 +52,7 @@ record ValueReader(
       return rdata;
     }
     if (options.isLenient()) {
-      remarks.add(line, key, "a name lacks its final dot; it is read as a whole name");
+      remarks.add(line, key, "a name lacks its final dot; it is read as a fully qualified name");
       return rdata;
     }
     for (String name : ValueReview.relativeNames(type, text)) {
@@ -65,7 +65,7 @@ record ValueReader(
         NAMES.contains(type)
             ? "'%s' lacks its final dot; write '%s.', or '%s.%s' if that is meant"
                 .formatted(text, text, text, zone)
-            : "'%s' has a name without its final dot; write the whole name, as in 'www.%s'"
+            : "'%s' has a name without its final dot; write the fully qualified name, as in 'www.%s'"
                 .formatted(text, zone));
   }
 

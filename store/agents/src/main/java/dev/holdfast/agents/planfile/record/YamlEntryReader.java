@@ -141,7 +141,7 @@ public final class YamlEntryReader {
           throw new YamlProblem(
               tree.line(),
               key,
-              "it is %s; write {type: ..., ttl: ..., values: [...]}, or [] to retire the endpoint"
+              "it is %s; write {type: ..., ttl: ..., values: [...]}, or [] to retire the name"
                   .formatted(tree.kind()));
     };
   }

@@ -56,7 +56,7 @@ public final class YamlFile {
       throw new YamlProblem(
           0,
           "",
-          "it has %d octets; the limit of a YAML file is %d; split the plan, or write a zone file"
+          "it has %d bytes; the limit of a YAML file is %d; split the plan, or write a zone file"
               .formatted(Files.size(path), YamlReader.MAX_BYTES));
     }
   }

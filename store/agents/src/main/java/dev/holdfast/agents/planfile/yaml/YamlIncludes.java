@@ -83,7 +83,7 @@ public record YamlIncludes(
     if (!Files.isRegularFile(real)
         || !isInRoot && !real.startsWith(chain.getFirst().getParent().toRealPath())) {
       throw new YamlProblem(
-          0, "", "it is no file within the directory of the plan files; move it there");
+          0, "", "it is not a file within the directory of the plan files; move it there");
     }
     listener.accept(file);
     List<Path> longer = Stream.concat(chain.stream(), Stream.of(file)).toList();

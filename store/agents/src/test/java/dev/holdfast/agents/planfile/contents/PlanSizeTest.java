@@ -25,7 +25,7 @@ class PlanSizeTest {
     endpoints.putAll(filled(Limit.STAGED_OCTETS_OF_CALLER.usual() + 1));
     assertThat(PlanSize.problem(endpoints))
         .contains(
-            "its record sets have 134217729 octets; the limit of a plan is 134217728; split it");
+            "its record sets have 134217729 bytes; the limit of a plan is 134217728; split it");
   }
 
   /// Endpoints that share most of their contents, so that a plan of any size takes little memory.

@@ -32,7 +32,7 @@ class PlanProblemTest {
             + " number in 0..2147483647",
         "www: {type: A, value: 192.0.2.256}           | www.value     | 192.0.2.256",
         "www: {type: A, values: [192.0.2.1, x]}       | www.values[1] | 'x'",
-        "www: {type: A, values: []}                   | www.values    | to retire the endpoint,"
+        "www: {type: A, values: []}                   | www.values    | to retire the name,"
             + " write []",
         "www: {type: A, value: }                      | www.value     | it is empty",
         "www: {type: A}                               | www           | it lacks 'values'",
@@ -47,7 +47,7 @@ class PlanProblemTest {
         "www: 192.0.2.1                               | www           | write {type: ..., ttl: ...,"
             + " values: [...]}",
         "www:                                         | www           | or [] to retire the"
-            + " endpoint",
+            + " name",
         "www: [192.0.2.1]                             | www[0]        | write {type: ..., ttl: ...,"
             + " values: [...]}",
         "www.eu.example.: {type: A, value: 192.0.2.1} | www.eu.example. | relative to its zone"
