@@ -5,8 +5,8 @@
 (* code on these commands, step by step.                                   *)
 (*                                                                         *)
 (* The module has the actions of Store unchanged.  It adds the other forms *)
-(* in which callers may send the same commands: for several endpoints at   *)
-(* once, for a whole plan, and with or without an override.                *)
+(* in which clients may send the same commands: for several names at once, *)
+(* for a whole plan, and with or without an override.                      *)
 (***************************************************************************)
 EXTENDS Refusals
 
@@ -15,8 +15,8 @@ CONSTANTS
     Targets,        \* the external providers
     MaxOverrides    \* how many overrides a run may grant
 
-(* A chunk gives each of its endpoints either the addresses of the plan or *)
-(* no address.                                                             *)
+(* A chunk gives each of its names either the addresses of the plan or no  *)
+(* address.                                                                *)
 Chunks(g) == UNION {[es -> {NoAddress, g}] : es \in SUBSET Endpoints}
 
 Modes == {"atomic", "independent"}
@@ -29,7 +29,7 @@ Scopes   == {EndpointsAndZone} \cup {{e} : e \in Endpoints}
 
 Overrides == 1..MaxOverrides
 
-(* A report may also name an endpoint that is in no plan.                  *)
+(* A report may also list a name that is in no plan.                       *)
 Elsewhere  == "elsewhere"
 Reportable == SUBSET (Endpoints \cup {Elsewhere})
 
@@ -44,7 +44,7 @@ EnactWholePlan(g, mode, override) ==
     /\ EnactLifting(g, Covers(g), mode, Lifted(override) \cup LiftedFor(g))
     /\ UseForPlan(g, Covers(g), {}, Lifted(override))
 
-(* Enacts a plan at all endpoints where it is still wanted.                *)
+(* Enacts a plan at all names where it still waits.                        *)
 EnactWanted(g, mode) ==
     /\ HasStatus(g, "sealed")
     /\ EnactPlan(g, Wanting(g), mode)
@@ -85,9 +85,9 @@ RollBackAllAndFreeze(es, to) ==
     /\ FreezeAgainstPlans(Changing(es, to))
 
 (* The store can find what a plan has changed even after the plan was      *)
-(* deleted.  It also rejects the contents that still wait.  Their          *)
-(* endpoints take the new generation, unless they are frozen or a          *)
-(* correction waits there.                                                 *)
+(* deleted.  It also rejects the contents that still wait.  Their names    *)
+(* take the new generation, unless they are frozen or a correction waits   *)
+(* there.                                                                  *)
 BackPlan(g, to, override) ==
     /\ CanDraw
     /\ WhyNotRollBackPlan(g, to, override) = {}
@@ -115,7 +115,7 @@ PutAll(es) ==
     /\ MakeDrawnLive(es, LAMBDA e : Drawn, rejections)
     /\ UNCHANGED freezeVars
 
-(* An endpoint without an address has nothing to lose, and stays as it is. *)
+(* A name without an address has nothing to lose, and stays as it is.      *)
 DeleteAll(es, override) ==
     /\ WhyNotDeleteAll(es, override) = {}
     /\ \E answering \in {{e \in es : Answer(e) # NoAddress}} \ {{}} :

@@ -4,10 +4,10 @@
 (* of Commands, an operator here gives the rules that forbid it in the     *)
 (* present state.                                                          *)
 (*                                                                         *)
-(* Store defines when a command is accepted, but a caller must also get    *)
+(* Store defines when a command is accepted, but a client must also get    *)
 (* the right reason when it is not.  A refusal consists of a rule and the  *)
-(* endpoints to which it applies.  It has no endpoints if it applies to    *)
-(* the command as a whole.                                                 *)
+(* names to which it applies.  It has no names if it applies to the        *)
+(* command as a whole.                                                     *)
 (***************************************************************************)
 EXTENDS Store
 
@@ -34,7 +34,7 @@ WhyNotOpenPlan ==
 
 WhyNotPlanGoesIdle(g) == {}
 
-(* If a chunk repeats endpoints, the refusal names the first of them.      *)
+(* If a chunk repeats names, the refusal gives the first of them.          *)
 WhyNotStageRecordSets(g, chunk) ==
     LET again == Covers(g) \cap DOMAIN chunk IN
     IF ~HasStatus(g, "open") THEN WrongStatus(g, "open")
@@ -51,7 +51,7 @@ WhyNotSealPlan(g) ==
 -----------------------------------------------------------------------------
 (* Making contents live *)
 
-(* The endpoints at which the guards are lifted, which are all or none.    *)
+(* The names at which the guards are lifted, which are all or none.        *)
 Lifted(override) == IF override THEN EndpointsAndZone ELSE {}
 
 (* No override lifts a freeze.  The refusal names every guard that         *)
@@ -73,9 +73,8 @@ WhyNotAt(g, e, lifted) ==
     ELSE IF IsAmong(rejections, e, plans[g].content[e]) THEN BecauseAt("rolled-back", e)
     ELSE WhyNotGuarded(e, plans[g].content[e], lifted)
 
-(* The refusal names every endpoint that is refused, not only the first.   *)
-(* This also applies to an independent enactment, in which other endpoints *)
-(* go live.                                                                *)
+(* The refusal lists every name that is refused, not only the first.  This *)
+(* also applies to an independent enactment, in which other names go live. *)
 WhyNotEnact(g, es, lifted) ==
     IF ~HasStatus(g, "sealed") THEN WrongStatus(g, "sealed")
     ELSE UNION {WhyNotAt(g, e, lifted) : e \in es}
@@ -89,7 +88,7 @@ WhyNotWhole(g, lifted) ==
 
 WhyNotEnactWholePlan(g, mode, override) == WhyNotWhole(g, Lifted(override) \cup LiftedFor(g))
 
-(* The endpoints that wait for g, and that no newer plan names.            *)
+(* The names that wait for g, and that no newer plan lists.                *)
 Wanting(g) == IF HasStatus(g, "sealed") THEN {e \in Covers(g) : WantedAt(g, e)} ELSE {}
 
 WhyNotEnactWanted(g, mode) == WhyNotEnactPlan(g, Wanting(g), mode)
@@ -123,14 +122,14 @@ IsCarried(g, e) ==
     /\ endpoints[e].changedBy > g /\ endpoints[e].changedBy \in DOMAIN plans
     /\ endpoints[e].history # <<>> /\ endpoints[e].history[1].generation < g
 
-(* The endpoints that g has changed, and that nothing has changed since.   *)
+(* The names that g has changed, and that nothing has changed since.       *)
 (* Undo.tla adds the plans that g repeats, and the contents that an undo   *)
 (* has brought back.                                                       *)
 LiveFrom(g) ==
     {e \in DOMAIN endpoints :
         endpoints[e].changedBy = g \/ IsCarried(g, e) \/ (~RestatedStay /\ LiveGeneration(e) = g)}
 
-(* The endpoints that g has yet to change.                                 *)
+(* The names that g has yet to change.                                     *)
 Unreached(g) ==
     {e \in Covers(g) : zone.exists /\ g > LiveGeneration(e) /\ plans[g].content[e] # Answer(e)}
 
@@ -139,9 +138,9 @@ Unreached(g) ==
 IsAdded(e) ==
     IF endpoints[e].history = <<>> THEN historyLimit > 0 ELSE endpoints[e].history[1].content = NoAddress
 
-(* The endpoints that the rollback of plan g restores.  The names that     *)
-(* the plan has added stay, because never-empty would refuse the whole     *)
-(* command for them.                                                       *)
+(* The names that the rollback of plan g restores.  The names that the     *)
+(* plan has added stay, because never-empty would refuse the whole command *)
+(* for them.                                                               *)
 Restored(g, to) == {e \in LiveFrom(g) : ~(AddedNamesStay /\ to = Previous /\ IsAdded(e))}
 
 WhyNotRollBackAll(es, to, override) ==
@@ -173,7 +172,7 @@ WhyNotPutAll(es) ==
 
 WhyNotPutRecordSets(e) == WhyNotPutAll({e})
 
-(* An endpoint without an address has nothing to lose.                     *)
+(* A name without an address has nothing to lose.                          *)
 WhyNotDeleteAll(es, override) ==
     UNION {WhyNotGuarded(e, NoAddress, Lifted(override))
            : e \in {e \in es : Answer(e) # NoAddress}}

@@ -7,7 +7,7 @@
 (* the very one of Store and Commands, leads to what was recorded, or, for *)
 (* a command that changed nothing, if it is no step and Refusals names the *)
 (* rules that were recorded.  NotAccepted is false on purpose: a trace is  *)
-(* accepted when its end is reached, and else TLC's depth tells the first  *)
+(* accepted when its end is reached, and else TLC's depth shows the first  *)
 (* row that nothing explains.                                              *)
 (***************************************************************************)
 EXTENDS Commands, TraceData
@@ -24,9 +24,9 @@ traceVars == <<at, focus, views>>
 
 (***************************************************************************)
 (* The specification knows one zone; a node has many.  Generations, plans, *)
-(* overrides, claims and reports are the store's.  Endpoints and settings  *)
-(* are those of the zone in focus, and a row Focus brings another there.   *)
-(* A command about several zones at once sees them as one, which TraceData *)
+(* overrides, claims and reports are the store's.  Names and settings are  *)
+(* those of the zone in focus, and a row Focus brings another there.  A    *)
+(* command about several zones at once sees them as one, which TraceData   *)
 (* asks for only where they agree in floor, freeze and settings.           *)
 (***************************************************************************)
 OnlyOne == Cardinality(focus) = 1
@@ -127,8 +127,8 @@ Begun(row) ==
 
 -----------------------------------------------------------------------------
 (* What contents hold.  Here a content is a number too: 0 holds nothing,   *)
-(* and n holds what was put forward for this endpoint under generation n.  *)
-(* How much that is, of what guards count, the trace tells.                *)
+(* and n holds what was put forward for this name under generation n.  How *)
+(* much that is, of what guards count, the trace tells.                    *)
 
 KindsOf(e, content) ==
     {k \in DOMAIN Kinds : e \in DOMAIN Kinds[k].of /\ content \in Kinds[k].of[e]}
@@ -255,7 +255,7 @@ WhyNot(row) ==
       [] row.do = "DeleteZone"       -> WhyNotDeleteEmptyZone
       [] row.do = "DeleteZoneBringing" -> WhyNotDeleteZoneBringing(row.o)
 
-(* A rule told of one of several endpoints is told.                        *)
+(* A rule that was recorded for one of several names counts as recorded.   *)
 Alike(one, other) ==
     /\ one.rule = other.rule
     /\ one.at = {} <=> other.at = {}
@@ -317,8 +317,8 @@ Misfits(row) ==
 
 -----------------------------------------------------------------------------
 (* Where the record goes beyond the specification, it is followed, and the *)
-(* count of such rows is told.  Even then nothing goes backwards, nothing  *)
-(* frozen changes, and what was live is remembered.                        *)
+(* count of such rows is reported.  Even then nothing goes backwards,      *)
+(* nothing frozen changes, and what was live is remembered.                *)
 
 RestAsLogged(row) ==
     /\ frozen' = frozen \cup row.freezes
@@ -371,7 +371,8 @@ PastEntry(e, g) ==
     ELSE IF KeptOf(e, g) = {} THEN [generation |-> g, content |-> NoAddress]
     ELSE CHOOSE entry \in KeptOf(e, g) : TRUE
 
-(* The store has selected the records from definitions, or merged them.    *)
+(* The store has selected the records from routing policies, or merged     *)
+(* them.                                                                   *)
 Derived(row) ==
     /\ row.gen \in {0, Drawn} \/ HasStatus(row.gen, "sealed")
     /\ \A e \in DOMAIN row.becomes : MayBecome(e, row.becomes[e], row) = TRUE

@@ -545,7 +545,8 @@ IsDecided ==
     \/ \A n \in Nodes : role[n] # "candidate" /\ \A i \in Indices : ~CanCommit(n, i)
 
 (* With the part "fast disks", a node also syncs its entries before        *)
-(* anything else happens.  That makes room for a fourth node.              *)
+(* anything else happens.  That keeps the state space small enough for a   *)
+(* fourth node.                                                            *)
 IsQuiet ==
     /\ "fast disks" \in Parts => \A n \in Nodes : synced[n] = LastIndex(log[n])
     /\ IsDecided

@@ -3,19 +3,19 @@
 (* Seen from outside, a cluster behaves like a single Store.               *)
 (*                                                                         *)
 (* Each entry holds a command.  Each node applies the committed entries,   *)
-(* one after the other, to its own copy of the store.  Callers get the     *)
+(* one after the other, to its own copy of the store.  Clients get the     *)
 (* result of a command from the first node that has applied it.            *)
 (***************************************************************************)
 EXTENDS Consensus
 
 CONSTANTS
     Endpoint,       \* the one name that all commands concern
-    Callers         \* all callers together: what they have seen is a copy too
+    Callers         \* all clients together: what they have seen is a copy too
 
 VARIABLES
     commands,       \* what entries hold, by term and index
     applied,        \* up to which index the log is applied, by copy
-    store           \* the copies: one for each node, and one for the callers
+    store           \* the copies: one for each node, and one for the clients
 
 Copies      == Nodes \cup {Callers}
 clusterVars == <<vars, commands, applied, store>>
@@ -115,7 +115,7 @@ ClusterInit ==
 ClusterSpec == ClusterInit /\ [][Agreement \/ \E n \in Nodes : Apply(n)]_clusterVars
 
 -----------------------------------------------------------------------------
-(* Callers must see a single run of Store, whichever nodes they call.      *)
+(* Clients must see a single run of Store, whichever nodes they call.      *)
 RefinesStore == [][At(Callers)!StoreNext]_(store[Callers])
 
 ClusterView == <<View, commands, applied, store>>

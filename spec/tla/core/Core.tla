@@ -1,7 +1,8 @@
 -------------------------------- MODULE Core --------------------------------
 (***************************************************************************)
 (* Holdfast's protocol, reduced to planners, enactors and cleanup.  The    *)
-(* names are those of Incident, and the comments mark the four changes.    *)
+(* models call a DNS name an endpoint, as the API does.  The identifiers   *)
+(* are those of Incident, and the comments mark the four changes.          *)
 (*                                                                         *)
 (* A planner may be wrong.  An enactor may be delayed for any time, which  *)
 (* it shows by taking no step.  Cleanup may delete any plan.               *)
@@ -22,16 +23,16 @@ VARIABLES
 vars == <<newest, plans, active, records, enactors, highest, answered>>
 Idle == 0
 
-(* Change 1: an endpoint answers from its own copy.  In Incident, it       *)
-(* answers from its active plan, and is empty once that plan is deleted.   *)
+(* Change 1: a name answers from its own copy.  In Incident, it answers    *)
+(* from its active plan, and is empty once that plan is deleted.           *)
 Answer(e) == records[e]
 
 (* Change 2: the write itself compares the plans.  This is the fence.  In  *)
 (* Incident, only StartPass compares, and the result goes out of date.     *)
 MayWrite(n, e) == enactors[n] > active[e]
 
-(* Change 3: no write removes the last address.  This is the guard never-  *)
-(* empty, which protects an endpoint from a wrong planner.                 *)
+(* Change 3: no write removes the last address.  This is the guard         *)
+(* never-empty, which protects a name from a wrong planner.                *)
 KeepsAnswering(e, addresses) == Answer(e) # {} => addresses # {}
 
 -----------------------------------------------------------------------------
@@ -48,10 +49,10 @@ StartPass(n, p) ==
     /\ enactors' = [enactors EXCEPT ![n] = p]
     /\ UNCHANGED <<newest, plans, active, records, highest, answered>>
 
-(* An enactor makes its plan active at some endpoints.  `new` gives them   *)
-(* their addresses, which can be any, because the planner may be wrong.    *)
-(* Change 4: Incident's condition RecordPoints is gone, so a write does    *)
-(* not need the plan that was active before.                               *)
+(* An enactor makes its plan active at some names.  `new` gives them their *)
+(* addresses, which can be any, because the planner may be wrong.  Change  *)
+(* 4: Incident's condition RecordPoints is gone, so a write does not need  *)
+(* the plan that was active before.                                        *)
 Install(n, new) ==
     /\ enactors[n] \in plans
     /\ \A e \in DOMAIN new : MayWrite(n, e) /\ KeepsAnswering(e, new[e])
@@ -87,11 +88,11 @@ Spec == Init /\ [][Next]_vars
 Symmetry == Permutations(Enactors) \cup Permutations(Endpoints) \cup Permutations(Addresses)
 
 -----------------------------------------------------------------------------
-(* Promise 1 is that no endpoint goes back to an older plan.               *)
+(* Promise 1 is that no name goes back to an older plan.                   *)
 ForwardOnly == \A e \in Endpoints : active[e] >= highest[e]
 
-(* For promise 1, an endpoint may change only together with a newer plan,  *)
-(* which exists and which an enactor holds.                                *)
+(* For promise 1, a name may change only together with a newer plan, which *)
+(* exists and which an enactor holds.                                      *)
 ChangesNeedNewerPlan ==
     [][\A e \in Endpoints : Answer(e)' # Answer(e) \/ active'[e] # active[e] =>
            active'[e] > active[e] /\ active'[e] \in plans \cap {enactors[n] : n \in Enactors}]_vars
@@ -99,7 +100,7 @@ ChangesNeedNewerPlan ==
 (* For promise 1, a later plan must also have a higher number.             *)
 NumbersGrow == [][newest' >= newest /\ plans' \ plans = (newest + 1)..newest']_vars
 
-(* Promise 2 is that an endpoint with an address keeps at least one.       *)
+(* Promise 2 is that a name with an address keeps at least one.            *)
 NeverEmpty == \A e \in answered : Answer(e) # {}
 
 (* Promise 3 is that deleting plans changes no answer.                     *)

@@ -3,15 +3,15 @@
 (* An inductive invariant of Core.  TLC starts in every state that         *)
 (* satisfies Inductive, whether it is reachable or not, and checks that    *)
 (* every step leads to such a state again.  The page spec/induction.md     *)
-(* argues why the result then holds for any number of endpoints, enactors  *)
-(* and plans.                                                              *)
+(* argues why the result then holds for any number of names, enactors and  *)
+(* plans.                                                                  *)
 (***************************************************************************)
 EXTENDS Core
 
 (* The invariant must be true again after every step.  It says that no     *)
 (* plan number is beyond the newest, that each active plan is the highest  *)
-(* so far, and that exactly the endpoints that ever had an address have    *)
-(* one.  TLC also uses it to list the initial states.                      *)
+(* so far, and that exactly the names that ever had an address have one.   *)
+(* TLC also uses it to list the initial states.                            *)
 Inductive ==
     /\ newest \in 0..MaxPlan
     /\ plans \in SUBSET (1..newest)

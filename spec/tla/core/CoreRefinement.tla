@@ -1,13 +1,13 @@
 --------------------------- MODULE CoreRefinement ---------------------------
 (***************************************************************************)
-(* Store refines Core: each run of the store, with callers that send any   *)
+(* Store refines Core: each run of the store, with clients that send any   *)
 (* command at any time, is a run of Core.                                  *)
 (*                                                                         *)
-(* The store does not see enactors, and it carries out a put or a roll-    *)
-(* back in one step, for which Core needs a plan and a pass.  So this      *)
-(* module adds two variables, and steps that change only them.  These      *)
-(* steps can be inserted before any command, and therefore exclude no run  *)
-(* of the store.                                                           *)
+(* The store does not see enactors, and it carries out a put or a rollback *)
+(* in one step, for which Core needs a plan and a pass.  So this module    *)
+(* adds two variables, and steps that change only them.  These steps can   *)
+(* be inserted before any command, and therefore exclude no run of the     *)
+(* store.                                                                  *)
 (*                                                                         *)
 (* The commands here are those of plans, puts, rollbacks and cleanup.      *)
 (* Core has no overrides, so the commands that empty a name on purpose are *)
@@ -16,7 +16,7 @@
 EXTENDS AnyCaller
 
 VARIABLES
-    carried,    \* the generation that the caller of the next write holds, or 0
+    carried,    \* the generation that the client of the next write holds, or 0
     direct      \* the generations of puts and rollbacks, which are plans in Core
 
 added == <<carried, direct>>
@@ -25,13 +25,13 @@ added == <<carried, direct>>
 (* yet.                                                                    *)
 IsAnnounced == lastGeneration + 1 \in direct
 
-(* A caller announces a put or a rollback.  In Core, a plan is proposed.   *)
+(* A client announces a put or a rollback.  In Core, a plan is proposed.   *)
 Announce ==
     /\ Store!CanDraw /\ ~IsAnnounced
     /\ direct' = direct \cup {lastGeneration + 1}
     /\ UNCHANGED <<vars, carried>>
 
-(* A caller takes the generation that it will write.  In Core, a pass      *)
+(* A client takes the generation that it will write.  In Core, a pass      *)
 (* starts.                                                                 *)
 Take(g) ==
     /\ carried = 0
@@ -39,7 +39,7 @@ Take(g) ==
     /\ carried' = g
     /\ UNCHANGED <<vars, direct>>
 
-(* The caller lets go of its generation.  In Core, the pass ends.          *)
+(* The client lets go of its generation.  In Core, the pass ends.          *)
 Drop == carried # 0 /\ carried' = 0 /\ UNCHANGED <<vars, direct>>
 
 (* The store enacts a plan.  In Core, the plan is installed.               *)
@@ -52,8 +52,8 @@ Write(e) ==
     /\ PutRecordSets(e) \/ \E to \in Generations : RollBack(e, to)
     /\ UNCHANGED added
 
-(* The store carries out a command that changes no endpoint.  In Core, a   *)
-(* plan is proposed, plans are deleted, or nothing happens.                *)
+(* The store carries out a command that changes no name.  In Core, a plan  *)
+(* is proposed, plans are deleted, or nothing happens.                     *)
 Other == carried = 0 /\ ~IsAnnounced /\ (Planning \/ CleaningUp) /\ UNCHANGED added
 
 RefiningSpec ==

@@ -6,8 +6,8 @@
 (***************************************************************************)
 EXTENDS Core
 
-(* Without change 1, an endpoint has its records only while its active     *)
-(* plan exists.                                                            *)
+(* Without change 1, a name has its records only while its active plan     *)
+(* exists.                                                                 *)
 AnswerFromPlan(e) == IF active[e] \in plans THEN records[e] ELSE {}
 
 (* Without change 2, the write does not compare the plans.                 *)

@@ -3,7 +3,7 @@
 (* The protocol that failed in 2025, and that Holdfast replaces.           *)
 (*                                                                         *)
 (* An enactor checks only once, when its pass starts, that its plan is the *)
-(* newer one.  It then writes the endpoints one after the other, and waits *)
+(* newer one.  It then writes the names one after the other, and waits     *)
 (* wherever another enactor holds the lock.  After the pass, it deletes    *)
 (* the plans that are many generations older than its own, together with   *)
 (* their records.  Each write also points a rollback record at the plan    *)
@@ -40,7 +40,7 @@ vars == <<newest, plans, active, enactors, highest, rejected>>
 
 Plans == 1..MaxPlan
 
-(* An endpoint has no records once its active plan has been deleted.       *)
+(* A name has no records once its active plan has been deleted.            *)
 Empty(e) == active[e] # 0 /\ active[e] \notin plans
 
 Idle                == [doing |-> "idle"]
@@ -81,7 +81,7 @@ HasLock(n, e) ==
 MayWrite(n, e) == Compares = "in the write" => enactors[n].plan > active[e]
 RecordPoints(e) == RollbackRecord => ~Empty(e)
 
-(* An enactor makes its plan active at one endpoint.                       *)
+(* An enactor makes its plan active at one name.                           *)
 Install(n, e) ==
     /\ HasLock(n, e)
     /\ MayWrite(n, e)
@@ -92,8 +92,8 @@ Install(n, e) ==
     /\ WalksOn(n, e)
     /\ UNCHANGED <<newest, plans>>
 
-(* An enactor skips an endpoint that already has its plan or a newer one.  *)
-(* This happens only if generations are compared in the write.             *)
+(* An enactor skips a name that already has its plan or a newer one.  This *)
+(* happens only if generations are compared in the write.                  *)
 Skip(n, e) ==
     /\ HasLock(n, e)
     /\ ~MayWrite(n, e)
@@ -172,7 +172,7 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 (* Liveness assumes that every enactor continues when it can, and has the  *)
-(* time to write an endpoint between its crashes now and then.             *)
+(* time to write a name between its crashes now and then.                  *)
 FairSpec ==
     /\ Spec
     /\ \A n \in Enactors :
@@ -194,21 +194,21 @@ TypeOK ==
     /\ highest \in [Endpoints -> 0..newest]
     /\ rejected \in [Endpoints -> SUBSET Enactors]
 
-(* No endpoint may lose its records.  In the outage, DNS answered with     *)
-(* NOERROR and no records.                                                 *)
+(* No name may lose its records.  In the outage, DNS answered with NOERROR *)
+(* and no records.                                                         *)
 NeverEmpty == \A e \in Endpoints : ~Empty(e)
 
-(* No endpoint may go back to an older plan.                               *)
+(* No name may go back to an older plan.                                   *)
 ForwardOnly == \A e \in Endpoints : active[e] >= highest[e]
 
-(* It must not happen that every enactor has tried to repair an endpoint   *)
-(* and has been rejected.                                                  *)
+(* It must not happen that every enactor has tried to repair a name and    *)
+(* has been rejected.                                                      *)
 NeverWedged == \A e \in Endpoints : rejected[e] # Enactors
 
-(* No step ever repairs an empty endpoint.  That this property holds is    *)
-(* the defect.                                                             *)
+(* No step ever repairs an empty name.  That this property holds is the    *)
+(* defect.                                                                 *)
 EmptyForEver == [][\A e \in Endpoints : Empty(e) => Empty(e)']_vars
 
-(* An empty endpoint must get records again in the end.                    *)
+(* An empty name must get records again in the end.                        *)
 Recovers == \A e \in Endpoints : Empty(e) ~> ~Empty(e)
 =============================================================================

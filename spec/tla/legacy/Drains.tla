@@ -2,12 +2,12 @@
 (***************************************************************************)
 (* The commands that begin and end a drain, their roles and their scopes.  *)
 (*                                                                         *)
-(* The names here have no definition, because a planner of an earlier      *)
+(* The names here have no routing policy, because a planner of an earlier  *)
 (* release writes them.  The store removes the drained addresses at once   *)
 (* where others remain, and leaves the rest to that planner.  Wanted.tla   *)
-(* describes what a drain does to names with definitions.                  *)
-(* All names have the same pool.  The caller "root" is an operator of all  *)
-(* names, and the caller "team" only of TeamNames.                         *)
+(* describes what a drain does to names with routing policies.  All names  *)
+(* have the same pool.  The principal "root" is an operator of all names,  *)
+(* and the principal "team" only of TeamNames.                             *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, TLC, Rules
 
@@ -129,12 +129,12 @@ DrainOvertakesNoPlan ==
     [][lastDrain' > lastDrain =>
           \A g \in DOMAIN plans : Waits(g) => g > live'[plans[g].name].generation]_vars
 
-(* A drain may change only names of which its caller is an operator.       *)
+(* A drain may change only names of which its principal is an operator.    *)
 OnlyOwnNamesAreDrained ==
     [][lastDrain' > lastDrain =>
           \A n \in Names \ RightsOf(drains'[lastDrain'].by) : live'[n] = live[n]]_vars
 
-(* A caller must not be able to end a drain that covers another team's     *)
+(* A principal must not be able to end a drain that covers another team's  *)
 (* names.                                                                  *)
 OnlyOwnDrainsEnd ==
     \A id \in DOMAIN drains :

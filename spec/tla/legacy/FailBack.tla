@@ -2,12 +2,12 @@
 (***************************************************************************)
 (* The guard velocity for the failovers that planners of earlier releases  *)
 (* plan, at a name with pools or at a CNAME to that name.  Selection.tla   *)
-(* has the rule for names with definitions.                                *)
-(* A name fails over from its primary addresses to spare ones, and returns *)
-(* later.  The guard must not hold up that return, and must not count the  *)
-(* first failure against a second one.  So in a failover, giving up a      *)
-(* spare for a primary is no removal, and each primary that returns takes  *)
-(* back one of the latest removals.                                        *)
+(* has the rule for names with routing policies.  A name fails over from   *)
+(* its primary addresses to backup addresses, and returns later.  The      *)
+(* guard must not hold up that return, and must not count the first        *)
+(* failure against a second one.  So in a failover, giving up a backup for *)
+(* a primary is no removal, and each primary that returns takes back one   *)
+(* of the latest removals.                                                 *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, Rules
 
@@ -58,7 +58,7 @@ Removed(next, isFailOver) ==
     ELSE Cardinality((addresses \ next) \ Free(next, isFailOver))
 
 (* The guard judges what is left of a change once the addresses have       *)
-(* returned and the spares are gone.                                       *)
+(* returned and the backups are gone.                                      *)
 IsAllowed(next, isFailOver) ==
     LET back    == Back(next, isFailOver)
         earlier == Sum(TakenBack(removals, Cardinality(back)))
@@ -85,7 +85,7 @@ Write(next, isFailOver) ==
 (* A planner moves the name among the addresses of its pools.              *)
 FailOver(next) == IsWithinBounds(next, TRUE) /\ Write(next, TRUE)
 
-(* A caller puts other addresses.  This is no failover, so every removal   *)
+(* A client puts other addresses.  This is no failover, so every removal   *)
 (* counts.                                                                 *)
 Put(next) == IsWithinBounds(next, FALSE) /\ Write(next, FALSE)
 
@@ -113,7 +113,7 @@ Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
 (* A name that gains no address within a window must keep the required     *)
-(* share of its addresses, apart from the spares that it gives up.         *)
+(* share of its addresses, apart from the backups that it gives up.        *)
 KeepsItsShare == 100 * Sum(lost) <= Percent * (Sum(lost) + Cardinality(addresses))
 
 (* The return to all primaries must be possible at any time.               *)
@@ -132,8 +132,8 @@ SecondFailurePasses ==
 (* that its counterexample shows that the model reaches the state which    *)
 (* its comment describes.                                                  *)
 
-(* The name answers only with spares, and a put could not return it to the *)
-(* primaries.                                                              *)
+(* The name answers only with backups, and a put could not return it to    *)
+(* the primaries.                                                          *)
 NeverNeedsTheExemption == addresses \subseteq Spares => IsAllowed(Primaries, FALSE)
 
 -----------------------------------------------------------------------------

@@ -1,17 +1,18 @@
 ------------------------------- MODULE RollOut -------------------------------
 (***************************************************************************)
-(* Staged rollouts in one zone.  Stage 2 has room for one change more      *)
-(* than stage 1, and the last stage has room for any number.               *)
+(* Staged (canary) rollouts in one zone.  Stage 2 allows one change more   *)
+(* than stage 1, and the last stage allows any number.                     *)
 (*                                                                         *)
 (* Version v of the plan files gives every name a pool of two addresses,   *)
 (* 10v + 1 and 10v + 2.  Version 1 is live, and version 2 has just been    *)
-(* written.  Enactors write any plan at any time, and deliver a verdict    *)
-(* late and repeatedly.  Edits, failovers, manual changes, aborts and      *)
-(* new gates are the disturbances, of which a model has a limited number.  *)
+(* written.  Enactors write any plan at any time, and deliver a gate       *)
+(* result late and repeatedly.  Edits, failovers, manual changes, aborts   *)
+(* and new gates are the disturbances, of which a model has a limited      *)
+(* number.                                                                 *)
 (*                                                                         *)
-(* The names here have pools but no definitions, and a failover is a       *)
+(* The names here have pools but no routing policies, and a failover is a  *)
 (* plan, as with planners of earlier releases.  Wanted.tla has the stages  *)
-(* for names with definitions, but no late verdicts.                       *)
+(* for names with routing policies, but no late gate results.              *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, TLC, Rules
 
@@ -20,7 +21,7 @@ CONSTANTS
     FirstRoom,       \* the changes that fit into stage 1
     MaxDisturbances,
     MaxGeneration    \* a bound that no behaviour reaches.  A disturbance may draw two
-                     \* generations, so it needs one to spare for the random walks
+                     \* generations, so it needs one more for the random walks
 
 VARIABLES
     lastGeneration,
@@ -126,7 +127,7 @@ FailOver(n, fromFiles) ==
 
 Except(f, n) == [m \in DOMAIN f \ {n} |-> f[m]]
 
-(* An operator changes a name by hand.  No abort undoes that.  If the put  *)
+(* An operator changes a name manually.  No abort undoes that.  If the put *)
 (* replaces a change of the rollout, the gate no longer sees that change,  *)
 (* so the rollout returns to its first stage.                              *)
 Put(n) ==
@@ -204,7 +205,7 @@ ReportGate(passed) ==
 ApproveStage == gate = "approval" /\ Pass
 
 (* An administrator replaces the gate.  The rollout goes on at the first   *)
-(* stage, where the verdicts of the earlier gate are late.                 *)
+(* stage, where the gate results of the earlier gate are late.             *)
 SetRollOutPolicy ==
     /\ Disturb /\ phase = "running"
     /\ gate' = IF gate = "url" THEN "approval" ELSE "url"
@@ -282,7 +283,7 @@ TypeOK == lastGeneration <= MaxGeneration
 
 (* Between two passes of the gate, plans change at most one stage's names. *)
 (* That is the first stage, unless all changes are of one version, which   *)
-(* has passed the earlier stages alone and without a repair by hand.       *)
+(* has passed the earlier stages alone and without a manual repair.        *)
 OneStageBetweenGates ==
     LET changers == {v \in Versions : sinceGate[v] > 0} IN
     /\ \A v \in changers : sinceGate[v] <= Room(proven[v] + 1)
@@ -298,7 +299,7 @@ VerdictsAreFresh ==
                        /\ gate = "url" => asked.waited
        /\ ReportGate(FALSE) => asked.step >= stage.opened]_vars
 
-(* Whether n gets contents that are neither of its pool nor put by hand.   *)
+(* Whether n gets contents that are neither of its pool nor put manually.  *)
 GetsNewContents(n) ==
     /\ Held(n)' # Held(n)
     /\ live'[n].pool # live[n].pool \/ live'[n].address \notin Pool(live[n].pool) \cup {ByHand}
@@ -316,7 +317,7 @@ FailOversNeverWait ==
     disturbances < MaxDisturbances => \A n \in Names : ENABLED FailOver(n, FALSE)
 
 (* An abort restores every name that the rollout has changed and nobody    *)
-(* has changed by hand since.  It leaves all other names alone.            *)
+(* has changed manually since.  It leaves all other names alone.           *)
 AbortRestores ==
     [][phase = "running" /\ phase' = "aborted" =>
           \A n \in Names : Held(n)' = IF n \in DOMAIN before THEN before[n] ELSE Held(n)]_vars

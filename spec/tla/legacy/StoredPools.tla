@@ -1,19 +1,19 @@
 ----------------------------- MODULE StoredPools ----------------------------
 (***************************************************************************)
 (* A name of release 0.2.0 after the upgrade.  It has the stored pools of  *)
-(* "usual", but no definition, so the store cannot fail it over.  Its      *)
+(* "usual", but no routing policy, so the store cannot fail it over.  Its  *)
 (* files want "moved", and a guard or a stage may hold that edit for any   *)
 (* time.  Meanwhile a refresh defines what is live, with the check of the  *)
 (* waiting plan.                                                           *)
 (***************************************************************************)
 EXTENDS Selection
 
-CONSTANT Backends    \* the addresses that get verdicts
+CONSTANT Backends    \* the addresses that get health states
 
 VARIABLES
-    health,          \* the verdicts under the check of the plan
+    health,          \* the health states under the check of the plan
     edit,            \* "unplanned", "waiting", "overtaken" or "live"
-    has,             \* "stored pools", or a definition: "no check", "what is live" or "the edit"
+    has,             \* "stored pools", or a routing policy: "no check", "what is live" or "the edit"
     answer
 
 vars == <<health, edit, has, answer>>

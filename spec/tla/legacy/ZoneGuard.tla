@@ -8,14 +8,13 @@
 (* It adds the names that the plan has changed to those that the plan      *)
 (* would still change.                                                     *)
 (*                                                                         *)
-(* The names here have no definitions, as with planners of earlier         *)
+(* The names here have no routing policies, as with planners of earlier    *)
 (* releases, for which a failover is a plan.  Such a plan is exempt, but   *)
 (* the store does not trust it: it stores the pool of each name, and       *)
 (* checks that the name stays within that pool.  A plan that adds to a     *)
 (* pool therefore changes the name.  Wanted.tla has the guard for names    *)
-(* with definitions.                                                       *)
-(* A name has a single address here, and a plan brings the same wish to    *)
-(* all its names.                                                          *)
+(* with routing policies.  A name has a single address here, and a plan    *)
+(* brings the same desired state to all its names.                         *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, TLC, Rules
 
@@ -94,10 +93,11 @@ IsFailOver(w, n) ==
 
 Restates(w, n) == w.address = live[n].address /\ (WideningCounts => ~Widens(w, n))
 
-(* Whether the guard can refuse the wish w at n.                           *)
+(* Whether the guard can refuse the desired state w at n.                  *)
 IsJudged(w, n) == n \in Guarded /\ ~Restates(w, n) /\ ~IsFailOver(w, n)
 
-(* Whether the wish w at n counts as a changed name.  A new name does not. *)
+(* Whether the desired state w at n counts as a changed name.  A new name  *)
+(* does not.                                                               *)
 Counts(w, n) == IsJudged(w, n) /\ Answers(n)
 
 (* The names at which plan g is newer than what is live.                   *)
@@ -164,7 +164,8 @@ Written(n, g, address, pool, tick, from) ==
                              (live[n].rejected \cup {live[n].address}) \ {address}
                       [] OTHER -> live[n].rejected \ {address}]
 
-(* The true effect of a wish, for the witnesses.  No switch applies to it. *)
+(* The true effect of a desired state, for the witnesses.  No switch       *)
+(* applies to it.                                                          *)
 Alters(w, n) ==
     /\ n \in Guarded
     /\ Answers(n)

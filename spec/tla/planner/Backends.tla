@@ -1,19 +1,20 @@
 ------------------------------- MODULE Backends -------------------------------
 (***************************************************************************)
 (* The majority among planners that check one backend.  Its address leaves *)
-(* the answer only while most of them say that it is down.  Any caller may *)
-(* report, but a report counts only if its caller plans in the zone.  Each *)
-(* caller has one vote, which follows the majority of its planners.        *)
+(* the answer only while most of them say that it is down.  Any principal  *)
+(* may report, but a report counts only if its principal plans in the      *)
+(* zone.  Each principal has one vote, which follows the majority of its   *)
+(* planners.                                                               *)
 (*                                                                         *)
-(* Here a vote ends with its report, as in the formats without verdicts.   *)
-(* Verdicts.tla describes when stored votes begin and end.                 *)
+(* Here a vote ends with its report, as in the formats without health      *)
+(* states.  Verdicts.tla describes when stored votes begin and end.        *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets, TLC, Rules
 
 CONSTANTS
     Planners,
-    Strangers,    \* planners whose callers plan in other zones only
-    Twins          \* planners that one caller runs
+    Strangers,    \* planners whose principals plan in other zones only
+    Twins          \* planners that one principal runs
 
 VARIABLES
     reports,       \* by planner: "up", "down", or "none" where no report counts
@@ -27,10 +28,10 @@ SayDown   == {p \in Planners : reports[p] = "down"}
 
 Most(some, all) == 2 * Cardinality(some) > Cardinality(all)
 
-\* A caller is the set of its planners.
+\* A principal is the set of its planners.
 Caller(p) == IF p \in Twins THEN Twins ELSE {p}
 
-(* The promise: most of the callers that plan in the zone report the       *)
+(* The promise: most of the principals that plan in the zone report the    *)
 (* backend down.                                                           *)
 Rightful ==
     LET voters == Reporting \ Strangers
@@ -82,10 +83,10 @@ TypeOK ==
     /\ reports \in [Planners -> {"none", "up", "down"}]
     /\ gone \in BOOLEAN
 
-(* An address may leave the answer only if most callers that plan in the   *)
-(* zone report it down.  Neither a single planner with a bad connection    *)
-(* nor the planner of another zone can remove it, under however many names *)
-(* it reports.                                                             *)
+(* An address may leave the answer only if most principals that plan in    *)
+(* the zone report it down.  Neither a single planner with a bad           *)
+(* connection nor the planner of another zone can remove it, under however *)
+(* many names it reports.                                                  *)
 GoneOnlyIfMostSayDown == gone => most
 
 -----------------------------------------------------------------------------

@@ -1,17 +1,17 @@
 ----------------------------- MODULE Differences ------------------------------
 (***************************************************************************)
-(* Plans of differences, in which a planner names only the endpoints that  *)
-(* do not have the wanted content.  An endpoint that is left out keeps its *)
+(* Plans of differences, in which a planner lists only the names that do   *)
+(* not have the desired content.  A name that is left out keeps its        *)
 (* generation.  So the fence does not protect it from a plan that is newer *)
 (* than that generation but older than the planner's own plan.             *)
 (*                                                                         *)
 (* The sources, which are called the world here, alternate between two     *)
 (* values, so that an earlier content can be wanted again.                 *)
 (*                                                                         *)
-(* Planners wait for the plans of other planners.  Other callers may take  *)
+(* Planners wait for the plans of other planners.  Other clients may take  *)
 (* minutes to write a plan, so planners do not wait for them.  If such a   *)
-(* plan goes live after a newer comparison, a planner compares the         *)
-(* endpoint again.                                                         *)
+(* plan goes live after a newer comparison, a planner compares the name    *)
+(* again.                                                                  *)
 (***************************************************************************)
 EXTENDS Promises
 
@@ -58,7 +58,7 @@ Settled(e) == After(Coming(e), e)
 Found(unread, e) == IF SealedPlansCount THEN After(Coming(e) \ unread, e) ELSE Live(e)
 
 -----------------------------------------------------------------------------
-(* The wanted value changes.                                               *)
+(* The desired value changes.                                              *)
 WorldMoves ==
     /\ world < MaxWorld
     /\ world' = world + 1
@@ -71,10 +71,10 @@ OpenPlan(p) ==
     /\ planners' = [planners EXCEPT ![p].generation = lastGeneration']
     /\ Witness({}) /\ UNCHANGED <<world, others, late, wanted>>
 
-(* A planner compares the endpoints with the wanted value.  It leaves e    *)
-(* out only if e has that value, under a generation that fences off every  *)
+(* A planner compares the names with the desired value.  It leaves e out   *)
+(* only if e has that value, under a generation that fences off every      *)
 (* older open plan of a planner.  It need not have read the plans of other *)
-(* callers.                                                                *)
+(* clients.                                                                *)
 Compare(p) == \E unread \in {{}, others} :
     LET own   == planners[p].generation
         older == {g \in Open \ others : g < own}
@@ -110,33 +110,33 @@ AbandonPlan(p) ==
     /\ Done(p)
 
 (* A planner crashes and leaves its plan open.  After its restart, it      *)
-(* compares all endpoints.                                                 *)
+(* compares all names.                                                     *)
 Crash(p) ==
     /\ planners[p] # Fresh
     /\ planners' = [planners EXCEPT ![p] = Fresh]
     /\ late' = Endpoints
     /\ UNCHANGED <<storeVars, witnessVars, world, others, wanted>>
 
-(* Another caller opens a plan.  That plan may have any content, and may   *)
+(* Another client opens a plan.  That plan may have any content, and may   *)
 (* take any time.                                                          *)
 OpenByOthers ==
     /\ Store!OpenPlan
     /\ others' = others \cup {lastGeneration'}
     /\ Witness({}) /\ UNCHANGED <<world, planners, late, wanted>>
 
-(* The other caller adds an endpoint to its plan.                          *)
+(* The other client adds a name to its plan.                               *)
 StageByOthers(g, e, content) ==
     /\ g \in others
     /\ Store!StageRecordSets(g, e :> content)
     /\ Witness({}) /\ UNCHANGED <<world, planners, others, late, wanted>>
 
-(* The other caller seals its plan.                                        *)
+(* The other client seals its plan.                                        *)
 SealByOthers(g) ==
     /\ g \in others
     /\ Store!SealPlan(g)
     /\ Witness({}) /\ UNCHANGED <<world, planners, others, late, wanted>>
 
-(* The generations for which planners have compared the endpoints.         *)
+(* The generations for which planners have compared the names.             *)
 Compared ==
     DOMAIN wanted \cup
     {planners[p].generation : p \in {p \in Planners : planners[p].wants # Nothing}}
@@ -152,7 +152,7 @@ CleanUp ==
     /\ Store!CleanUp(1, 0)
     /\ Witness({}) /\ UNCHANGED <<world, planners, others, late, wanted>>
 
-(* An operator changes an endpoint by hand.                                *)
+(* An operator changes a name manually.                                    *)
 PutRecordSets(e) ==
     /\ Store!PutRecordSets(e)
     /\ Witness({}) /\ UNCHANGED <<world, planners, others, late, wanted>>
@@ -185,10 +185,9 @@ Spec == Init /\ [][Next]_vars
 Symmetry == Permutations(Planners) \cup Permutations(Endpoints)
 
 -----------------------------------------------------------------------------
-(* An older plan of another caller differs from a comparison, but the      *)
-(* difference is not lost.  Either the endpoint is due for another         *)
-(* comparison, or the plan is not live yet, or a later comparison has      *)
-(* dealt with it.                                                          *)
+(* An older plan of another client differs from a comparison, but the      *)
+(* difference is not lost.  Either the name is due for another comparison, *)
+(* or the plan is not live yet, or a later comparison has dealt with it.   *)
 IsNoticed(e) ==
     /\ Settled(e).generation \in others
     /\ \/ e \in late
@@ -200,9 +199,8 @@ IsNoticed(e) ==
               h > Settled(e).generation /\ wanted[h] = Settled(e).content
 
 (* The value that a planner wanted must be live or on its way at every     *)
-(* endpoint, whether its plan names that endpoint or not, unless something *)
-(* newer is.  So no older content comes back, and no wanted content is     *)
-(* lost.                                                                   *)
+(* name, whether its plan lists that name or not, unless something newer   *)
+(* is.  So no older content comes back, and no desired content is lost.    *)
 AsWantedOrNewer ==
     \A g \in DOMAIN wanted : \A e \in Endpoints :
         \/ Settled(e).generation > g
@@ -214,7 +212,7 @@ AsWantedOrNewer ==
 (* that its counterexample shows that the model reaches the state which    *)
 (* its comment describes.                                                  *)
 
-(* A plan leaves out an endpoint while an older plan is still open.        *)
+(* A plan leaves out a name while an older plan is still open.             *)
 AllNamedBesideOpenPlans ==
     \A p \in Planners :
         planners[p].wants # Nothing /\ (\E g \in Open \ others : g < planners[p].generation)

@@ -4,8 +4,8 @@
 (* its sources.                                                            *)
 (*                                                                         *)
 (* The sources, which are called the world here, change while planners     *)
-(* read, compute and stall.  The content of an endpoint is the version of  *)
-(* the world from which it was computed, so that the age of an answer is   *)
+(* read, compute and stall.  The content of a name is the version of the   *)
+(* world from which it was computed, so that the age of an answer is       *)
 (* visible.                                                                *)
 (***************************************************************************)
 EXTENDS Promises

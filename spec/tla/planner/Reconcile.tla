@@ -1,13 +1,13 @@
 ------------------------------ MODULE Reconcile -------------------------------
 (***************************************************************************)
-(* Planners compare their files with what the store wants, and propose the *)
-(* differences.  They do not remember what they have proposed.  This       *)
-(* module has what Wanted.tla leaves out: several planners, restarts,      *)
-(* names that leave the files, and the end of a hand edit.                 *)
-(* The store is reduced to what matters here: the fence, sealed plans that *)
-(* wait, and the origin of what is live.  A freeze also stands for a guard *)
-(* that refuses a plan for some time.  A plan that waits at no name is     *)
-(* deleted at once.                                                        *)
+(* Planners compare their files with the store's desired state, and        *)
+(* propose the differences.  They do not remember what they have proposed. *)
+(* This module has what Wanted.tla leaves out: several planners, restarts, *)
+(* names that leave the files, and the end of a manual change.  The store  *)
+(* is reduced to what matters here: the fence, sealed plans that wait, and *)
+(* the origin of what is live.  A freeze also stands for a guard that      *)
+(* refuses a plan for some time.  A plan that waits at no name is deleted  *)
+(* at once.                                                                *)
 (*                                                                         *)
 (* Head.tla and Versions.tla decide which files are the newest. The order  *)
 (* in this module is that of planners of release 0.3.0, which have no      *)
@@ -71,7 +71,7 @@ Restrict(f, keys) == [key \in keys |-> f[key]]
 (* earlier contents have the earlier version.  An origin is a version and  *)
 (* the moment `since` at which a planner took these files in.              *)
 (*                                                                         *)
-(* A name is marked as changed by hand if its `types` are not empty.       *)
+(* A name is marked as changed manually if its `types` are not empty.      *)
 (* `planned` is what planners last asked for there, and `origin` is the    *)
 (* origin of that.                                                         *)
 
@@ -87,14 +87,15 @@ Newest(n)  == plans[Max(Waiting(n))]
 CleanedUp(all, state) ==
     Restrict(all, {g \in DOMAIN all : \E n \in Names : WaitsAt(all, state, g, n)})
 
-(* A plan states what the files want.  A hand edit outlasts it if they     *)
-(* want what they wanted before, unless the plan `ends` the hand edit.     *)
+(* A plan states the desired state of the files.  A manual change outlasts *)
+(* the plan if that state is unchanged, unless the plan `ends` the manual  *)
+(* change.                                                                 *)
 Outlasts(wish, ends, n) ==
     /\ HandEditsStay /\ IsMarked(n) /\ ~ends
     /\ HandEditsEnd => wish = live[n].planned
 
 (* The edited types that stay once the plan is live.  With a source, a new *)
-(* wish ends the hand edit only at the types that it changes.              *)
+(* desired state ends the manual change only at the types that it changes. *)
 Staying(wish, ends, n) ==
     IF Outlasts(wish, ends, n) THEN live[n].types
     ELSE IF HasSource /\ HandEditsStay /\ ~ends
@@ -104,7 +105,8 @@ Staying(wish, ends, n) ==
 Completes(plan, n) == Outlasts(plan.contents[n], n \in plan.ends, n)
 NewWishWaits(n)    == Waits(n) /\ ~Completes(Newest(n), n)
 
-(* The store merges the hand edit with the plan in the step that writes.   *)
+(* The store merges the manual change with the plan in the step that       *)
+(* writes.                                                                 *)
 AfterPlan(g, n) ==
     LET wish     == plans[g].contents[n]
         types    == Staying(wish, n \in plans[g].ends, n)
@@ -112,7 +114,8 @@ AfterPlan(g, n) ==
     IN  [generation |-> g, contents |-> contents, origin |-> plans[g].origin,
          planned |-> wish, types |-> IF contents = wish THEN {} ELSE types]
 
-(* A hand edit draws a generation, so it overtakes the plans that wait.    *)
+(* A manual change draws a generation, so it overtakes the plans that      *)
+(* wait.                                                                   *)
 AfterHandEdit(n, types, contents) ==
     LET overtakes == OvertakenPlanCounts /\ Waits(n)
         planned   == IF overtakes THEN Newest(n).contents[n] ELSE live[n].planned
@@ -138,8 +141,9 @@ KeepsHandEdit(p, n) == Outlasts(Wanted(p, n), HasReturned(p, n), n)
 Target(p, n) ==
     Overlay(Wanted(p, n), Staying(Wanted(p, n), HasReturned(p, n), n), live[n].contents)
 
-(* The wish has become what a person wrote.  If the mark stayed, a later   *)
-(* return of the wish to `planned` would be taken for no change.           *)
+(* The desired state has become what a person wrote.  If the mark stayed,  *)
+(* a later return of the desired state to `planned` would be taken for no  *)
+(* change.                                                                 *)
 MustEndMark(p, n) == EqualPlanEndsMark /\ IsMarked(n) /\ ~KeepsHandEdit(p, n)
 
 Differs(p, n) ==
@@ -189,10 +193,11 @@ IsAtRest(p) == planners[p].open = 0 /\ ~HasWork(p) /\ ToWithdraw(p) = {}
 AllAtRest   == \A p \in Planners : IsAtRest(p)
 
 -----------------------------------------------------------------------------
-(* The witness.  No planner can notice a wish that changes and changes     *)
-(* back between two comparisons, or tell whether a hand edit came before   *)
-(* or after a change that it has not planned yet.  So the promises about   *)
-(* hand edits refer to moments at which the planners are at rest.          *)
+(* The witness.  No planner can notice a desired state that changes and    *)
+(* changes back between two comparisons, or tell whether a manual change   *)
+(* came before or after a change that it has not planned yet.  So the      *)
+(* promises about manual changes refer to moments at which the planners    *)
+(* are at rest.                                                            *)
 (*                                                                         *)
 (*   must    the edited types that have to stay: they were edited while    *)
 (*           the planners were at rest, and the wish is the same since     *)
@@ -346,7 +351,7 @@ ByHand(n, types, contents) ==
     /\ Edited(n, types, contents)
     /\ UNCHANGED <<files, frozen, alarm, planners>>
 
-(* An operator changes one record type by hand.                            *)
+(* An operator changes one record type manually.                           *)
 Put(n, type, value) ==
     /\ Disturb("put")
     /\ ByHand(n, {type}, [live[n].contents EXCEPT ![type] = value])
@@ -442,7 +447,8 @@ Work ==
 FairSpec == Spec /\ WF_vars(Work)
 
 -----------------------------------------------------------------------------
-(* The live contents equal the wish, except for hand edits that may stay.  *)
+(* The live contents equal the desired state, except for manual changes    *)
+(* that may stay.                                                          *)
 OnlyHandEditsDiffer(p, n) ==
     \A type \in Types :
         \/ live[n].contents[type] = Wanted(p, n)[type]
@@ -456,23 +462,23 @@ IsTrue(reason, p, n) ==
       [] reason = "newer files"     -> \E q \in Planners : Since(q) > Since(p)
       [] OTHER                      -> FALSE
 
-(* In the end, every name must be as wanted, or be listed as drift with a  *)
-(* true reason.  "waiting" is not such a reason, because enactors          *)
-(* continue.  So without a freeze or an alarm, the names of the planner    *)
-(* with the newest files differ only by hand edits from after the last     *)
-(* change of the wish.                                                     *)
+(* In the end, every name must be in its desired state, or be listed as    *)
+(* drift with a true reason.  "waiting" is not such a reason, because      *)
+(* enactors continue.  So without a freeze or an alarm, the names of the   *)
+(* planner with the newest files differ only by manual changes from after  *)
+(* the last change of the desired state.                                   *)
 AsWantedOrListed ==
     <>[](\A p \in Planners : \A n \in Named(Version(p)) :
             live[n].contents = Wanted(p, n) \/ IsTrue(Drift(p, n), p, n))
 
-(* A hand edit must not be undone before the wish changes.                 *)
+(* A manual change must not be undone before the desired state changes.    *)
 HandEditsAreKept ==
     \A n \in Names : \A type \in edits[n].must :
         live[n].contents[type] = edits[n].values[type]
 
 (* When all planners have the same files and are at rest, no waiting plan  *)
 (* may bring other contents, neither at a name that has left the files nor *)
-(* from a wish that was taken back.                                        *)
+(* from a desired state that was taken back.                               *)
 NothingUnwantedWaits ==
     AllAtRest /\ (\A p \in Planners : Version(p) = files) =>
         \A n \in {n \in Names : Waits(n)} :
@@ -526,8 +532,8 @@ NoneIsLeft     == ~IsListed("newer files")
 (* A plan completes a change of the files that a put has overtaken.        *)
 NoneCompletes == \A n \in Names : Waits(n) => NewWishWaits(n)
 
-(* One planner finds a name as wanted while another writes a plan with     *)
-(* other contents, which will go live late.                                *)
+(* One planner finds a name in its desired state while another writes a    *)
+(* plan with other contents, which will go live late.                      *)
 NoneIsLate ==
     ~\E p, q \in Planners, n \in Names :
         /\ IsAtRest(p) /\ ~Waits(n)

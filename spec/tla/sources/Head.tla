@@ -5,7 +5,7 @@
 (* repository, which the store never sees.                                 *)
 (*                                                                         *)
 (* The fence orders plans, and the head orders what goes into them. A plan *)
-(* lists only differences, so it moves the head by compare-and-set. The    *)
+(* lists only differences, so it moves the head by compare-and-swap. The   *)
 (* same step marks the names that have left the files, and the store       *)
 (* retires them only while the head is fully applied.                      *)
 (*                                                                         *)
@@ -275,7 +275,7 @@ AbandonPlan(k) ==
     /\ DoubtIf(AbandoningDoubts /\ DOMAIN Newest(k, plans).edits \cap HasOrHad # {})
     /\ UNCHANGED <<repo, theirs, generation, live, asOf>>
 
-(* A write by hand overtakes the plans of a name, and leaves its entry as  *)
+(* A manual write overtakes the plans of a name, and leaves its entry as   *)
 (* it is. An example is a TXT record that is put and deleted again.        *)
 Overtake(n) ==
     /\ Disturb({"overtake"}) /\ n \notin RolledBack \cup head.due
@@ -284,8 +284,9 @@ Overtake(n) ==
     /\ DoubtIf(/\ OvertakingDoubts /\ Waiting(n) # {}
                /\ n \in IF OvertakenMarkDoubts THEN HasOrHad ELSE head.names)
 
-(* An operator undoes the last edit of a name. Reconcile.tla has the hand  *)
-(* edits of names that leave the files, or for which a plan waits.         *)
+(* An operator undoes the last edit of a name. Reconcile.tla has the       *)
+(* manual changes of names that leave the files, or for which a plan       *)
+(* waits.                                                                  *)
 RollBack(n) ==
     /\ Disturb({"roll back"}) /\ live[n].before # Absent
     /\ Waiting(n) = {} /\ \A c \in DOMAIN repo : n \in Named(repo[c])
@@ -305,7 +306,7 @@ SendsDelete(n) ==
 
 (* A script deletes a name under the permission to retire names. It does   *)
 (* not try that at a name which is about to return to the files, because   *)
-(* that would be a hand edit of Reconcile.tla.                             *)
+(* that would be a manual change of Reconcile.tla.                         *)
 Delete(n) ==
     /\ SendsDelete(n) = TRUE /\ Disturb({"delete"})
     /\ FilesKeepName => n \notin head.names \cup Shared

@@ -17,7 +17,7 @@ VARIABLES
     live,
     before,      \* what was live before the last edit
     lastEdit,    \* "edit", "return" or "rollback"
-    planned,     \* differs from `live` while the name is marked as changed by hand
+    planned,     \* differs from `live` while the name is marked as changed manually
     isGivenBack  \* whether no plan has written the name since a give-back
 
 vars == <<entry, live, before, lastEdit, planned, isGivenBack>>
@@ -29,7 +29,8 @@ IsReturn(e) ==
     /\ UndoneIsNoReturn => lastEdit = "edit"
     /\ GiveBackIsNoReturn => ~isGivenBack
 
-(* A hand edit stays while the files want what they wanted before it.      *)
+(* A manual change stays while the files have the entry that they had      *)
+(* before it.                                                              *)
 Plan(e) ==
     /\ e \notin {live, planned}
     /\ entry' = e /\ planned' = e /\ isGivenBack' = FALSE
@@ -41,7 +42,7 @@ PlanNewer(e) == e # entry /\ Plan(e)
 (* The head is planned again, because the name differs from it.            *)
 Repair == entry # live /\ Plan(entry)
 
-(* An operator changes the name by hand.                                   *)
+(* An operator changes the name manually.                                  *)
 Put(e) == e # live /\ Edit(e, "edit") /\ UNCHANGED <<entry, planned, isGivenBack>>
 
 (* An operator undoes the last edit.                                       *)

@@ -21,7 +21,7 @@ ASSUME Without \subseteq
 \* The store accepts only the head or a newer version.
 OnlyNewerPlans == "only newer plans" \notin Without
 
-\* That also holds for a plan which repairs a head that is in doubt.
+\* That also holds for a plan which repairs a dirty head.
 RepairsNeedHead == "repairs need head" \notin Without
 
 \* A version is refused if the head has moved after its planner read it.
@@ -45,25 +45,25 @@ WaitingPlanHolds == "waiting plan holds" \notin Without
 \* A head is not fully applied while a difference is in no plan.
 PartlyPlannedHolds == "partly planned holds" \notin Without
 
-\* Abandoning a waiting plan puts the head in doubt.
+\* Abandoning a waiting plan marks the head as dirty.
 AbandoningDoubts == "abandoning doubts" \notin Without
 
-\* A write that overtakes a waiting plan puts the head in doubt.
+\* A write that overtakes a waiting plan marks the head as dirty.
 OvertakingDoubts == "overtaking doubts" \notin Without
 
 \* That also holds at a name that has left the files.
 OvertakenMarkDoubts == "overtaken mark doubts" \notin Without
 
-\* A plan that was overtaken while it was open leaves the head in doubt.
+\* A plan that was overtaken while it was open leaves the head dirty.
 OvertakenOpenDoubts == "overtaken open doubts" \notin Without
 
-\* Only a comparison from after a doubt ends that doubt.
+\* Only a comparison from after the head became dirty makes it clean.
 DoubtOutlastsOffer == "doubt outlasts offer" \notin Without
 
 \* A head is not fully applied while one of its names is rolled back.
 RollBackHolds == "rollback holds" \notin Without
 
-\* Giving a rolled-back name back puts the head in doubt.
+\* Giving a rolled-back name back marks the head as dirty.
 GivingBackDoubts == "giving back doubts" \notin Without
 
 \* A name that returns to the files loses its mark.

@@ -234,7 +234,7 @@ TypeOK ==
     /\ late \subseteq Principals \X Names
     /\ Cardinality(late) <= 1
 
-(* A command may take effect only if its caller has the right at that      *)
+(* A command may take effect only if its principal has the right at that   *)
 (* moment.                                                                 *)
 OnlyPermitted == kept.permitted
 

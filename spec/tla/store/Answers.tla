@@ -28,21 +28,21 @@ Unanswered == [generation |-> 0, content |-> NoAddress, owed |-> FALSE]
 
 Init == answers = [e \in Endpoints |-> Unanswered]
 
-(* The endpoint gets a newer generation that has an address.               *)
+(* The name gets a newer generation that has an address.                   *)
 Renews(old, new) ==
     /\ new.generation > old.generation
     /\ new.content # NoAddress
     /\ new.owed
 
-(* The endpoint is retired by permission, or it never had an address and   *)
-(* gets none.  Its generation stays the same or grows.                     *)
+(* The name is retired by permission, or it never had an address and gets  *)
+(* none.  Its generation stays the same or grows.                          *)
 Retires(old, new) ==
     /\ new.generation >= old.generation
     /\ new.content = NoAddress
     /\ ~new.owed
 
-(* The answers of some endpoints change.  One step may change many         *)
-(* endpoints, because a plan can go live as a whole.                       *)
+(* The answers of some names change.  One step may change many names,      *)
+(* because a plan can go live as a whole.                                  *)
 Change ==
     /\ answers' \in [Endpoints -> Answering]
     /\ \A e \in Endpoints :
@@ -64,7 +64,7 @@ AnswersForward ==
           /\ answers'[e].generation = answers[e].generation
              => answers'[e].content \in {answers[e].content, NoAddress}]_answers
 
-(* An endpoint on which clients rely must have an address.                 *)
+(* A name on which clients rely must have an address.                      *)
 OwedIsAnswered == \A e \in Endpoints : answers[e].owed => answers[e].content # NoAddress
 
 (* The _bug_ configurations put this in the place of Renews.  It allows    *)

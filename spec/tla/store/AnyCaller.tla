@@ -1,8 +1,8 @@
 ------------------------------ MODULE AnyCaller ------------------------------
 (***************************************************************************)
-(* The store with the worst possible callers: any command may arrive, with *)
+(* The store with the worst possible clients: any command may arrive, with *)
 (* any arguments and at any time.  The behaviour of every planner, enactor *)
-(* or operator is a part of this, however slow, late or wrong that caller  *)
+(* or operator is a part of this, however slow, late or wrong that client  *)
 (* is.                                                                     *)
 (***************************************************************************)
 EXTENDS Promises
@@ -16,7 +16,7 @@ Store == INSTANCE Store
 
 vars == <<storeVars, witnessVars>>
 
-(* The endpoints that plan g may empty by using an override for enactors.  *)
+(* The names that plan g may empty by using an override for enactors.      *)
 PermittedTo(g) ==
     UNION {overrides[o].at : o \in {o \in DOMAIN overrides :
               /\ overrides[o].forEnactors /\ ~overrides[o].expired
@@ -47,8 +47,8 @@ RollBackAndFreeze(e, to)  == Store!RollBackAndFreeze(e, to)  /\ Witness({})
 SetGuards(s, least)       == Store!SetGuards(s, least)       /\ Witness({})
 SetHistoryLimit(limit)    == Store!SetHistoryLimit(limit)    /\ Witness({})
 
-(* An override permits changes only at the endpoints that it names, and    *)
-(* only while it is in force.                                              *)
+(* An override permits changes only at the names that it lists, and only   *)
+(* while it is in force.                                                   *)
 Permitted(o) ==
     IF o \in DOMAIN overrides THEN
         IF ~overrides[o].expired /\ overrides[o].uses > 0 THEN overrides[o].at ELSE {}
@@ -200,8 +200,8 @@ NoWedge ==
           => Store!Holds(e, old.content) \/ ENABLED Store!RollBack(e, old.generation)
     /\ \A s \in frozen : ENABLED Store!Unfreeze({s})
 
-(* Promise 5 is that an atomic enactment makes the plan live at every      *)
-(* endpoint that the request names.                                        *)
+(* Promise 5 is that an atomic enactment makes the plan live at every name *)
+(* that the request lists.                                                 *)
 AtomicIsWhole ==
     [][\A g \in Generations, es \in SUBSET Endpoints :
           EnactPlan(g, es, "atomic") => \A e \in es : LiveGeneration(e)' = g]_storeVars
@@ -219,25 +219,25 @@ ReportsForward ==
     [][\A t \in DOMAIN held \cap DOMAIN held' : \A e \in Endpoints :
           HeldBy(t, e)' >= HeldBy(t, e)]_storeVars
 
-(* An endpoint that an operator has frozen must not change, whoever sends  *)
-(* the command and whichever override it names.  If a rollback has frozen  *)
-(* it, only a rollback or a direct write may change it.                    *)
+(* A name that an operator has frozen must not change, whoever sends the   *)
+(* command and whichever override it names.  If a rollback has frozen it,  *)
+(* only a rollback or a direct write may change it.                        *)
 FrozenStay ==
     [][\A e \in DOMAIN endpoints : IsFrozen(e) =>
           /\ e \in DOMAIN endpoints'
           /\ \/ endpoints'[e] = endpoints[e]
              \/ ~IsFrozenForAll(e) /\ LiveGeneration(e)' = Store!Drawn]_storeVars
 
-(* A rollback with a freeze must leave the endpoint frozen, so that the    *)
-(* next plan cannot undo it.                                               *)
+(* A rollback with a freeze must leave the name frozen, so that the next   *)
+(* plan cannot undo it.                                                    *)
 RollBackHolds ==
     [][\A e \in Endpoints, to \in Generations :
           RollBackAndFreeze(e, to) => IsFrozen(e)']_storeVars
 
-(* A new content must have as many addresses as the endpoint's setting     *)
-(* requires, or else the zone's setting.  The exceptions are an endpoint   *)
-(* that is retired on purpose, one that had too few addresses before and   *)
-(* loses none, and a rollback.                                             *)
+(* A new content must have as many addresses as the name's setting         *)
+(* requires, or else the zone's setting.  The exceptions are a name that   *)
+(* is retired on purpose, one that had too few addresses before and loses  *)
+(* none, and a rollback.                                                   *)
 EnoughAddresses ==
     [][\A e \in DOMAIN endpoints' :
           (/\ e \in owed'
@@ -263,8 +263,8 @@ UsesAreForEnding ==
           overrides'[o].uses < overrides[o].uses =>
           \E e \in Endpoints : Answer(e) # NoAddress /\ Answer(e)' = NoAddress]_storeVars
 
-(* An override for enactors must let them enact a plan at every endpoint   *)
-(* that it names, however they divide the plan into slices.                *)
+(* An override for enactors must let them enact a plan at every name that  *)
+(* it lists, however they divide the plan into slices.                     *)
 OverridesReachEnactors ==
     \A g \in Sealed : \A e \in PermittedTo(g) \cap Endpoints :
         WantedAt(g, e) => ENABLED Store!EnactPlan(g, {e}, "independent")
@@ -293,7 +293,7 @@ NothingRolledBack ==
         live.generation \notin DOMAIN plans
         => live.content \in {NoAddress, live.generation}
 
-(* A retired endpoint is still in the store.                               *)
+(* A retired name is still in the store.                                   *)
 NothingRetired == \A e \in DOMAIN endpoints : Answer(e) # NoAddress
 
 (* The store has forgotten a deleted name, and a plan that waits can still *)
@@ -305,7 +305,7 @@ NoneForgottenBeforeItsReturn ==
 NothingOutlivesItsPlan ==
     \A e \in DOMAIN endpoints : ~HasStatus(endpoints[e].live.content, "cleaned")
 
-(* An endpoint is live in a zone that was deleted and created again.       *)
+(* A name is live in a zone that was deleted and created again.            *)
 NoZoneMadeAgain == zone.exists /\ zone.floor > 0 => endpoints = <<>>
 
 (* A plan is kept only because of a claim.                                 *)
@@ -316,14 +316,14 @@ NoneClaimedAlone ==
 NoneHeldAlone ==
     \A g \in HeldSomewhere : IsWanted(g) \/ g \in Claimed
 
-(* A plan waits at a frozen endpoint.                                      *)
+(* A plan waits at a frozen name.                                          *)
 NoneHeldUp ==
     \A g \in Sealed, e \in Endpoints : WantedAt(g, e) => ~IsFrozen(e)
 
 (* An override has no uses left.                                           *)
 NoneUsedUp == \A o \in DOMAIN overrides : overrides[o].uses > 0
 
-(* An endpoint has fewer addresses than its zone requires.                 *)
+(* A name has fewer addresses than its zone requires.                      *)
 NoneBelowItsZone ==
     ZoneItself \in DOMAIN guards => \A e \in DOMAIN endpoints :
         AddressesIn(Answer(e)) \in {0} \cup (guards[ZoneItself]..2)

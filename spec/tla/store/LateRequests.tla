@@ -4,7 +4,7 @@
 (* and more than once.  The sender of a request may have crashed long      *)
 (* before it arrives, so this module has no enactors, only requests.       *)
 (*                                                                         *)
-(* A caller that gets no reply cannot know whether its request was lost,   *)
+(* A client that gets no reply cannot know whether its request was lost,   *)
 (* is late, or was carried out and only the reply was lost.  It sends the  *)
 (* request again under the same id, and every copy may still arrive.  So a *)
 (* request stays in the network for ever once it is sent.  It may arrive   *)
@@ -102,8 +102,8 @@ SendEnactPlan(g, es) ==
     /\ g \in Sealed /\ es \subseteq Covers(g)
     /\ Sent([does |-> "EnactPlan", plan |-> g, slice |-> es])
 
-(* A caller sends a put.  A conditional put names the generation that the  *)
-(* caller saw, and is accepted only while that generation is live.         *)
+(* A client sends a put.  A conditional put names the generation that the  *)
+(* client saw, and is accepted only while that generation is live.         *)
 SendPutRecordSets(e, conditional) ==
     /\ e \in DOMAIN endpoints
     /\ Sent([does |-> "PutRecordSets", endpoint |-> e,

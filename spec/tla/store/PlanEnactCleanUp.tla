@@ -41,8 +41,8 @@ OpenPlan ==
     /\ Cardinality(Open) < MaxOpen
     /\ Store!OpenPlan /\ Witness({}) /\ UNCHANGED enactors
 
-(* A planner adds some endpoints to its plan.  A planner that is wrong     *)
-(* gives them no address.                                                  *)
+(* A planner adds some names to its plan.  A planner that is wrong gives   *)
+(* them no address.                                                        *)
 StageRecordSets(g, es) ==
     /\ \E c \in IF g \in WrongPlans THEN {g, NoAddress} ELSE {g} :
           Store!StageRecordSets(g, [e \in es |-> c])
@@ -53,7 +53,7 @@ SealPlan(g) == Store!SealPlan(g) /\ Witness({}) /\ UNCHANGED enactors
 -----------------------------------------------------------------------------
 (* Enactors *)
 
-(* An enactor picks a plan, and notes the endpoints at which it is newer.  *)
+(* An enactor picks a plan, and notes the names at which it is newer.      *)
 (* This list can be out of date by the time the enactor writes.            *)
 ReadPlans(n, g) ==
     /\ enactors[n] = Idle
@@ -190,7 +190,7 @@ Symmetry == Permutations(Enactors) \cup Permutations(Endpoints)
 (* Liveness assumes that each program continues when it can, and that an   *)
 (* enactor which crashes again and again still makes progress now and      *)
 (* then.  It does not assume that anyone opens a plan, starts a cleanup,   *)
-(* or repairs anything by hand.  Its models have no wrong plans, because   *)
+(* or repairs anything manually.  Its models have no wrong plans, because  *)
 (* the guard never-empty rightly keeps such a plan from going live.        *)
 FairSpec ==
     /\ Init /\ [][Planners \/ Fleet \/ Operator]_vars
@@ -202,14 +202,14 @@ FairSpec ==
         /\ WF_vars(\E slice \in SUBSET Endpoints : EnactPlanRefused(n, slice))
         /\ SF_vars(\E slice \in SUBSET Endpoints : EnactPlan(n, slice))
 
-(* In the end, every endpoint of a sealed plan must have that plan or a    *)
-(* newer generation.                                                       *)
+(* In the end, every name of a sealed plan must have that plan or a newer  *)
+(* generation.                                                             *)
 NewestGetsLive ==
     \A g \in Generations, e \in Endpoints :
         (g \in Sealed /\ e \in Covers(g)) ~> (LiveGeneration(e) >= g)
 
-(* Whatever has happened before, every endpoint of an open plan must get   *)
-(* that plan or a newer generation in the end.                             *)
+(* Whatever has happened before, every name of an open plan must get that  *)
+(* plan or a newer generation in the end.                                  *)
 Recovers ==
     \A g \in Generations, e \in Endpoints :
         (g \in Open /\ e \in Covers(g)) ~> (LiveGeneration(e) >= g)
@@ -229,13 +229,13 @@ NoneHoldsACleanedPlan ==
     \A n \in Enactors : enactors[n].doing = "enacting" =>
         enactors[n].plan \in Sealed
 
-(* A plan is live at one endpoint and still wanted at another, and all     *)
-(* enactors are down.                                                      *)
+(* A plan is live at one name and still waits at another, and all enactors *)
+(* are down.                                                               *)
 NonePassesHalf ==
     (\A n \in Enactors : enactors[n] = Down) =>
         \A g \in LiveSomewhere : ~IsWanted(g)
 
-(* Two endpoints have different generations, and no plan is waiting.       *)
+(* Two names have different generations, and no plan is waiting.           *)
 NoneSettles == (\A g \in Sealed : ~IsWanted(g)) => Cardinality(LiveSomewhere) <= 1
 
 =============================================================================

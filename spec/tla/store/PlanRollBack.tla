@@ -2,9 +2,9 @@
 (***************************************************************************)
 (* The rollback of a plan restores exactly what the plan changed.          *)
 (*                                                                         *)
-(* Plans in this module name every endpoint, as those of `plan submit` do, *)
-(* and restate the endpoints that they do not change.  So the live         *)
-(* generation of an endpoint does not show which plan changed it.          *)
+(* Plans in this module list every name, as those of `plan submit` do, and *)
+(* restate the names that they do not change.  So the live generation of a *)
+(* name does not show which plan changed it.                               *)
 (***************************************************************************)
 EXTENDS Commands
 
@@ -26,7 +26,7 @@ Settled == Open = {} /\ \A g \in Sealed : ~IsWanted(g)
 (* A planner opens a plan.                                                 *)
 Begin == Settled /\ lastGeneration \in 1..(MaxGeneration - 2) /\ OpenPlan /\ Witness
 
-(* The planner stages every endpoint, and changes some of them.            *)
+(* The planner stages every name, and changes some of them.                *)
 Write(g, changed) ==
     /\ g \in Open /\ Covers(g) = {}
     /\ StageRecordSets(g, [e \in Endpoints |-> IF e \in changed THEN g ELSE Answer(e)])
@@ -35,13 +35,13 @@ Write(g, changed) ==
 (* The planner seals its plan.                                             *)
 Seal(g)    == SealPlan(g) /\ Witness
 
-(* The plan goes live at all its endpoints.                                *)
+(* The plan goes live at all its names.                                    *)
 Enact(g)   == EnactWholePlan(g, "atomic", FALSE) /\ Witness
 
 (* A plan is deleted.                                                      *)
 Abandon(g) == Settled /\ AbandonPlan(g) /\ Witness
 
-(* An operator writes some endpoints directly.                             *)
+(* An operator writes some names directly.                                 *)
 Put(es)    == Settled /\ PutAll(es) /\ Witness
 
 (* An operator rolls a plan back.                                          *)
@@ -69,19 +69,19 @@ EarlyStep == BeginEarly \/ \E g \in Generations : Write(g, Endpoints) \/ Seal(g)
 EarlySpec == Init /\ [][EarlyStep]_vars
 
 -----------------------------------------------------------------------------
-(* The endpoints at which plan g has replaced earlier addresses.           *)
+(* The names at which plan g has replaced earlier addresses.               *)
 Authored(g) ==
     {e \in Endpoints : author[e] = g /\ Places(e, Previous) # {} /\ Before(e, Previous) # NoAddress}
 
-(* The rollback of a plan must restore and freeze exactly the endpoints    *)
-(* whose addresses that plan has replaced.                                 *)
+(* The rollback of a plan must restore and freeze exactly the names whose  *)
+(* addresses that plan has replaced.                                       *)
 RestoresWhatChanged ==
     [][\A g \in Generations : Undo(g) =>
           /\ {e \in Endpoints : Answer(e)' # Answer(e)} = Authored(g)
           /\ frozen' = frozen \cup Authored(g)]_vars
 
-(* After its rollback, no enactor may change an endpoint with the rest of  *)
-(* a plan.                                                                 *)
+(* After its rollback, no enactor may change a name with the rest of a     *)
+(* plan.                                                                   *)
 RestStaysOut ==
     [][\A g \in Sealed : UndoEarly(g) => \A e \in Covers(g) : (Accepts(g, e) => Holds(e, plans[g].content[e]))']_vars
 

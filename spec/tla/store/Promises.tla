@@ -17,8 +17,8 @@ WitnessInit ==
     /\ owed = {}
 
 (* Every command updates the witnesses with this action.  `retired` are    *)
-(* the endpoints that the command was allowed to empty, by an override of  *)
-(* the guard never-empty.                                                  *)
+(* the names that the command was allowed to empty, by an override of the  *)
+(* guard never-empty.                                                      *)
 Witness(retired) ==
     /\ highest' = [e \in Endpoints |->
           IF e \in DOMAIN endpoints' /\ endpoints'[e].live.generation > highest[e]
@@ -31,21 +31,20 @@ TypeOK ==
     /\ highest \in [Endpoints -> 0..MaxGeneration]
     /\ owed \subseteq Endpoints
 
-(* Promise 1 is that an endpoint never goes back to an older generation,   *)
-(* even after the endpoint or its zone was deleted.                        *)
+(* Promise 1 is that a name never goes back to an older generation, even   *)
+(* after the name or its zone was deleted.                                 *)
 ForwardOnly ==
     \A e \in DOMAIN endpoints : endpoints[e].live.generation >= highest[e]
 
 (* Promise 1 for single steps is that each step either raises the          *)
-(* generation of an endpoint, or leaves its generation and content as they *)
-(* are.                                                                    *)
+(* generation of a name, or leaves its generation and content as they are. *)
 StepsForward ==
     [][\A e \in DOMAIN endpoints \cap DOMAIN endpoints' :
           \/ endpoints'[e].live.generation > endpoints[e].live.generation
           \/ endpoints'[e].live = endpoints[e].live]_storeVars
 
-(* Promise 2 is that an endpoint with an address keeps at least one,       *)
-(* unless it is retired on purpose.                                        *)
+(* Promise 2 is that a name with an address keeps at least one, unless it  *)
+(* is retired on purpose.                                                  *)
 NeverEmpty == \A e \in owed : Answer(e) # NoAddress
 
 (* While a plan exists, the content that is live under its generation must *)

@@ -108,7 +108,7 @@ ASSUME Without \subseteq
       "cancel goes back", "confirmation ends", "later TTLs count",
       "algorithm signs first", "algorithm signs last", "past validity counts" }
 
-\* An endpoint takes a generation only if it is newer than the live one.
+\* A name takes a generation only if it is newer than the live one.
 Fence == "fence" \notin Without
 
 \* That comparison and the write are one step.
@@ -126,19 +126,19 @@ DrawFirst == "draw first" \notin Without
 \* Live and earlier contents are stored by value, and do not point to a plan.
 LiveByValue == "live by value" \notin Without
 
-\* The guard: an endpoint that answers keeps an address.
+\* The guard: a name that answers keeps an address.
 NeverEmptyGuard == "never empty" \notin Without
 
 \* Enacting a plan does not ask for the plan that was live before it.
 NoPredecessor == "no predecessor" \notin Without
 
-\* An atomic plan goes live at all the endpoints asked for, or at none.
+\* An atomic plan goes live at all the names asked for, or at none.
 WholePlans == "whole plans" \notin Without
 
 \* A rollback makes old content live under a new generation.
 RollBackDraws == "rollback draws" \notin Without
 
-\* A retired endpoint keeps its generation.
+\* A retired name keeps its generation.
 RetiredStay == "retired stay" \notin Without
 
 \* A zone made again starts above every generation drawn before its deletion,
@@ -164,8 +164,8 @@ SpareHeld    == "spare held"    \notin Without
 \* plan.
 NeededOnly == "needed only" \notin Without
 
-\* An endpoint's history has one entry for each change of its record sets, and
-\* none for a plan that left them as they were.
+\* A name's history has one entry for each change of its record sets, and none
+\* for a plan that left them as they were.
 OnlyChanges == "only changes" \notin Without
 
 \* A report counts only if it is newer than what was reported before.
@@ -190,7 +190,7 @@ ChangeOutlivesRestating == "change outlives restating" \notin Without
 AddedNamesStay == "added names stay" \notin Without
 
 \* An override loses a use in the step that needs it, lifts nothing without one
-\* or once it has run out, and only at the endpoints it names.
+\* or once it has run out, and only at the names that it lists.
 OverrideConsumed == "override consumed" \notin Without
 OverrideUses     == "override uses"     \notin Without
 OverrideExpires  == "override expires"  \notin Without
@@ -205,13 +205,13 @@ EnactmentsBring == "enactments bring" \notin Without
 OnlyMarked      == "only marked"      \notin Without
 OneUseAPlan     == "one use a plan"   \notin Without
 
-\* The guard: an endpoint holds at least as many addresses as set for it.
+\* The guard: a name holds at least as many addresses as set for it.
 MinAddressesGuard == "min addresses" \notin Without
 
-\* A setting at an endpoint counts for more than its zone's.
+\* A setting at a name counts for more than its zone's.
 NearerWins == "nearer wins" \notin Without
 
-\* An endpoint forgets what its zone's limit does not let it keep.
+\* A name forgets what its zone's limit does not let it keep.
 HistoryLimited == "history limit" \notin Without
 
 \* The store keeps a deleted name while an older sealed plan names it, and while
@@ -225,15 +225,15 @@ TargetsRemember == "targets remember" \notin Without
 -----------------------------------------------------------------------------
 (* Plans of differences *)
 
-\* An endpoint is left out only if no older plan of a planner that is still
-\* being written could go live there.
+\* A name is left out only if no older plan of a planner that is still being
+\* written could go live there.
 OpenPlansCount == "open plans count" \notin Without
 
 \* What a sealed plan brings counts, and not only what is live.
 SealedPlansCount == "sealed plans count" \notin Without
 
-\* An endpoint is compared again when a plan that no planner made goes live
-\* there after a newer comparison.
+\* A name is compared again when a plan that no planner made goes live there
+\* after a newer comparison.
 LatePlansCount == "late plans count" \notin Without
 
 -----------------------------------------------------------------------------
@@ -255,25 +255,28 @@ PlansWithdrawn == "plans withdrawn" \notin Without
 \* A planner withdraws only plans from before it took in its files.
 OnlyOlderWithdrawn == "only older withdrawn" \notin Without
 
-\* A hand edit stays while the wish is what planners last asked for.
+\* A manual change stays while the desired state is what planners last asked
+\* for.
 HandEditsStay == "hand edits stay" \notin Without
 
-\* A hand edit ends when the wish changes.
+\* A manual change ends when the desired state changes.
 HandEditsEnd == "hand edits end" \notin Without
 
-\* A new wish is planned even if a hand edit has already made it live.
+\* A new desired state is planned even if a manual change has already made it
+\* live.
 EqualPlanEndsMark == "equal plan ends mark" \notin Without
 
-\* A plan that a hand edit overtakes is what planners last asked for.
+\* A plan that a manual change overtakes is what planners last asked for.
 OvertakenPlanCounts == "overtaken plan counts" \notin Without
 
-\* A hand edit that overtakes a new wish does not keep earlier hand edits.
+\* A manual change that overtakes a new desired state does not keep earlier
+\* manual changes.
 MarkStartsAgain == "mark starts again" \notin Without
 
 \* A put of one record type does not cancel a planned change of another.
 TypesApart == "types apart" \notin Without
 
-\* A second hand edit keeps the record types of the first.
+\* A second manual change keeps the record types of the first.
 TypesAddUp == "types add up" \notin Without
 
 \* A planner leaves a name to a planner with newer files.
@@ -293,10 +296,10 @@ SameFilesShare == "same files share" \notin Without
 \* This rule is only for planners of release 0.3.0.
 FilesOrderedByIntake == "files ordered by intake" \notin Without
 
-\* A name that is changed by hand keeps the origin of what was planned.
+\* A name that is changed manually keeps the origin of what was planned.
 MarkKeepsOrigin == "mark keeps origin" \notin Without
 
-\* A name that enters the files is planned, whatever was done to it by hand.
+\* A name that enters the files is planned, whatever was done to it manually.
 ReturnEndsMark == "return ends mark" \notin Without
 
 -----------------------------------------------------------------------------
@@ -308,7 +311,7 @@ MarkerOrders == "marker orders" \notin Without
 \* The target compares the marker in the update itself.
 TargetCompares == "target compares" \notin Without
 
-\* It compares the generations of all endpoints that share the marker.
+\* It compares the generations of all names that share the marker.
 WholeMarker == "whole marker" \notin Without
 
 \* Record sets and marker change in one update, whole or not at all.
@@ -329,7 +332,7 @@ ClaimsExpire == "claims expire" \notin Without
 \* The guard velocity remembers earlier removals at an alias too.
 AliasRemembers == "alias remembers" \notin Without
 
-\* In a failover, giving up a spare for a better address is no removal.
+\* In a failover, giving up a backup for a better address is no removal.
 SparesGoFreely == "spares go freely" \notin Without
 
 \* An address that returns in a failover takes back one of the latest removals.
@@ -366,7 +369,7 @@ BudgetAddsUp == "budget adds up" \notin Without
 PutsSpend    == "puts spend"     \notin Without
 
 -----------------------------------------------------------------------------
-(* Definitions, facts and answers *)
+(* Routing policies, facts and answers *)
 
 \* An edit and an undo select the answer from the present facts.
 WritesSelect == "writes select" \notin Without
@@ -383,7 +386,7 @@ RefreshKeepsFence == "refresh keeps fence" \notin Without
 \* A plan that is older than a refresh gives the answer a fresh generation.
 FreshGeneration == "fresh generation" \notin Without
 
-\* A changed definition counts as a change, even if the answer stays.
+\* A changed routing policy counts as a change, even if the answer stays.
 DefinitionsCount == "definitions count" \notin Without
 
 \* A plan waits at a name until its new checks have results.
@@ -413,7 +416,7 @@ ReturnIsFree == "return is free" \notin Without
 \* An undo returns what the edit took from the budget and from velocity.
 UndoRefunds == "undo refunds" \notin Without
 
-\* A name that is given back is no longer marked as changed by hand.
+\* A name that is given back is no longer marked as changed manually.
 GiveBackEndsMark == "give-back ends mark" \notin Without
 
 \* A dead address that has a healthy replacement is no removal.
@@ -462,24 +465,25 @@ IsTaken(step) == step \notin Without
 UndoNeverWaits == "undo never waits" \notin Without
 
 -----------------------------------------------------------------------------
-(* Verdicts *)
+(* Health states *)
 
-\* The store keeps votes and verdicts when reports expire.
+\* The store keeps votes and health states when reports expire.
 VerdictsStay == "verdicts stay" \notin Without
 
-\* A ballot without votes keeps its verdict.
+\* A ballot without votes keeps its health state.
 VerdictOutlivesVotes == "verdict outlives votes" \notin Without
 
-\* A verdict keeps the last weight that was known.
+\* A health state keeps the last weight that was known.
 WeightStays == "weight stays" \notin Without
 
-\* A result of fewer checks than `rise` does not count against the verdict.
+\* A result of fewer checks than `rise` does not count against the health state.
 TentativeWaits == "tentative waits" \notin Without
 
-\* A planner without a vote contradicts the verdict only with checks that began later.
+\* A planner without a vote contradicts the health state only with checks that began
+\* later.
 StaleResultWaits == "stale result waits" \notin Without
 
-\* Another weight contradicts the verdict too.
+\* Another weight contradicts the health state too.
 WeightsDisagree == "weights disagree" \notin Without
 
 \* Those checks must also be later than the last loss of a vote.
@@ -515,7 +519,7 @@ UnconfirmedVoteEnds == "unconfirmed vote ends" \notin Without
 \* A planner loses its votes with its role.
 RoleEndsVote == "role ends vote" \notin Without
 
-\* A ballot goes when all its callers have lost their roles.
+\* A ballot goes when all its principals have lost their roles.
 BallotNeedsCaller == "ballot needs caller" \notin Without
 
 \* When a planner gains a role, its stored results count only where they agree.
@@ -524,13 +528,13 @@ GrantBringsNoNews == "grant brings no news" \notin Without
 \* A check whose schedule was edited begins with the votes that it had.
 SiblingIsInherited == "sibling is inherited" \notin Without
 
-\* The leader forgets a verdict that no name uses and no planner reports.
+\* The leader forgets a health state that no name uses and no planner reports.
 UnusedVerdictsGo == "unused verdicts go" \notin Without
 
 \* It keeps those that a name uses.
 UsedVerdictsStay == "used verdicts stay" \notin Without
 
-\* A restore keeps votes and verdicts.
+\* A restore keeps votes and health states.
 VerdictsAreRestored == "verdicts are restored" \notin Without
 
 \* The upgrade makes votes of the reports.
@@ -542,7 +546,7 @@ UpgradeMakesVerdicts == "upgrade makes verdicts" \notin Without
 \* Unchecked members count as dead for clients whose answer works without their pool.
 FirstVerdictsWait == "first verdicts wait" \notin Without
 
-\* A drain moves no client to a backend with an old verdict.
+\* A drain moves no client to a backend with a stale health state.
 DrainDoubtsOld == "drain doubts old" \notin Without
 
 \* It does if nothing else works, because the record would otherwise fail open.
@@ -620,7 +624,7 @@ LiveIsDefined == "live is defined" \notin Without
 \* Until the name has a check, its condition is "unchecked".
 UndefinedIsListed == "undefined is listed" \notin Without
 
-\* That definition has the stored values, and none of the plan.
+\* That routing policy has the stored values, and none of the plan.
 ValuesAreStored == "values are stored" \notin Without
 
 \* The refresh that defines a name leaves its fence.
@@ -647,7 +651,7 @@ DrainScopeHeeded == "drain scope heeded" \notin Without
 -----------------------------------------------------------------------------
 (* Rollouts  *)
 
-\* The store refuses a change for which the stage has no room.
+\* The store refuses a change for which the stage has no capacity left.
 StageLimits == "stage limits" \notin Without
 
 \* A change from other files starts at the first stage.
@@ -671,7 +675,7 @@ AbortHolds == "abort holds" \notin Without
 \* Only a change within the stored pools is a failover.
 FailOversStayInPools == "failovers stay in pools" \notin Without
 
-\* A failover takes no room in a stage, and no abort holds it.
+\* A failover does not count against a stage, and no abort holds it.
 FailOversSkipStages == "failovers skip stages" \notin Without
 
 \* A second change of a name keeps the copy from before the rollout.
@@ -680,7 +684,7 @@ FirstCopyStays == "first copy stays" \notin Without
 \* A manual change deletes the copy of its name.
 HandEditsDropCopies == "hand edits drop copies" \notin Without
 
-\* A repair by hand sends a rollout back to its first stage.
+\* A manual repair sends a rollout back to its first stage.
 RepairStartsAgain == "repair starts again" \notin Without
 
 \* An abort restores the copies under a new generation.
@@ -698,21 +702,21 @@ MixedStageRepeats == "mixed stage repeats" \notin Without
 \* A backend is down if most of the planners that check it report it down.
 MostDecide == "most decide" \notin Without
 
-\* Of these, only those count whose callers plan in the zone, and each caller
-\* has one vote, however many planners it runs.
+\* Of these, only those count whose principals plan in the zone, and each
+\* principal has one vote, however many planners it runs.
 ZonePlanners == "zone planners" \notin Without
 OneVote      == "one vote"      \notin Without
 
 -----------------------------------------------------------------------------
 (* Access *)
 
-\* The store checks the rights of a caller in the write itself.
+\* The store checks the rights of a principal in the write itself.
 PermittedInWrite == "permitted in write" \notin Without
 
 \* A role counts over its scope only.
 ScopeHeeded == "scope heeded" \notin Without
 
-\* A caller without a role may do nothing.
+\* A principal without a role may do nothing.
 DenyByDefault == "deny by default" \notin Without
 
 \* The last admin of the store is not revoked while access is enabled.
@@ -754,7 +758,7 @@ OtherValuesCount == "other values count" \notin Without
 \* Several addresses refund their deletion only if the same ones return.
 PoolsReturnWhole == "pools return whole" \notin Without
 
-\* No caller retires a name while the zone's budget is overdrawn.
+\* No client retires a name while the zone's budget is overdrawn.
 OverdraftStops == "overdraft stops" \notin Without
 
 \* A wait begins when all nodes and secondaries have its step.
@@ -859,6 +863,6 @@ DepartureDisputes == "departure disputes" \notin Without
 \* This rule is only for planners of release 0.3.0.
 DepartureKeepsDelay == "departure keeps delay" \notin Without
 
-\* A retired name that was brought back by hand is no orphan.
+\* A retired name that was brought back manually is no orphan.
 RestoredIsKept == "restored is kept" \notin Without
 =============================================================================

@@ -12,7 +12,7 @@ CONSTANTS
 (* The limits on plans, with the values that the Java state machine has.   *)
 (* A model that needs to reach a limit replaces it with a small number.    *)
 OpenLimit         == 1024    \* open plans in all
-OpenOfCallerLimit == 64      \* open plans of one caller; these models have only one
+OpenOfCallerLimit == 64      \* open plans of one client; these models have only one
 SealedLimit       == 2000    \* sealed plans, when another plan is opened
 
 VARIABLES
@@ -48,7 +48,7 @@ StoreItself == "store"
 
 EndpointsAndZone == Endpoints \cup {ZoneItself}
 
-(* A content is a number that stands for the record sets of an endpoint.   *)
+(* A content is a number that stands for the record sets of a name.        *)
 (* Content 0 has no address, and content n has the addresses that          *)
 (* generation n first proposed.                                            *)
 NoAddress == 0
@@ -154,7 +154,7 @@ IsWanted(g) ==
 NothingAnswers == \A e \in Endpoints : Answer(e) = NoAddress
 
 (* A freeze of the store includes the zone, and a freeze of the zone       *)
-(* includes its endpoints.                                                 *)
+(* includes its names.                                                     *)
 ZoneIsFrozen == {ZoneItself, StoreItself} \cap frozen # {}
 IsFrozen(e)  == e \in frozen \/ ZoneIsFrozen
 
@@ -164,7 +164,7 @@ IsFrozenForAll(e) == e \in frozen \ frozenByUndo \/ ZoneIsFrozen
 
 IsAmong(rejected, e, content) == \E r \in rejected : r.at = e /\ r.content = content
 
-(* The value of min-addresses at e.  The endpoint's own setting takes      *)
+(* The value of min-addresses at e.  The name's own setting takes          *)
 (* precedence over that of the zone.                                       *)
 LeastAddresses(e) ==
     IF e \in DOMAIN guards /\ NearerWins THEN guards[e]
@@ -181,7 +181,7 @@ Claimed       == {claim[2] : claim \in claims}
 
 LiveSomewhere == {endpoints[e].live.generation : e \in DOMAIN endpoints}
 
-(* The generations that are in the history of some endpoint.               *)
+(* The generations that are in the history of some name.                   *)
 Remembered ==
     UNION { {endpoints[e].history[i].generation : i \in DOMAIN endpoints[e].history}
             : e \in DOMAIN endpoints }

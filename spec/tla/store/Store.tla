@@ -6,12 +6,12 @@
 (*                                                                         *)
 (* An accepted command is a step.  A refused command changes nothing, so   *)
 (* it is not a step.  This module does not say who sends a command, when,  *)
-(* or how often.  The modules that use it add the callers, which may be    *)
+(* or how often.  The modules that use it add the clients, which may be    *)
 (* slow, late or forgetful.                                                *)
 (*                                                                         *)
-(* Names such as Fence and SpareWanted are the switches of Rules.tla.  All *)
-(* of them are TRUE except in the configurations that switch one off on    *)
-(* purpose.                                                                *)
+(* Identifiers such as Fence and SpareWanted are the switches of           *)
+(* Rules.tla.  All of them are TRUE except in the configurations that      *)
+(* switch one off on purpose.                                              *)
 (***************************************************************************)
 EXTENDS State
 
@@ -88,8 +88,7 @@ OpenPlan ==
     /\ UNCHANGED <<endpoints, zone, stopVars, limitVars, leaveVars, outerVars>>
 
 (* A planner adds record sets to an open plan.  A chunk is a function from *)
-(* some endpoints to their contents.  A plan names each endpoint only      *)
-(* once.                                                                   *)
+(* some names to their contents.  A plan lists each name only once.        *)
 StageRecordSets(g, chunk) ==
     /\ g \in Open \/ (~SealIsFinal /\ g \in Sealed)
     /\ SealIsFinal => Covers(g) \cap DOMAIN chunk = {}
@@ -118,8 +117,8 @@ SealPlan(g) ==
 KeepsAnswering(e, content) ==
     NeverEmptyGuard => (Answer(e) # NoAddress => content # NoAddress)
 
-(* The guard min-addresses.  An endpoint that already has too few          *)
-(* addresses may keep that number or gain some, but may not lose any.      *)
+(* The guard min-addresses.  A name that already has too few addresses may *)
+(* keep that number or gain some, but may not lose any.                    *)
 HoldsEnough(e, content) ==
     LET before == AddressesIn(Answer(e))
         after  == AddressesIn(content)
@@ -156,9 +155,8 @@ ChangedBy(e, g, content) ==
     ELSE IF e \notin DOMAIN endpoints /\ content = NoAddress THEN 0
     ELSE g
 
-(* Makes generation g live at the endpoints es.  An endpoint whose content *)
-(* stays the same gets the new generation, but no new entry in its         *)
-(* history.                                                                *)
+(* Makes generation g live at the names es.  A name whose content stays    *)
+(* the same gets the new generation, but no new entry in its history.      *)
 MakeLive(es, g, ContentAt(_)) ==
     endpoints' = [e \in DOMAIN endpoints \cup es |->
         IF e \in es
@@ -172,7 +170,7 @@ AlreadyLive(g, e) == e \in DOMAIN endpoints /\ LiveGeneration(e) = g
 
 (* Whether plan g may go live at e: it must pass the fence, the freezes,   *)
 (* the rejections and the guards.  An override lifts the guards at the     *)
-(* endpoints `lifted`.                                                     *)
+(* names `lifted`.                                                         *)
 AcceptsLifting(g, e, lifted) ==
     /\ zone.exists
     /\ e \in Covers(g)
@@ -186,9 +184,9 @@ Accepts(g, e) == AcceptsLifting(g, e, {})
 
 Enactable(g) == g \in Sealed \/ (~SealedOnly /\ g \in Open)
 
-(* An atomic enactment changes all endpoints of es or none.  An            *)
-(* independent enactment judges each endpoint by itself.  An endpoint at   *)
-(* which g is already live needs no change, and does not count as refused. *)
+(* An atomic enactment changes all names of es or none.  An independent    *)
+(* enactment judges each name by itself.  A name at which g is already     *)
+(* live needs no change, and does not count as refused.                    *)
 EnactLifting(g, es, mode, lifted) ==
     /\ Enactable(g)
     /\ LET accepted == {e \in es : AcceptsLifting(g, e, lifted)} IN
@@ -199,7 +197,7 @@ EnactLifting(g, es, mode, lifted) ==
         /\ rejections' = {r \in rejections : r.at \in accepted => r.plan >= g}
     /\ UNCHANGED <<lastGeneration, plans, zone, freezeVars, limitVars, lastOverride, outerVars>>
 
-(* The endpoints at which override o lifts the guards.                     *)
+(* The names at which override o lifts the guards.                         *)
 LiftedBy(o) == IF OverrideScope THEN overrides[o].at ELSE EndpointsAndZone
 
 (* Whether an earlier slice of plan g has already taken a use of override  *)
@@ -232,8 +230,8 @@ UsedByPlan(g, o) ==
              !.uses = @ - 1,
              !.usedBy = IF overrides[o].forEnactors THEN (@ \cap Sealed) \cup {g} ELSE @]
 
-(* Takes the uses that an enactment of g at es needs.  The caller has      *)
-(* named the overrides `named`, which lift the guards at the endpoints     *)
+(* Takes the uses that an enactment of g at es needs.  The client has      *)
+(* named the overrides `named`, which lift the guards at the names         *)
 (* `lifted`.  These overrides are used before any others.                  *)
 UseForPlan(g, es, named, lifted) ==
     IF DOMAIN overrides = {} THEN UNCHANGED overrides
@@ -244,8 +242,8 @@ UseForPlan(g, es, named, lifted) ==
          IN  overrides' = [o \in DOMAIN overrides |->
                               IF o \in used THEN UsedByPlan(g, o) ELSE overrides[o]]
 
-(* An enactor makes a sealed plan live at some of its endpoints.  The      *)
-(* store compares the generations and writes in this one step.             *)
+(* An enactor makes a sealed plan live at some of its names.  The store    *)
+(* compares the generations and writes in this one step.                   *)
 EnactPlan(g, es, mode) ==
     /\ EnactLifting(g, es, mode, LiftedFor(g))
     /\ UseForPlan(g, es, {}, {})
@@ -282,21 +280,21 @@ RollBackLifting(e, to, lifted) ==
     /\ lastGeneration' = IF RollBackDraws THEN Drawn ELSE lastGeneration
     /\ UNCHANGED <<plans, zone, limitVars, lastOverride, outerVars>>
 
-(* An operator rolls an endpoint back to an earlier content, under a new   *)
+(* An operator rolls a name back to an earlier content, under a new        *)
 (* generation.                                                             *)
 RollBack(e, to) ==
     /\ RollBackLifting(e, to, {})
     /\ UNCHANGED <<freezeVars, overrides>>
 
-(* An operator rolls an endpoint back and freezes it.  The freeze keeps a  *)
-(* later plan from undoing the rollback unnoticed.                         *)
+(* An operator rolls a name back and freezes it.  The freeze keeps a later *)
+(* plan from undoing the rollback unnoticed.                               *)
 RollBackAndFreeze(e, to) ==
     /\ RollBackLifting(e, to, {})
     /\ FreezeAgainstPlans(IF RollBackFreezes THEN {e} ELSE {})
     /\ UNCHANGED overrides
 
-(* A caller writes an endpoint directly, under a new generation.  This has *)
-(* the effect of opening, sealing and enacting a plan in one step.         *)
+(* A client writes a name directly, under a new generation.  This has the  *)
+(* effect of opening, sealing and enacting a plan in one step.             *)
 PutRecordSets(e) ==
     /\ CanDraw
     /\ zone.exists
@@ -306,9 +304,9 @@ PutRecordSets(e) ==
     /\ lastGeneration' = Drawn
     /\ UNCHANGED <<plans, zone, stopVars, limitVars, leaveVars, outerVars>>
 
-(* Removes the addresses of an endpoint at which the guards are lifted.    *)
-(* The endpoint itself stays, because its generation must outlive its      *)
-(* records: the fence has to refuse a late plan after a retirement too.    *)
+(* Removes the addresses of a name at which the guards are lifted.  The    *)
+(* name itself stays, because its generation must outlive its records: the *)
+(* fence has to refuse a late plan after a retirement too.                 *)
 MakeEmpty(e) ==
     /\ CanDraw
     /\ Answer(e) # NoAddress
@@ -320,8 +318,8 @@ MakeEmpty(e) ==
     /\ rejections' = Unwritten(rejections, {e}, LAMBDA x : NoAddress)
     /\ UNCHANGED <<plans, zone, freezeVars, limitVars, lastOverride, outerVars>>
 
-(* An operator retires an endpoint on purpose.  This action assumes that   *)
-(* the necessary override was granted.                                     *)
+(* An operator retires a name on purpose.  This action assumes that the    *)
+(* necessary override was granted.                                         *)
 DeleteRecordSets(e) ==
     /\ MakeEmpty(e)
     /\ UNCHANGED overrides
@@ -370,7 +368,7 @@ ForgetDeleted(es) ==
     /\ endpoints' = EndpointsWithout(es)
     /\ UNCHANGED <<lastGeneration, plans, zone, stopVars, limitVars, leaveVars, outerVars>>
 
-(* A caller gives up one plan, which may be open or sealed.                *)
+(* A client gives up one plan, which may be open or sealed.                *)
 AbandonPlan(g) ==
     /\ g \in Open \cup Sealed
     /\ SpareClaimed => g \notin Claimed
@@ -418,10 +416,10 @@ ForgetTarget(t) ==
 
 -----------------------------------------------------------------------------
 (* Freezes.  The subject of a freeze is the store, the zone, or some       *)
-(* endpoints.  An endpoint can be frozen even if nothing is live there.    *)
+(* names.  A name can be frozen even if nothing is live there.             *)
 
-(* An operator freezes endpoints, the zone or the store.  That replaces    *)
-(* the freeze of a rollback.                                               *)
+(* An operator freezes names, the zone or the store.  That replaces the    *)
+(* freeze of a rollback.                                                   *)
 Freeze(subjects) ==
     /\ subjects \cap frozen \subseteq frozenByUndo
     /\ frozen' = frozen \cup subjects
@@ -438,15 +436,15 @@ Unfreeze(subjects) ==
 -----------------------------------------------------------------------------
 (* Guards and limits *)
 
-(* An operator sets the guard min-addresses for the zone or for an         *)
-(* endpoint.  The value 0 removes the setting.                             *)
+(* An operator sets the guard min-addresses for the zone or for a name.    *)
+(* The value 0 removes the setting.                                        *)
 SetGuards(s, least) ==
     /\ zone.exists
     /\ guards' = IF least = 0 THEN [x \in DOMAIN guards \ {s} |-> guards[x]]
                  ELSE (s :> least) @@ guards
     /\ UNCHANGED <<liveVars, stopVars, historyLimit, leaveVars, outerVars>>
 
-(* An operator sets the length of the history.  Each endpoint drops the    *)
+(* An operator sets the length of the history.  Each name drops the        *)
 (* entries beyond that limit at its next change.                           *)
 SetHistoryLimit(limit) ==
     /\ zone.exists
@@ -454,9 +452,8 @@ SetHistoryLimit(limit) ==
     /\ UNCHANGED <<liveVars, stopVars, guards, leaveVars, outerVars>>
 
 -----------------------------------------------------------------------------
-(* Overrides.  An override lifts the guards at the endpoints that it       *)
-(* names.  If it also names ZoneItself, it allows the deletion of the      *)
-(* zone.                                                                   *)
+(* Overrides.  An override lifts the guards at the names that it lists.    *)
+(* If it also lists ZoneItself, it allows the deletion of the zone.        *)
 
 Grant(at, uses, forEnactors) ==
     /\ lastOverride' = lastOverride + 1
@@ -492,26 +489,26 @@ InForce(o) ==
     /\ OverrideUses => overrides[o].uses > 0
     /\ OverrideExpires => ~overrides[o].expired
 
-(* A change takes one use, however many of its endpoints need the          *)
-(* override.  It takes none if no guard would have refused the change.     *)
+(* A change takes one use, however many of its names need the override.    *)
+(* It takes none if no guard would have refused the change.                *)
 Use(o, needed) ==
     overrides' = IF (needed \/ ~OnlyNeededUses) /\ OverrideConsumed
                  THEN [overrides EXCEPT ![o].uses = @ - 1] ELSE overrides
 
-(* A caller enacts a plan, and names an override.                          *)
+(* A client enacts a plan, and names an override.                          *)
 EnactPlanBringing(g, es, mode, o) ==
     /\ InForce(o)
     /\ EnactLifting(g, es, mode, LiftedBy(o) \cup LiftedFor(g))
     /\ UseForPlan(g, es, {o}, LiftedBy(o))
 
-(* An operator rolls an endpoint back, and names an override.              *)
+(* An operator rolls a name back, and names an override.                   *)
 RollBackBringing(e, to, o) ==
     /\ InForce(o)
     /\ RollBackLifting(e, to, LiftedBy(o))
     /\ Use(o, \E old \in KeptOf(e, to) : ~KeepsAnswering(e, Recall(old, e)))
     /\ UNCHANGED freezeVars
 
-(* An operator retires an endpoint, and names an override.                 *)
+(* An operator retires a name, and names an override.                      *)
 DeleteRecordSetsBringing(e, o) ==
     /\ InForce(o)
     /\ e \in LiftedBy(o)
@@ -530,7 +527,7 @@ CreateZone ==
     /\ zone' = [zone EXCEPT !.exists = TRUE]
     /\ UNCHANGED <<plans, endpoints, stopVars, limitVars, leaveVars, outerVars>>
 
-(* Deleting a zone removes its endpoints, and their generations with them. *)
+(* Deleting a zone removes its names, and their generations with them.     *)
 (* The floor takes their place: no plan up to that generation can go live  *)
 (* in the zone if it is created again.  The settings of the zone are       *)
 (* removed too.  A freeze of any kind prevents the deletion.               *)

@@ -5,10 +5,10 @@
 (* messages.                                                               *)
 (*                                                                         *)
 (* The fence is at the target, which accepts an update only if its marker  *)
-(* is still the one that the enactor has read.  Endpoints share the        *)
-(* marker, so an update of another endpoint can change it in between.      *)
-(* Everything else may be late, lost or wrong: an update, its reply, a     *)
-(* report, and the enactor itself.                                         *)
+(* is still the one that the enactor has read.  Names share the marker, so *)
+(* an update of another name can change it in between.  Everything else    *)
+(* may be late, lost or wrong: an update, its reply, a report, and the     *)
+(* enactor itself.                                                         *)
 (***************************************************************************)
 EXTENDS Target
 
@@ -65,8 +65,7 @@ Push(n, e) ==
     /\ Turns(n, Waiting(enactors[n].plan, enactors[n].left, e, Marker))
     /\ UNCHANGED <<storeVars, target, mostHeld>>
 
-(* An enactor finds a newer generation in the marker, and skips the        *)
-(* endpoint.                                                               *)
+(* An enactor finds a newer generation in the marker, and skips the name.  *)
 FindsNewer(n, e) ==
     /\ At(n, e)
     /\ MarkerOrders /\ Marker[e] > enactors[n].plan
@@ -112,8 +111,8 @@ Restart(n) ==
 (* The network.  A message may be delivered several times, until its last  *)
 (* copy is lost.                                                           *)
 
-(* An update writes the whole marker.  For the other endpoints, it writes  *)
-(* the generations that the enactor has read.                              *)
+(* An update writes the whole marker.  For the other names, it writes the  *)
+(* generations that the enactor has read.                                  *)
 Holds(m) ==
     /\ target' =
           [e \in Endpoints |->
@@ -168,7 +167,7 @@ LoseMail(m) ==
     /\ mail' = mail \ {m}
     /\ UNCHANGED <<storeVars, target, enactors, mostHeld>>
 
-(* A caller reports that the target holds some plan, whether that is true  *)
+(* A client reports that the target holds some plan, whether that is true  *)
 (* or not.  With Deny, it makes the store forget the target.               *)
 Lie(g, es) == Store!ReportEnactment(TheTarget, g, es) /\ UNCHANGED targetVars
 Deny       == Store!ForgetTarget(TheTarget) /\ UNCHANGED targetVars
@@ -230,7 +229,7 @@ FairSpec      == Spec /\ Fairness
 FairLyingSpec == LyingSpec /\ Fairness
 
 (* In the end, the target must hold each sealed plan or a newer one, at    *)
-(* every endpoint of that plan.                                            *)
+(* every name of that plan.                                                *)
 NewestReachesTarget ==
     \A g \in Generations, e \in Endpoints :
         (g \in Sealed /\ e \in Covers(g)) ~> (target[e].generation >= g)

@@ -32,10 +32,10 @@ TargetInit ==
     /\ mostHeld = [e \in Endpoints |-> 0]
 
 -----------------------------------------------------------------------------
-(* One marker holds the generations of many endpoints, and here of all of  *)
+(* One marker holds the generations of many names, and here of all of      *)
 (* them.  An update replaces the marker in the same step as the record     *)
-(* sets of its endpoint.  Without the rule "marker orders", the marker is  *)
-(* a lock that records who wrote and when.  That distinguishes two writes, *)
+(* sets of its name.  Without the rule "marker orders", the marker is a    *)
+(* lock that records who wrote and when.  That distinguishes two writes,   *)
 (* but does not show which one is older.                                   *)
 Marker ==
     [e \in Endpoints |-> IF MarkerOrders THEN target[e].generation ELSE target[e].token]
@@ -71,8 +71,7 @@ IsNewestAt(g, e) ==
 (* be behind.                                                              *)
 Reported(e) == HeldBy(TheTarget, e)
 
-(* The endpoints of plan g that the target still lacks according to the    *)
-(* store.                                                                  *)
+(* The names of plan g that the target still lacks according to the store. *)
 Lacking(g) == {e \in Covers(g) : g > Reported(e)}
 IsDue(g)   == g \in Sealed /\ \E e \in Lacking(g) : IsNewestAt(g, e)
 
@@ -91,8 +90,8 @@ TargetTypeOK ==
 (* generation.                                                             *)
 TargetForwardOnly == \A e \in Endpoints : target[e].generation >= mostHeld[e]
 
-(* Promise 2 at a target is that an endpoint with an address keeps at      *)
-(* least one.                                                              *)
+(* Promise 2 at a target is that a name with an address keeps at least     *)
+(* one.                                                                    *)
 TargetNeverEmpty == \A e \in Endpoints : mostHeld[e] > 0 => target[e].content # NoAddress
 
 (* The content at the target must be exactly that of its generation.       *)

@@ -6,7 +6,7 @@
 (***************************************************************************)
 EXTENDS OutsideTargets
 
-(* The content of a plan does not matter here, only the endpoints that it  *)
+(* The content of a plan does not matter here, only the names that it      *)
 (* covers.                                                                 *)
 AnyPlan(statuses) ==
     [status : statuses, content : UNION {[es -> {NoAddress}] : es \in SUBSET Endpoints}]

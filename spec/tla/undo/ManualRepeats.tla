@@ -6,7 +6,7 @@
 (* overwrites it. A rollback must reject what either of them would write.  *)
 (*                                                                         *)
 (* Here, the files change the TXT records of all names, and operators have *)
-(* changed the addresses of some names by hand.                            *)
+(* changed the addresses of some names manually.                           *)
 (***************************************************************************)
 EXTENDS UndoRules
 

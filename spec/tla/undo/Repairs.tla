@@ -15,7 +15,7 @@ CONSTANT MaxActs
 VARIABLES
     dead,       \* the backends that are truly dead
     wanted,     \* the addresses: [values, ttl, isPool]
-    before,     \* what was wanted before the last edit
+    before,     \* the desired state before the last edit
     answer,
     freeze,     \* "none", "rollback" or "operator"
     hasText,    \* whether a later commit has added its TXT record

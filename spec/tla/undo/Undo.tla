@@ -4,7 +4,7 @@
 (*                                                                         *)
 (* An undo has three parts.  It restores earlier values.  It keeps the     *)
 (* undone values out: a rollback rejects them, and an abort holds the      *)
-(* zone.  And a rollback marks the record sets as changed by hand, so      *)
+(* zone.  And a rollback marks the record sets as changed manually, so     *)
 (* that plans leave them alone and go on with the others.                  *)
 (*                                                                         *)
 (* The properties read none of this.  They compare what the names have     *)
@@ -408,7 +408,7 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-(* Each commit and each act leads to one plan at most, so the programs     *)
+(* Each commit and each action leads to one plan at most, so the programs  *)
 (* come to rest.                                                           *)
 TypeOK == Len(plans) <= commit - 1 + Len(acts)
 

@@ -101,6 +101,6 @@ WholePoolIsKept == "whole pool is kept" \notin Without
 \* A static put replaces the pool in any case.
 StaticPins == "static pins" \notin Without
 
-\* A name whose pool was replaced by hand has the condition `static`.
+\* A name whose pool was replaced manually has the condition `static`.
 StaticIsListed == "static is listed" \notin Without
 =============================================================================

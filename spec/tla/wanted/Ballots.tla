@@ -1,15 +1,15 @@
 ------------------------------- MODULE Ballots ------------------------------
 (***************************************************************************)
-(* How the store turns the results of planners into verdicts.  This module *)
-(* has no variables; Verdicts.tla uses its operators.                      *)
+(* How the store turns the results of planners into health states.  This   *)
+(* module has no variables; Verdicts.tla uses its operators.               *)
 (*                                                                         *)
 (*   a finding   [isDown, weight], where the weight 0 is unknown           *)
 (*   a result    [finding, isTentative, began]; see Admits                 *)
 (*   a ballot    [callers, votes, verdict], where each planner's vote      *)
 (*               and the verdict are findings                              *)
 (*                                                                         *)
-(* Each planner has a caller of its own.  Backends.tla has the majority    *)
-(* among callers that run several planners.                                *)
+(* Each planner has a principal of its own.  Backends.tla has the majority *)
+(* among principals that run several planners.                             *)
 (***************************************************************************)
 EXTENDS Selection
 
@@ -27,14 +27,15 @@ Majority(votes, earlier) ==
     IN  Finding(2 * Cardinality({p \in DOMAIN votes : votes[p].isDown}) > Cardinality(DOMAIN votes),
                 IF weighing # {} THEN votes[Min(weighing)].weight ELSE IF WeightStays THEN earlier.weight ELSE 0)
 
-(* The ballot with other votes.  Without any, the verdict stays.           *)
+(* The ballot with other votes.  Without any, the health state stays.      *)
 Recounted(ballot, votes) ==
     [callers |-> ballot.callers,
      votes   |-> votes,
      verdict |-> IF DOMAIN votes = {} /\ VerdictOutlivesVotes THEN ballot.verdict
                  ELSE Majority(votes, ballot.verdict)]
 
-(* Whether the finding of planner p is none that the ballot must doubt.    *)
+(* Whether the finding of planner p is one that the ballot can accept      *)
+(* without a further check.                                                *)
 Agrees(ballot, p, finding) ==
     \/ ballot = NoBallot
     \/ IF p \in DOMAIN ballot.votes THEN finding.isDown \in {ballot.votes[p].isDown, ballot.verdict.isDown}
@@ -59,7 +60,7 @@ HasNews(before, after) ==
     \/ LostVoteIsNews /\ DOMAIN before.votes \ DOMAIN after.votes # {}
 
 (* The ballot once planner p has lost its role.  It goes with its last     *)
-(* caller.                                                                 *)
+(* principal.                                                              *)
 WithoutRole(ballot, p) ==
     IF ~RoleEndsVote THEN ballot
     ELSE IF ballot.callers \subseteq {p} /\ BallotNeedsCaller THEN NoBallot

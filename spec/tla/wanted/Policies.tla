@@ -10,8 +10,8 @@
 EXTENDS Selection
 
 CONSTANTS
-    Starts,        \* the definitions that the name may have at first; {} if it does not exist
-    Edits,         \* the definitions that a plan may give it; "none" empties it
+    Starts,        \* the routing policies that the name may have at first; {} if it does not exist
+    Edits,         \* the routing policies that a plan may give it; "none" empties it
     Backends,      \* the addresses that may fail, and whose reports may expire
     Drainable,     \* the addresses that may be drained
     Least,         \* the limit of min-addresses; 0 for none
@@ -30,7 +30,7 @@ ASSUME Least > 0 => Edits = {}
 VARIABLES
     facts,
     overrides,
-    wanted,        \* the name's definition
+    wanted,        \* the name's routing policy
     answer,
     weights,       \* of the addresses in the answer
     keptOut,       \* the addresses that only a drain keeps out
@@ -93,7 +93,7 @@ Refresh ==
 (* To keep them small, most models let each refresh come at once.          *)
 MayDisturb == (Starts = {} \/ versions # <<>>) /\ ("delay" \in Disturbances \/ ~isDue)
 
-(* Only a refresh withdraws the addresses of a definition.                 *)
+(* Only a refresh withdraws the addresses of a routing policy.             *)
 Edited(definition) ==
     LET selected == Select(definition, facts, answer, Trusted) IN
     IF ~HasChecks(definition) THEN Whole(definition)
@@ -110,7 +110,7 @@ Write(definition) ==
     /\ UNCHANGED <<facts, overrides>>
     /\ isDue' = NeedsRefresh'
 
-(* The name gets its first definition, while all backends are healthy.     *)
+(* The name gets its first routing policy, while all backends are healthy. *)
 Define(definition) == versions = <<>> /\ Write(definition)
 
 IsDead(definition) ==
@@ -144,7 +144,8 @@ Learn(next, left) ==
 (* The planners agree that a backend is up or down.                        *)
 SetVerdict(a, health) == a \in Backends /\ Learn([facts EXCEPT !.health[a] = health, !.old = @ \ {a}], overrides)
 
-(* The last report on a backend expires, so its verdict becomes old.       *)
+(* The last report on a backend expires, so its health state becomes       *)
+(* stale.                                                                  *)
 ReportExpires(a) == a \notin Unchecked(facts) /\ Learn([facts EXCEPT !.old = @ \cup {a}], overrides)
 
 (* An operator begins or ends a drain.                                     *)
@@ -154,8 +155,8 @@ SetDrain(a, strength) ==
 
 Everywhere(health) == [a \in Addresses |-> IF a \in Members("static") THEN "no check" ELSE health]
 
-(* The store has no verdicts any more, as after an upgrade during which no *)
-(* planner ran.                                                            *)
+(* The store has no health states any more, as after an upgrade during     *)
+(* which no planner ran.                                                   *)
 LoseVerdicts ==
     /\ "no verdicts" \in Disturbances
     /\ Learn([facts EXCEPT !.health = Everywhere("unchecked"), !.old = {}], overrides)
@@ -202,9 +203,9 @@ EndsAsNew ==
         answer = Whole(wanted) /\ \A a \in DOMAIN weights : weights[a] = Weight(wanted, a)
 
 (* A client must get a healthy backend if half of one of its pools is      *)
-(* healthy.  Otherwise the policy fallback must give it the record's own   *)
-(* values.  So must every policy while all pools are drained, if those     *)
-(* values have no check.                                                   *)
+(* healthy.  Otherwise the policy fallback must give it the default        *)
+(* answer.  So must every policy while all pools are drained, if that      *)
+(* answer has no check.                                                    *)
 FollowsPolicy ==
     IsAtRest => \A c \in Clients :
         IF ~IsUndrained
@@ -221,9 +222,9 @@ KeepsLast ==
                              \/ \E pool \in PoolsOf(c) : IsHalfUp(pool)
                              \/ answer[c] \subseteq Dead /\ answer'[c] \subseteq Up]_vars
 
-(* No answer may change because verdicts have become old or are missing.   *)
-(* Under the policy fail-open, the first few verdicts on a pool must not   *)
-(* draw clients away from a working answer.                                *)
+(* No answer may change because health states have become old or are       *)
+(* missing.  Under the policy fail-open, the first few health states of a  *)
+(* pool must not draw clients away from a working answer.                  *)
 IgnoranceMovesNobody ==
     [][/\ Unchecked(facts') \ Unchecked(facts) # {} /\ isDue' => isDue
        /\ IsRefresh /\ IsUndrained /\ Policy(wanted) = "fail-open" =>
@@ -231,14 +232,14 @@ IgnoranceMovesNobody ==
                  answer[c] \cap (pool \cup Dead) = {} /\ answer'[c] \subseteq pool => IsHalfUp(pool)]_vars
 
 (* Neither an edit nor a gentle drain may move a client to a backend that  *)
-(* only an old verdict calls healthy.                                      *)
+(* only a stale health state calls healthy.                                *)
 OldVerdictMovesNobody ==
     [][\A a \in (Entering \cap facts.old) \ Dead :
           /\ IsRefresh
           /\ \/ a \in keptOut \/ Drained(facts, Forced) # {}
              \/ a \in AllIn(Select(wanted, [facts EXCEPT !.drain = [b \in Addresses |-> NoDrain]], answer, Trusted))]_vars
 
-(* The age of verdicts must not bring a dead backend into an answer.       *)
+(* The age of health states must not bring a dead backend into an answer.  *)
 AgeRevivesNobody ==
     [][IsRefresh => \A a \in Entering \cap Dead :
           a \in AllIn(Select(wanted, [facts EXCEPT !.old = {}], answer, Trusted))]_vars
@@ -253,7 +254,7 @@ KeepsMinimum ==
 (* healthy one.                                                            *)
 DeadWeighsLeast == ~isDue => \A a \in AllIn(answer) \cap Dead, b \in AllIn(answer) \cap Up : weights[a] <= weights[b]
 
-(* Without an override, no new definition may take the last working        *)
+(* Without an override, no new routing policy may take the last working    *)
 (* address from a client.                                                  *)
 EditKeepsWorking ==
     [][wanted' \notin {wanted, "none"} /\ "dead-answer" \notin overrides =>

@@ -1,14 +1,14 @@
 ------------------------------ MODULE Selection ------------------------------
 (***************************************************************************)
-(* How the answer of a name follows from its definition and from the       *)
-(* facts.  This module has no variables.  The other modules of this directory *)
-(* use its operators in every write, undo, refresh and preview.            *)
+(* How the answer of a name follows from its routing policy and from the   *)
+(* facts.  This module has no variables.  The other modules of this        *)
+(* directory use its operators in every write, undo, refresh and preview.  *)
 (*                                                                         *)
-(* The facts have three fields.  `health` gives each address its verdict,  *)
-(* which is "up" or "down", or else "unchecked" or "no check".  `old` has  *)
-(* the addresses whose verdicts no planner reports any more.  `drain`      *)
-(* gives each address NoDrain, Gentle or Forced.  An answer gives each     *)
-(* client a set of addresses.                                              *)
+(* The facts have three fields.  `health` gives each address its health    *)
+(* state, which is "up" or "down", or else "unchecked" or "no check".      *)
+(* `old` has the addresses whose health states no planner reports any      *)
+(* more.  `drain` gives each address NoDrain, Gentle or Forced.  An answer *)
+(* gives each client a set of addresses.                                   *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, TLC, Rules
 
@@ -23,9 +23,9 @@ Record(policy, pools)   == [policy |-> policy, others |-> pools, europe |-> pool
 Regional(policy)        == [Record(policy, <<{1, 2}>>) EXCEPT !.europe = <<{3}>>]
 WithSorryPage(record)   == [record EXCEPT !.own = {5}]
 
-(* The definitions that a name can have.  Each has a policy, the pools of  *)
-(* each client in the order of preference, and the record's own values.    *)
-(* "static" stands for records without a check.                            *)
+(* The routing policies that a name can have.  Each has a failure policy,  *)
+(* the pools of each client in the order of preference, and the default    *)
+(* answer.  "static" stands for records without a check.                   *)
 Definitions ==
        "usual"             :> Record("fail-open", <<{1, 2}, {3}>>)
     @@ "weighted"          :> Record("fail-open", <<{1, 2, 3}, {4}>>)
@@ -64,7 +64,7 @@ Whole(definition) == [client \in Clients |-> Pools(definition, client)[1]]
 With(facts, health)      == {a \in Addresses : facts.health[a] = health}
 Drained(facts, strength) == {a \in Addresses : facts.drain[a] >= strength}
 
-(* The addresses that have no verdict, or only an old one.                 *)
+(* The addresses that have no health state, or only an old one.            *)
 Unchecked(facts) == With(facts, "unchecked") \cup facts.old
 
 (* The addresses that clients should not get.                              *)
@@ -134,10 +134,10 @@ Working(definition, facts, trusted) ==
     {a \in Values(definition) :
         facts.health[a] # "down" /\ (facts.health[a] = "unchecked" => a \in trusted)}
 
-(* The choice for one client.  A drain spares the last working address     *)
-(* unless it is forced, and always spares the last address.  It moves no   *)
-(* client to an address that only an old verdict calls healthy, unless     *)
-(* nothing else works.                                                     *)
+(* The choice for one client.  A drain keeps the last working address      *)
+(* unless it is forced, and always keeps the last address.  It moves no    *)
+(* client to an address that only a stale health state calls healthy,      *)
+(* unless nothing else works.                                              *)
 Choice(definition, client, facts, previous, trusted) ==
     LET working == TLCEval(Working(definition, facts, trusted))
         unknown == (Members(definition) \cap With(facts, "unchecked")) \ trusted
@@ -157,13 +157,13 @@ Choice(definition, client, facts, previous, trusted) ==
            /\ OldBeatsDead => (Sparing(doubted).addresses \cap working) \ doubted # {}
         THEN Sparing(doubted) ELSE plain
 
-(* The answer of a definition with checks.                                 *)
+(* The answer of a routing policy with checks.                             *)
 Select(definition, facts, previous, trusted) ==
     [client \in Clients |-> Choice(definition, client, facts, previous, trusted).addresses]
 
 (* The step "no-verdict" comes before all others in a refresh.  While no   *)
-(* member has a verdict, only the start or the end of a drain changes an   *)
-(* answer.  `keptOut` are the addresses that only a drain has kept out.    *)
+(* member has a health state, only the start or the end of a drain changes *)
+(* an answer.  `keptOut` are the addresses that only a drain has kept out. *)
 HasNoVerdict(definition, facts, previous, keptOut) ==
     /\ IsTaken("no-verdict")
     /\ \A a \in Members(definition) : facts.health[a] \notin {"up", "down"}

@@ -7,8 +7,8 @@
 (*                                                                         *)
 (* The main property is AnswerHasCause.  Release 0.3.0 breaks it, because  *)
 (* it counts whichever reports have not expired.  Here the answer follows  *)
-(* the verdicts in the same step; Wanted.tla has the delay of a refresh,   *)
-(* and the other causes of a new answer.                                   *)
+(* the health states in the same step; Wanted.tla has the delay of a       *)
+(* refresh, and the other causes of a new answer.                          *)
 (***************************************************************************)
 EXTENDS Ballots
 
@@ -36,7 +36,7 @@ VARIABLES
 
     roles,            \* the planners that may plan at the name
     schedules,        \* of the name's checks; {1, 2} while an edit of `rise` waits
-    isUpgraded,       \* whether the format has verdicts
+    isUpgraded,       \* whether the format has health states
     reports,          \* planner -> check -> finding, for the reports that have not expired
     voters,           \* see "Silence" in Ballots.tla
     ballots,          \* check -> ballot
@@ -71,7 +71,8 @@ IsOld(c)    == Deciding(c) # NoBallot /\ DOMAIN Deciding(c).votes \cap DOMAIN Re
 Health(ballot) == IF ballot = NoBallot THEN "unchecked" ELSE IF ballot.verdict.isDown THEN "down" ELSE "up"
 Verdicts       == [a \in Backends |-> Health(Deciding(<<a, Min(schedules)>>))]
 
-(* Without drains, the age of a verdict does not matter to the selection.  *)
+(* Without drains, the age of a health state does not matter to the        *)
+(* selection.                                                              *)
 Selected(verdicts, previous) ==
     LET facts == TLCEval([health |-> verdicts @@ [a \in Addresses |-> "no check"],
                           old    |-> {},
@@ -180,7 +181,7 @@ Unused ==
     {c \in If(UnusedVerdictsGo, Checks \ If(UsedVerdictsStay, LiveChecks)) :
         ballots[c] # NoBallot /\ \A p \in DOMAIN reports : c \notin DOMAIN reports[p]}
 
-(* The leader forgets the verdicts that no name uses and no planner        *)
+(* The leader forgets the health states that no name uses and no planner   *)
 (* reports.                                                                *)
 Forget ==
     /\ Unused # {} /\ ballots' = [c \in Unused |-> NoBallot] @@ ballots
@@ -218,7 +219,7 @@ ChangeWeight(weight) ==
     /\ Disturb /\ weight # capacity /\ capacity' = weight
     /\ UNCHANGED <<dead, blind, excluded, status, results, storeVars, missed, knownDead>>
 
-(* A planner loses its way to the backends, or finds it again.             *)
+(* A planner loses its connection to the backends, or regains it.          *)
 ChangeSight(p) ==
     /\ Disturb /\ blind' = Switched(blind, p)
     /\ UNCHANGED <<dead, capacity, excluded, status, results, storeVars, missed, knownDead>>
@@ -250,7 +251,7 @@ RevokeRole(p) ==
     /\ Conclude(results)
 
 (* An admin grants the role again.  The planner's stored report counts     *)
-(* where it agrees with the verdict.                                       *)
+(* where it agrees with the health state.                                  *)
 GrantRole(p) ==
     /\ p \notin roles /\ roles' = roles \cup {p}
     /\ ballots' = [c \in DOMAIN ReportOf(p) |->
@@ -262,7 +263,7 @@ GrantRole(p) ==
     /\ Conclude(results)
 
 (* A report arrives very late, and contradicts its planner's vote and the  *)
-(* verdict.                                                                *)
+(* health state.                                                           *)
 LateReport(p, c) ==
     /\ Disturb /\ p \in Voting(c) /\ Ballot(c).votes[p].isDown = Ballot(c).verdict.isDown
     /\ Receive(p, c :> [Result(Finding(~Ballot(c).verdict.isDown, 0), FALSE) EXCEPT !.began = "before the vote"], Checks)
@@ -271,7 +272,7 @@ LateReport(p, c) ==
 (* The store has no leader for a while, so no report arrives.              *)
 Outage(ticks) == Disturb /\ Elapse(ticks)
 
-(* The store is restored from a backup, which has the verdicts and no      *)
+(* The store is restored from a backup, which has the health states and no *)
 (* reports.                                                                *)
 Restore ==
     /\ "restore" \in Disturbances /\ Disturb /\ reports' = <<>>
@@ -359,8 +360,8 @@ HasCause == \E c \in LiveChecks : Losing(c) # {} \/ \E p \in Planners : IsNewRes
 (* or a lost vote.  An edit of the schedule alone is no cause.             *)
 AnswerHasCause == [][isUpgraded' /\ answer' # answer => isUpgraded /\ HasCause]_vars
 
-(* A verdict may change only by a new result or a lost vote, and must keep *)
-(* the last weight that was known.                                         *)
+(* A health state may change only by a new result or a lost vote, and must *)
+(* keep the last weight that was known.                                    *)
 VerdictHasCause ==
     [][isUpgraded /\ ballots' # ballots => \A c \in LiveChecks :
           Ballot(c)' # NoBallot /\ Ballot(c)'.verdict # Ballot(c).verdict =>
@@ -376,19 +377,20 @@ WeightIsNeverOlder ==
     [][\A c \in LiveChecks : Ballot(c).verdict.weight = capacity /\ Voting(c)' \ Voting(c) # {} /\ Losing(c) = {}
                                  => Ballot(c)'.verdict.weight = capacity]_vars
 
-(* No vote may outlast the role of its planner, and no verdict the roles   *)
-(* of all planners.                                                        *)
+(* No vote may outlast the role of its planner, and no health state the    *)
+(* roles of all planners.                                                  *)
 NoVerdictWithoutRole == \A c \in Checks : Voting(c) \subseteq roles /\ (roles = {} => ballots[c] = NoBallot)
 
-(* In the end, the verdicts must be true and not old, if some planner      *)
+(* In the end, the health states must be true and not old, if some planner *)
 (* checks the backends and at most half of these planners are blind.       *)
 FollowsTruth ==
     <>[](LET checking == Active \ excluded IN
          checking # {} /\ 2 * Cardinality(checking \cap blind) <= Cardinality(checking) =>
              \A c \in LiveChecks : ~IsOld(c) /\ Health(Deciding(c)) = IF c[1] \in dead THEN "down" ELSE "up")
 
-(* In the end, the store must keep no verdict on a check that an edit has  *)
-(* replaced, and no vote of a running planner that has ended the check.    *)
+(* In the end, the store must keep no health state of a check that an edit *)
+(* has replaced, and no vote of a running planner that has ended the       *)
+(* check.                                                                  *)
 NothingIsLeftOver ==
     <>[](/\ Active # {} /\ schedules = {2} => \A a \in Backends : ballots[<<a, 1>>] = NoBallot
          /\ \A c \in LiveChecks : Voting(c) \cap Active \cap excluded = {})

@@ -3,15 +3,15 @@
 (* All protections of a zone together.  The store keeps three things       *)
 (* apart:                                                                  *)
 (*                                                                         *)
-(*   what is wanted   Plans, puts and undo change it.  The fence, the      *)
+(*   desired state    Plans, puts and undo change it.  The fence, the      *)
 (*                    guards, the budget and the stages judge them.        *)
-(*   the facts        Verdicts and drains.  Verdicts.tla has the votes.    *)
+(*   the facts        Health states (see Verdicts.tla) and drains.         *)
 (*   the answer       Only Selection.tla computes it, from the other two.  *)
 (*                                                                         *)
-(* A name wants a definition of its addresses (the type A), and a value of *)
-(* the type TXT.  Three names are special: "apex" is the zone's apex,      *)
-(* "new" does not exist at first and is answered by a wildcard, and        *)
-(* "alias" is an ALIAS of "a" in another zone.                             *)
+(* The desired state of a name is a routing policy for its addresses (the  *)
+(* type A), and a value of the type TXT.  Three names are special: "apex"  *)
+(* is the zone's apex, "new" does not exist at first and is answered by a  *)
+(* wildcard, and "alias" is an ALIAS of "a" in another zone.               *)
 (*                                                                         *)
 (* The planner, the enactors, the leader's refreshes and the gate work in  *)
 (* any order, and with any delay.  People and backends disturb them a      *)
@@ -22,9 +22,9 @@ EXTENDS Selection
 
 CONSTANTS
     Names,
-    Start,            \* the definition that the names have at first
+    Start,            \* the routing policy that the names have at first
     Covers,           \* the sets of names that an edit of the files may change
-    Edits,            \* what it may give them: a definition, "text 2" or "kept"
+    Edits,            \* what it may give them: a routing policy, "text 2" or "kept"
     Touched,          \* the names that operators may put, give back and freeze
     Backends,         \* the addresses that may fail or be drained
     Share,            \* how many names may change in one plan or hour; 0 for any number
@@ -37,7 +37,8 @@ ASSUME Disturbances \subseteq
     {"health", "drain", "forced drain", "expiry", "put A", "put TXT", "give back",
      "roll back", "abort", "freeze", "cleanup", "time"}
 
-\* The model lacks the rule by which an undo trusts addresses with old verdicts.
+\* The model lacks the rule by which an undo trusts addresses with stale health
+\* states.
 ASSUME "expiry" \in Disturbances => Edits = {}
 
 VARIABLES
@@ -77,7 +78,7 @@ Room(addresses, removed) ==
 Counted(removed) == IF Velocity = 100 THEN 0 ELSE Max({0, removed})
 
 (* The name with the answer that the facts and the guard velocity give to  *)
-(* a definition.                                                           *)
+(* a routing policy.                                                       *)
 Answering(name, definition, known) ==
     IF ~HasChecks(definition) THEN [name EXCEPT !.answer = Whole(definition), !.drained = {}]
     ELSE LET ideal == TLCEval(Select(definition, known, name.answer, Trusted(name)))
@@ -135,8 +136,8 @@ Mark(planned, types, wanted) ==
 (* `wanted`.                                                               *)
 Completed(entry, wanted) == Taking(entry, {t \in Types : entry[t] = "kept"}, wanted)
 
-(* The manual changes stay for as long as the files want what they wanted  *)
-(* before them.                                                            *)
+(* The manual changes stay for as long as the files have the entry that    *)
+(* they had before them.                                                   *)
 Outlasting(entry, mark) ==
     If(HandEditsStay /\ Completed(entry, mark.planned) = mark.planned, mark.types)
 
@@ -146,7 +147,7 @@ LeftOut(entry, n) ==
     Outlasting(entry, live[n].mark)
     \cup If(HandEditsStay, {pair[1] : pair \in {it \in live[n].rejected : entry[it[1]] = it[2]}})
 
-(* What n wants once a plan with this entry is live.                       *)
+(* The desired state of n once a plan with this entry is live.             *)
 Merged(entry, n) ==
     Taking(Completed(entry, live[n].wanted), LeftOut(entry, n), live[n].wanted)
 
@@ -167,7 +168,8 @@ MarkAfterHand(n, wanted) ==
 -----------------------------------------------------------------------------
 (* Edits.  An edit of a name is [wanted, mark, rejected, isUndo].          *)
 
-(* The name with the answer that it gets when it begins to want `wanted`.  *)
+(* The name with the answer that it gets when its desired state becomes    *)
+(* `wanted`.                                                               *)
 Reselected(name, wanted) ==
     IF wanted.A = name.wanted.A THEN name
     ELSE IF WritesSelect THEN Answering(name, wanted.A, facts)
@@ -175,7 +177,7 @@ Reselected(name, wanted) ==
 
 (* The addresses that an edit removes, and those for which velocity        *)
 (* charges it.  Dead and drained ones are free, and so is a fallback that  *)
-(* stays wanted.                                                           *)
+(* stays in the desired state.                                             *)
 Gone(name, wanted) == AllIn(name.answer) \ AllIn(Reselected(name, wanted).answer)
 Charged(name, wanted) ==
     (Gone(name, wanted) \ Out(facts)) \ (Members(wanted.A) \ AllIn(Whole(name.wanted.A)))
@@ -227,9 +229,9 @@ Edited(n, edit, g, p) ==
                  !.history    = <<[plan |-> p, at |-> now, isUndo |-> edit.isUndo, was |-> name.wanted,
                                    types |-> Differing(name.wanted, edit.wanted)]>> \o @]
 
-(* Every change of what is wanted is made here.  `counted` are the names   *)
-(* that spend the budget.  A name at which a plan is overtaken stays in    *)
-(* that plan's count.                                                      *)
+(* Every change of the desired state is made here.  `counted` are the      *)
+(* names that spend the budget.  A name at which a plan is overtaken stays *)
+(* in that plan's count.                                                   *)
 Write(edits, g, p, counted) ==
     \E changed \in {TLCEval([n \in DOMAIN edits |-> Edited(n, edits[n], g, p)])} :
         LET names    == DOMAIN edits
@@ -255,7 +257,7 @@ IsDead(n, wanted) ==
                  Select(wanted.A, facts, live[n].answer, Addresses))
 
 -----------------------------------------------------------------------------
-(* Rollouts.  A copy is what a name wanted before the rollout.   *)
+(* Rollouts.  A copy is the desired state of a name before the rollout. *)
 
 NoRollOut == [phase |-> "idle", version |-> <<>>, isFirstStage |-> TRUE, isRepaired |-> FALSE,
               changed |-> 0, copies |-> <<>>]
@@ -264,7 +266,7 @@ IsInFirstStage(p) == rollOut.isFirstStage \/ rollOut.version # plans[p].version
 
 Rank == [a |-> 1, b |-> 2, c |-> 3, new |-> 4, apex |-> IF ApexGoesLast THEN 5 ELSE 0]
 
-(* Those of the names for which the stage has room.                        *)
+(* Those of the names for which the stage has capacity left.               *)
 WithinStage(p, names) ==
     IF rollOut.phase = "aborted" THEN {}
     ELSE IF ~Staged \/ ~IsInFirstStage(p) THEN names
@@ -377,7 +379,8 @@ IsToBeChecked(a) ==
 
 AwaitsCheck(a) == a \in Unchecked(facts) /\ a \notin Members("static") /\ IsToBeChecked(a)
 
-(* A planner finds an unchecked backend up, or confirms an old verdict.    *)
+(* A planner finds an unchecked backend up, or confirms a stale health     *)
+(* state.                                                                  *)
 Check(a) ==
     /\ AwaitsCheck(a)
     /\ facts' = [facts EXCEPT !.health[a] = IF @ = "down" THEN @ ELSE "up", !.old = @ \ {a}]
@@ -392,7 +395,7 @@ IsStageUntried ==
 CanPass == rollOut.phase = "running" /\ (EmptyStageWaits => ~IsStageUntried)
 
 (* The gate passes, which opens the second stage or ends the rollout.      *)
-(* After a repair by hand, it opens the first stage again.                 *)
+(* After a manual repair, it opens the first stage again.                  *)
 PassGate ==
     /\ CanPass
     /\ IF rollOut.isFirstStage /\ rollOut.changed > 0
@@ -415,7 +418,7 @@ WaitsForTime ==
     \/ spent > 0 /\ ("time" \in Disturbances \/ \E p \in DOMAIN plans : ~Fits(Cardinality(Counting(p))))
     \/ \E n \in Own : live[n].removed > 0
 
-(* An hour passes, which renews the budget and the room of velocity.       *)
+(* An hour passes, which renews the budget and the headroom of velocity.   *)
 TimePasses ==
     /\ WaitsForTime
     /\ now' = now + 1 /\ spent' = 0
@@ -447,7 +450,8 @@ ChangeHealth(a) ==
     /\ witness' = Stale
     /\ UNCHANGED <<files, now, frozen, storeVars>>
 
-(* The last report on a backend expires, so its verdict becomes old.       *)
+(* The last report on a backend expires, so its health state becomes       *)
+(* stale.                                                                  *)
 ReportExpires(a) ==
     /\ Disturb /\ a \notin Unchecked(facts)
     /\ facts' = IF VerdictsStay THEN [facts EXCEPT !.old = @ \cup {a}]
@@ -484,8 +488,8 @@ GiveBack(n) ==
                   THEN [rollOut EXCEPT !.isFirstStage = TRUE, !.isRepaired = TRUE] ELSE rollOut
     /\ UNCHANGED <<worldVars, lastGeneration, plans, spent>>
 
-(* What n wants without those changes of plan p that no later edit has     *)
-(* replaced.                                                               *)
+(* The desired state of n without those changes of plan p that no later    *)
+(* edit has replaced.                                                      *)
 Undone(p, n) ==
     [t \in Types |->
         LET edits == SelectSeq(live[n].history, LAMBDA edit : t \in edit.types)
@@ -502,7 +506,8 @@ IsPlain(p) ==
               /\ (q = p /\ n \in Ahead(p) \ frozen) \/ \E edit \in edits : edit.plan = q
               /\ \A edit \in edits : edit.isUndo => edit.plan # 0
 
-(* What n wants with plan p, whether that has reached n or still waits.    *)
+(* The desired state of n with plan p, whether that has reached n or still *)
+(* waits.                                                                  *)
 Done(p, n) == IF n \in Ahead(p) THEN Merged(plans[p].entries[n], n) ELSE live[n].wanted
 
 (* The rollback marks and rejects the values of the plan in both cases.    *)
@@ -526,8 +531,9 @@ RollBack(p) ==
                                         !.banned = {<<n, Done(p, n).A>> : n \in wrong} \ (Own \X {Start})]
     /\ UNCHANGED worldVars
 
-(* The gate fails, or an operator aborts the rollout.  The names want      *)
-(* their copies again, and get the answers that the present facts allow.   *)
+(* The gate fails, or an operator aborts the rollout.  The names return to *)
+(* the desired states in their copies, and get the answers that the        *)
+(* present facts allow.                                                    *)
 AbortRollOut ==
     /\ "abort" \in Disturbances /\ Disturb /\ rollOut.phase = "running"
     /\ Write([n \in {n \in DOMAIN rollOut.copies \ frozen : UndoNeverWaits \/ ~IsDead(n, rollOut.copies[n])} |->
@@ -628,7 +634,7 @@ TypeOK == Len(plans) <= disturbed /\ spent >= 0
 -----------------------------------------------------------------------------
 (* Failover  *)
 
-(* No drain moves a client to an address with an old verdict.              *)
+(* No drain moves a client to an address with a stale health state.        *)
 Good(n) == (Members(live[n].wanted.A) \cap With(facts, "up")) \ (Out(facts) \cup facts.old)
 
 (* The policy fail-open applies, because most of each pool with a good     *)
@@ -660,8 +666,8 @@ IsLikeTarget(client) == live["alias"].answer[client] \subseteq live["a"].answer[
 
 (* Once no refresh is due, no client may get a dead or drained address     *)
 (* while its record has a healthy one that is not drained.  Only a freeze, *)
-(* the record's policy or the guard on removals may prevent that.  Only a  *)
-(* forced drain may take the last healthy address.                         *)
+(* the record's failure policy or the guard on removals may prevent that.  *)
+(* Only a forced drain may take the last healthy address.                  *)
 FailOver ==
     \A n \in Names \ frozen :
         \/ \A client \in Clients : IF n = "alias" THEN IsLikeTarget(client) ELSE IsServedWell(n, client)
@@ -675,9 +681,9 @@ NoStaleAnswer ==
        /\ "alias" \in Names \ frozen /\ live'["a"].answer # live["a"].answer
               => \A client \in Clients : IsLikeTarget(client)']_vars
 
-(* An answer may change only by an edit, a drain, a new verdict, or the    *)
-(* end of a freeze or of a guard's wait.  Verdicts.tla shows that a new    *)
-(* verdict needs a new result or a lost vote.                              *)
+(* An answer may change only by an edit, a drain, a new health state, or   *)
+(* the end of a freeze or of a guard's wait.  Verdicts.tla shows that a    *)
+(* new health state needs a new result or a lost vote.                     *)
 AnswerHasCause ==
     [][\/ UNCHANGED <<live, facts>>
        \/ facts'.drain # facts.drain \/ now' # now
@@ -700,10 +706,10 @@ IsCareful(p, n) ==
     /\ n = "apex" /\ Staged => Ahead(p)' \subseteq frozen
 
 (* Edits must change no more names than the budget and the stage allow,    *)
-(* and a refused or undone definition must be in no answer.  A plan must   *)
-(* bring no unchecked address, leave the types that it keeps, and change   *)
-(* the apex last.  A rollout must not end on a stage that it has not       *)
-(* tried.                                                                  *)
+(* and a refused or undone routing policy must be in no answer.  A plan    *)
+(* must bring no unchecked address, leave the types that it keeps, and     *)
+(* change the apex last.  A rollout must not end on a stage that it has    *)
+(* not tried.                                                              *)
 Containment ==
     [][/\ IsContained'
        /\ \A n \in Own : live'[n].wanted # live[n].wanted =>
@@ -737,8 +743,8 @@ IsDrift(n) ==
     \/ DriftHasConditions /\ Condition(n) \in {"answers dead", "answers drained"}
 
 (* The answers after a drain must be those of its preview.  A name must be *)
-(* listed as drift unless it wants what the files want and answers with no *)
-(* dead or drained address.                                                *)
+(* listed as drift unless its desired state is that of the files, and it   *)
+(* answers with no dead or drained address.                                *)
 Truth ==
     \A n \in Own :
         /\ witness.preview # <<>> => live[n].answer = witness.preview[n] \/ IsDue(n)
@@ -779,8 +785,8 @@ UndoIsFree ==
 -----------------------------------------------------------------------------
 (* The promises of Core.  WantedRefinement.tla maps this module to Core. *)
 
-(* Promise 1 is that what a name wants changes only under a newer fence,   *)
-(* and its answer only under a newer generation.                           *)
+(* Promise 1 is that the desired state of a name changes only under a      *)
+(* newer fence, and its answer only under a newer generation.              *)
 ForwardOnly ==
     [][\A n \in Names :
           /\ live'[n].fence > live[n].fence \/ UNCHANGED <<live[n].fence, live[n].wanted>>
@@ -802,11 +808,11 @@ FrozenStays == [][\A n \in frozen : UNCHANGED <<live[n].wanted, live[n].answer>>
 -----------------------------------------------------------------------------
 (* The following properties are not promised. *)
 
-(* After an abort, no plan may bring a new definition.                     *)
+(* After an abort, no plan may bring a new routing policy.                 *)
 AbortHoldsEveryPlan ==
     [][rollOut.phase = "aborted" => \A n \in Redefined : live'[n].wanted.A \in {Start, "static"}]_vars
 
-(* No name may get the definition of files that a guard has refused.       *)
+(* No name may get the routing policy of files that a guard has refused.   *)
 RefusedFilesStayOut ==
     [][\A p \in DOMAIN plans : IsTooBroad(p) =>
           \A n \in Redefined : live'[n].wanted.A # plans[p].version[n].A]_vars

@@ -3,17 +3,17 @@
 (* Wanted refines Core: plans, failovers, drains, puts, rollbacks and      *)
 (* aborts all change a name in the way in which Core installs a plan.      *)
 (*                                                                         *)
-(* A name is several endpoints of Core.  One has the addresses that the    *)
-(* name wants, and its active plan is the name's fence.  Each kind of      *)
-(* client has another one with its answer, whose active plan is the name's *)
-(* generation.  Every generation is a plan of Core, even that of a         *)
-(* failover.                                                               *)
+(* A name is several endpoints of Core.  One has the addresses of the      *)
+(* name's desired state, and its active plan is the name's fence.  Each    *)
+(* kind of client has another one with its answer, whose active plan is    *)
+(* the name's generation.  Every generation is a plan of Core, even that   *)
+(* of a failover.                                                          *)
 (*                                                                         *)
 (* One step of Wanted can be several steps of Core.  For a failover, Core  *)
 (* proposes a plan, starts a pass, installs the plan and ends the pass.    *)
-(* So this module adds a copy of the endpoints, which catches up in such   *)
-(* steps after each step of Wanted.  The added steps copy whatever Wanted  *)
-(* has done, right or wrong, and RefinesCore judges them.                  *)
+(* So this module adds a copy of Core's endpoints, which catches up in     *)
+(* such steps after each step of Wanted.  The added steps copy whatever    *)
+(* Wanted has done, right or wrong, and RefinesCore judges them.           *)
 (*                                                                         *)
 (* Promises 1 to 3 of Core follow for the addresses of a name.  Promise 4  *)
 (* does not, because a refinement may refuse steps; Wanted has Progress in *)
@@ -43,8 +43,8 @@ PlanOf(generation) == generation + 1
 
 Deleted == {PlanOf(plans[p].generation) : p \in {q \in DOMAIN plans : plans[q].entries = <<>>}}
 
-(* What the store has at an endpoint.  A name that does not exist has the  *)
-(* addresses of the wildcard.                                              *)
+(* What the store has at an endpoint of Core.  A name that does not exist  *)
+(* has the addresses of the wildcard.                                      *)
 Stored(e) ==
     LET name == live[e[1]]
         part == e[2]
@@ -159,6 +159,6 @@ NoPlanPassesFailOver ==
 (* Core has installed an undo as a newer plan.                             *)
 NoUndoIsInstalled == ~(IsInstalled(<<"a", "wanted">>) /\ live["a"].history # <<>> /\ live["a"].history[1].isUndo)
 
-(* Core has deleted the plan that is active at an endpoint.                *)
+(* Core has deleted the plan that is active at a name.                     *)
 NoActivePlanIsDeleted == \A e \in Endpoints : Active[e] \notin Deleted
 =============================================================================
