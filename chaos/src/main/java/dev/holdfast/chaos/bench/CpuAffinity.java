@@ -15,14 +15,14 @@ final class CpuAffinity {
 
   private CpuAffinity() {}
 
-  /// Binds all threads of a process to `CPUs`, such as `0` or `0-1`.
-  static void bind(long pid, String processors) throws InterruptedException {
+  /// Binds all threads of a process to `cpus`, such as `0` or `0-1`.
+  static void bind(long pid, String cpus) throws InterruptedException {
     try {
-      Program taskset = Program.of("taskset", "-a", "-c", "-p", processors, Long.toString(pid));
+      Program taskset = Program.of("taskset", "-a", "-c", "-p", cpus, Long.toString(pid));
       if (taskset.run().exitCode() != 0) {
         throw new ClusterException(
             "taskset could not bind a process to CPU %s. This benchmark needs CPUs 0 and 1."
-                .formatted(processors));
+                .formatted(cpus));
       }
     } catch (IOException missing) {
       throw new ClusterException(

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/// Measures what the lists of `holdfast traffic` cost, with one node that keeps them and one that
-/// does not.
+/// Measures what the statistics of `holdfast traffic` cost, with one node that keeps them and one
+/// that does not.
 ///
 /// The difference is smaller than the noise of most machines. So the nodes take several turns in
 /// each round, in alternating order. Turns of much less than a second overstate the cost, because a

@@ -26,7 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// A running cluster in a temporary directory.
 public final class Cluster implements AutoCloseable {
 
-  /// The caller that checks the nodes' state.
+  /// The client that checks the nodes' state.
   public static final String OPERATOR = "operator";
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(25);

@@ -15,7 +15,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/// The certificates of a cluster's nodes and callers, each made when it is first needed.
+/// The certificates of a cluster's nodes and clients, each made when it is first needed.
 ///
 /// @param cluster its name
 record ClusterCertificates(String cluster, Path directory) {
@@ -61,7 +61,7 @@ record ClusterCertificates(String cluster, Path directory) {
     return directory.resolve(name + IssuedCertificate.CERTIFICATE);
   }
 
-  /// For HTTP calls in the name of this caller.
+  /// For HTTP calls in the name of this client.
   SSLContext context(String caller) {
     try (ReloadingTls own = ReloadingTls.open(caller(caller))) {
       SSLContext context = SSLContext.getInstance("TLS");

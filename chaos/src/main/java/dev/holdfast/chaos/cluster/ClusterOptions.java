@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param settings lines added to the nodes' configuration files
 /// @param traces the directory for the nodes' traces; empty for none
 /// @param classes by node, directories of classes that take precedence over the product's
-/// @param isProtected whether nodes use TLS and know their callers by certificates
+/// @param isProtected whether nodes use TLS and know their clients by certificates
 public record ClusterOptions(
     String name,
     List<String> nodes,
@@ -105,7 +105,7 @@ public record ClusterOptions(
     return with(jvm, settings, traces, changed, isProtected);
   }
 
-  /// Gives nodes and callers certificates, as `holdfast up` does.
+  /// Gives nodes and clients certificates, as `holdfast up` does.
   public ClusterOptions withTls() {
     return with(jvm, settings, traces, classes, true);
   }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// The file with the index up to which a node has applied its log. It is a few octets long and is
+/// The file with the index up to which a node has applied its log. It is a few bytes long and is
 /// overwritten in place.
 public record AppliedIndexFile(Path path) {
 

@@ -73,7 +73,7 @@ record FileCall(What what, byte[] content, long bytes) {
         text == null ? "" : text);
   }
 
-  /// Decodes a string of strace's, which prints unprintable octets as one to three octal digits.
+  /// Decodes a string of strace's, which prints unprintable bytes as one to three octal digits.
   private static byte[] bytes(String text) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     byte[] shown = text.getBytes(StandardCharsets.ISO_8859_1);

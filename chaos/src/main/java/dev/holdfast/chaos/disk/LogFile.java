@@ -57,7 +57,7 @@ public record LogFile(Path path) {
     }
   }
 
-  /// Octets that were written and not synced when the calls end.
+  /// Bytes that were written and not synced when the calls end.
   static long unsynchronised(List<FileCall> calls) {
     long pending = 0;
     for (FileCall call : calls) {
@@ -71,7 +71,7 @@ public record LogFile(Path path) {
   }
 
   /// The offset after the last entry; zeros follow. An entry is its length as a varint, its data,
-  /// and four octets of checksum.
+  /// and four bytes of checksum.
   public int end() throws IOException {
     byte[] bytes = Files.readAllBytes(path);
     int end = HEADER_BYTES;
@@ -84,7 +84,7 @@ public record LogFile(Path path) {
     return end;
   }
 
-  /// Removes the last octets, as if the disk had never received them.
+  /// Removes the last bytes, as if the disk had never received them.
   public void lose(long bytes) throws IOException {
     int end = end();
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
@@ -92,11 +92,11 @@ public record LogFile(Path path) {
     }
   }
 
-  /// Removes a random selection of the sectors of the last octets, and at least one. A disk may
+  /// Removes a random selection of the sectors of the last bytes, and at least one. A disk may
   /// store the sectors of a write in any order until its sync returns.
   ///
   /// @param bytes more than 0
-  /// @return the number of octets that were removed
+  /// @return the number of bytes that were removed
   public long loseSectors(long bytes, RandomGenerator random) throws IOException {
     int end = end();
     List<Long> starts = new ArrayList<>();

@@ -80,7 +80,7 @@ public final class WriteCache implements AutoCloseable {
 
   /// Removes all unsynced data after the process has ended.
   ///
-  /// @return octets of the log that were removed
+  /// @return bytes of the log that were removed
   public long lose() throws IOException {
     long bytes = cutPower();
     if (bytes > 0) {
@@ -95,7 +95,7 @@ public final class WriteCache implements AutoCloseable {
     return bytes > 0 ? log.loseSectors(bytes, random) : 0;
   }
 
-  /// Takes the two marks back, and returns the unsynced octets of the log. If the node has begun a
+  /// Takes the two marks back, and returns the unsynced bytes of the log. If the node has begun a
   /// new log file meanwhile, the log counts as synced, because its writes were not recorded.
   private long cutPower() throws IOException {
     strace.close();

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.history;
 
-/// The place of a command in the replicated log.
+/// The position of a command in the replicated log.
 ///
 /// @param offset among the commands of the entry, from 0
 public record Position(long index, int offset) implements Comparable<Position> {

@@ -6,10 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Collects the counts and findings of a judge.
+/// Collects the counts and violations of a judge.
 public final class JudgeResultBuilder {
 
-  /// How many findings are listed; a broken store gives thousands of the same kind.
+  /// How many violations are listed; a broken store gives thousands of the same kind.
   private static final int LISTED = 10;
 
   private final SortedMap<String, Long> counts = new TreeMap<>();

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Replays the committed log on the protocol and compares each response with the result at its
-/// place in the log. Time is linear in the history and the log, apart from sorting.
+/// position in the log. Time is linear in the history and the log, apart from sorting.
 ///
 /// A change whose outcome is unknown to its client was applied if its request id is in the log.
 public final class LogJudge implements Replay.Audience {

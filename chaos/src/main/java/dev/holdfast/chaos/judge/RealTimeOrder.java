@@ -19,7 +19,7 @@ final class RealTimeOrder {
 
   private RealTimeOrder() {}
 
-  /// An operation at its place in the log: a change at its entry, a read after everything it has
+  /// An operation at its position in the log: a change at its entry, a read after everything it has
   /// seen.
   ///
   /// @param binds whether a linearizable read that begins later must see it

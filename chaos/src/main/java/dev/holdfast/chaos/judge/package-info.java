@@ -2,7 +2,7 @@
 ///
 /// | judge | relies on | checks |
 /// |---|---|---|
-/// | [LogJudge] | the committed log, which must be equal on all nodes | responses are those of the protocol at that place in the log; the log agrees with real time; reads match the revision they name and are recent enough |
+/// | [LogJudge] | the committed log, which must be equal on all nodes | responses are those of the protocol at that position in the log; the log agrees with real time; reads match the revision they name and are recent enough |
 /// | [dev.holdfast.chaos.judge.order.LinearizabilityJudge] | only the clients' clocks | some order of the operations at each name explains all responses |
 /// | [dev.holdfast.chaos.judge.watch.WatchJudge] | the committed log | watches are ordered, unique, reliable, atomic, resumable, bookmarkable |
 /// | [SessionJudge] | nothing | a session never reads older data than it has seen |
@@ -13,7 +13,7 @@
 ///
 /// ```java
 /// CommittedLog log = CommittedLog.of(dataDirectoriesByNode, LogArchive.NONE);
-/// Verdict verdict = LogJudge.judge(history, log);
+/// JudgeResult result = LogJudge.judge(history, log);
 /// ```
 ///
 /// Of the product they use the code that decodes, prints and applies commands. Faults in that code

@@ -77,12 +77,12 @@ final class BackendHealth implements AutoCloseable {
       while (true) {
         CompletableFuture<List<Backend>> listed = nextList;
         nextList = new CompletableFuture<>();
-        // If this look fails, the next one has the same decisions.
+        // If this poll fails, the next one has the same decisions.
         var _ = nextList.thenAccept(listed::complete);
         try {
           listed.complete(watchForFalseFailures());
         } catch (HoldfastException _) {
-          // The next look will do.
+          // The next poll tries again.
         }
         Thread.sleep(POLL_INTERVAL);
       }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// What the parts of a load share.
+/// The state that the parts of a load share.
 ///
 /// @param going whether they begin new changes
 record LoadContext(

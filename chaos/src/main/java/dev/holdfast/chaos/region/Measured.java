@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.region;
 
-/// What a load measures.
+/// The kinds of change whose latency a load measures.
 enum Measured {
   BACKEND_DOWN(
       "backend_down", "a backend is down, from the decision to the new answer at all nodes"),

@@ -5,7 +5,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The order in which the backends of a pool fail and return, so that each answer shows its place.
+/// The order in which the backends of a pool fail and return, so that each answer shows its
+/// position in that order.
 ///
 /// All work in state 0. From then on one or two neighbours are down: 0; 0 and 1; 1; 1 and 2; 2 and
 /// so on. One backend changes with each state, and no state resembles another of the last

@@ -212,7 +212,7 @@ public final class RegionLoad implements AutoCloseable {
     return times;
   }
 
-  /// @param memory by program, the most resident memory of a process, in octets
+  /// @param memory by program, the most resident memory of a process, in bytes
   public RegionReport report(RegionTimes times, Map<String, Long> memory) {
     Set<String> mistaken = new HashSet<>(checks.unexpected());
     mistaken.retainAll(pools.stream().map(pool -> pool.name().question().name()).toList());

@@ -23,7 +23,7 @@ public record RegionOptions(
   /// The limit exists because each backend needs a listening socket, and a check every 2 s.
   private static final int MAX_BACKENDS = 10_000;
 
-  /// How many checks a second each planner sends to the backends that never fail. At this rate,
+  /// How many checks per second each planner sends to the backends that never fail. At this rate,
   /// three planners and the backends leave most of two cores to the cluster.
   private static final int STEADY_RATE = 500;
 
@@ -33,7 +33,7 @@ public record RegionOptions(
   /// By default, a deployment changes a tenth of all endpoints.
   private static final int PARTS = 10;
 
-  /// Each put encodes its serial number in its address. At ten puts a second, the addresses last
+  /// Each put encodes its serial number in its address. At ten puts per second, the addresses last
   /// for this long.
   private static final Duration MAX =
       Duration.ofSeconds(PlanAddresses.GENERATION_MAX / RecordPuts.PER_SECOND);

@@ -4,6 +4,6 @@
 /// A [RegionLoad] makes the changes and measures them. [RegionBenchmark] runs it on a cluster with
 /// access control, whose planners and enactors are processes: `holdfast bench region`.
 ///
-/// Invariant: addresses tell their place in the order of an endpoint's versions, so each answer can
-/// be checked without help from the store.
+/// Invariant: addresses tell their position in the order of an endpoint's versions, so each answer
+/// can be checked without help from the store.
 package dev.holdfast.chaos.region;

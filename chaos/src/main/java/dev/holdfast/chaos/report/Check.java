@@ -24,7 +24,7 @@ public record Check(
     window = List.copyOf(window);
   }
 
-  /// Passes if there are no findings.
+  /// Passes if there are no violations.
   public static Check of(
       String name, String words, Map<String, Long> counts, List<String> against) {
     return new Check(name, words, against.isEmpty(), new LinkedHashMap<>(counts), against);

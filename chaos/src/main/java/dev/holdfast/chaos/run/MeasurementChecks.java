@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 /// The checks that use counts and measurements of a run.
 final class MeasurementChecks {
 
-  /// Fewer answers a second prove little. This applies to each node and transport, and to each kind
-  /// of operation.
+  /// Fewer queries per second prove little. This applies to each node and transport, and to each
+  /// kind of operation.
   private static final int MIN_ANSWERS_PER_SECOND = 5;
 
-  /// Stretches of time in which each node that is still there answers.
+  /// Intervals in which each node that is still there answers.
   private static final int AT_THE_END = 5;
 
   private static final double MIN_WORK_PER_SECOND = 0.3;

@@ -18,8 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Queries the outside server for every planned name, and judges its answers except while somebody
-/// else has changed its records.
+/// Queries the external DNS server for every planned name, and judges its answers except while
+/// somebody else has changed its records.
 final class ProviderAnswers implements AutoCloseable {
 
   private static final Observer.Pace PACE =

@@ -127,7 +127,7 @@ final class RunInNamespaces {
         leftOut());
   }
 
-  /// The other checks need a cluster that has recovered, so the failed node is the only finding.
+  /// The other checks need a cluster that has recovered, so the failed node is the only violation.
   private RunReport report(ClusterRun.Aborted aborted, List<Fault> faults) {
     Check nodes =
         Check.of(

@@ -74,7 +74,7 @@ public final class SignedRun implements AutoCloseable {
     SigningSettings.Builder settings =
         SigningSettings.newBuilder()
             .setValidity(seconds(60))
-            // The outside server of a run gets no signatures, and no validator asks it.
+            // The external DNS server of a run gets no signatures, and no validator asks it.
             .setIgnoreTargets(true)
             .setPropagation(seconds(0))
             .setZskLifetime(seconds(1))

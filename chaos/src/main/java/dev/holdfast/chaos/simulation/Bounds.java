@@ -6,8 +6,8 @@ import dev.holdfast.protocol.state.Rules;
 
 /// The limits of one run. Some are so low that callers reach them often.
 ///
-/// They leave the room that the callers need at least: one plan for each endpoint that is not live
-/// yet, and contents with both families of addresses.
+/// They leave the headroom that the callers need at least: one plan for each endpoint that is not
+/// live yet, and contents with both families of addresses.
 final class Bounds {
 
   private static final double LOWERED = 0.6;

@@ -153,7 +153,7 @@ class DiskFaultsIT {
     assertThat(lost).as("bytes that the power cut took").isPositive();
   }
 
-  /// @return the octets that the logs of all nodes have lost
+  /// @return the bytes that the logs of all nodes have lost
   private static long cutPowerAndStart() throws IOException, InterruptedException {
     List<WriteCache> caches = new ArrayList<>();
     long lost = 0;

@@ -16,7 +16,7 @@ class LogFileTest {
 
   @TempDir Path directory;
 
-  /// The file has a header and 16 entries of 105 octets. The last 10 are unsynced, and lie in the
+  /// The file has a header and 16 entries of 105 bytes. The last 10 are unsynced, and lie in the
   /// second, third and fourth sector.
   @Test
   void aPowerCutLosesAnyUnsyncedSectorsAndNoSyncedOctet() throws IOException {

@@ -183,7 +183,7 @@ final class RecordedCluster implements AutoCloseable {
     return seen.stream().anyMatch(violation -> violation.rule().equals(rule));
   }
 
-  /// The findings of all judges, after the clients and nodes have stopped.
+  /// The violations of all judges, after the clients and nodes have stopped.
   List<RuleViolation> violations() throws IOException {
     clients.forEach(HoldfastClient::close);
     clients.clear();

@@ -44,7 +44,7 @@ class SimulationIT {
     simulate(seed, 1);
   }
 
-  /// In these runs, a name is rightly listed as changed by hand. A rollback has kept a value from
+  /// In these runs, a name is rightly listed as changed manually. A rollback has kept a value from
   /// the name, or an abort has brought back a pool that looks like the files' plain addresses.
   @ParameterizedTest
   @ValueSource(longs = {1108, 1293, 1564})

@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 
 /// Ports of loopback that are free over TCP and UDP, and that no other JVM is given.
 ///
-/// A port that was free when somebody looked may be taken before the node meant for it is up; two
-/// JVMs that run tests beside each other did that to each other. So a JVM first claims a whole
-/// block of ports, by listening at the block's first one for as long as it lives, and gives ports
-/// of its own blocks only. They lie below the range that the system takes for clients' sockets: a
-/// node that is started again finds its ports as it left them.
+/// A port that was free when it was checked may be taken by another JVM before the node meant for
+/// it is up. So a JVM first claims a whole block of ports, by listening at the block's first one
+/// for as long as it lives, and gives ports of its own blocks only. They lie below the range that
+/// the system takes for clients' sockets: a node that is started again finds its ports as it left
+/// them.
 public final class FreePorts {
 
   private static final int LOWEST = 20_000;
@@ -65,7 +65,7 @@ public final class FreePorts {
         CLAIMS.add(new ServerSocket(first, 1, InetAddress.getLoopbackAddress()));
         return IntStream.range(first + 1, first + BLOCK).boxed().toList();
       } catch (IOException _) {
-        // By another JVM, or by this one before.
+        // The block is claimed already, by another JVM or by this one.
       }
     }
     throw new IllegalStateException(

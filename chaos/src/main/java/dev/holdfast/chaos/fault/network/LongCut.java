@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Loses all packets of a node without a word, as a firewall or a switch that restarts does, and
-/// measures how long the node then takes to answer like the others. TCP's pauses between repeated
-/// packets have grown by then.
+/// Silently drops all packets of a node, as a firewall or a switch that restarts does, and measures
+/// how long the node then takes to answer like the others. TCP's retransmission timeout has grown
+/// by then.
 public record LongCut() implements Fault {
 
   private static final Duration TIME = Duration.ofMinutes(2);

@@ -56,7 +56,7 @@ public record DamagedLog() implements Fault {
             }));
   }
 
-  /// @param logged octets of its log file before the start
+  /// @param logged bytes of its log file before the start
   private static void awaitRefusal(NodeProcess node, long logged)
       throws IOException, InterruptedException {
     try {

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
-/// A fault of the outside server or of its enactors. It ends only when the server has a newer plan
-/// at every name.
+/// A fault of the external DNS server or of its enactors. It ends only when the server has a newer
+/// plan at every name.
 public record ProviderFault(Kind kind) implements Fault {
 
   /// What happens.

@@ -27,7 +27,7 @@ public record Schedule(long seed, Duration time, List<ScheduledFault> faults) {
     faults = List.copyOf(faults);
   }
 
-  /// The shortest run that has room for these faults.
+  /// The shortest run that has time for these faults.
   public static Duration shortest(List<Fault> faults) {
     return faults.stream()
         .map(fault -> fault.time().orElse(MIN).plus(RECOVERY))

@@ -70,7 +70,7 @@ final class Criteria {
                     legacy.recoveryRejected())));
   }
 
-  /// Cleanup keeps plans that are claimed for an outside server.
+  /// Cleanup keeps plans that are claimed for an external DNS server.
   private static Criterion cleanedUp(HoldfastCounts holdfast, boolean claimed) {
     return new Criterion(
         holdfast.heldPlansCleaned() == (claimed ? 0 : holdfast.lateWrites()),

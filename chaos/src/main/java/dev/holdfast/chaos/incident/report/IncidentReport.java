@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// The result of the replay.
 ///
-/// @param target counts of the outside server, if there was one
+/// @param target counts of the external DNS server, if there was one
 /// @param answersRequired from every node, for the result to count
 public record IncidentReport(
     HoldfastCounts holdfast,

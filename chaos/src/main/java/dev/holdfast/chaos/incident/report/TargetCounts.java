@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.incident.report;
 
-/// Counts of an outside server that Holdfast's enactors write to.
+/// Counts of an external DNS server that Holdfast's enactors write to.
 ///
 /// @param lateUpdates updates that A had been paused with
 /// @param refused of those, by the server

@@ -170,7 +170,7 @@ public final class HoldfastSide implements Side {
             : Line.bad("plan %d: A, B and C are done with it, live is plan %d", newest, live));
   }
 
-  /// Counts of the outside server, if there is one.
+  /// Counts of the external DNS server, if there is one.
   public Optional<TargetCounts> targetCounts() throws InterruptedException {
     return provider.isPresent() ? Optional.of(provider.get().counts(newest)) : Optional.empty();
   }

@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/// Pauses the update of A's enactor at an outside server, and the others until A has arrived there.
+/// Pauses the update of A's enactor at an external DNS server, and the others until A has arrived
+/// there.
 final class UpdateHolds {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

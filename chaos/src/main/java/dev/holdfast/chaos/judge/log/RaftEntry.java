@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 /// @param checksum of the whole entry
 public record RaftEntry(long term, long index, ByteString command, int checksum) {
 
-  /// Whether both are equal to the last octet.
+  /// Whether both are equal to the last byte.
   boolean isSameAs(RaftEntry other) {
     return term == other.term && checksum == other.checksum && command.equals(other.command);
   }

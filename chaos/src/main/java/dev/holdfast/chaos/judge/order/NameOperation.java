@@ -6,6 +6,6 @@ import java.time.Duration;
 ///
 /// @param must whether it certainly happened; one of unknown outcome may have, at any moment after
 ///   its start
-/// @param text for findings
+/// @param text for violations
 record NameOperation(
     Duration invoked, Duration returned, boolean must, NameStep step, String text) {}

@@ -3,7 +3,7 @@ package dev.holdfast.chaos.simulation.actor;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 
-/// Removes what holds the planners back at the end of a run: freezes, guards, and open plans that
+/// Removes all obstacles for the planners at the end of a run: freezes, guards, and open plans that
 /// take up the limits.
 public final class Clearance implements Process.Program {
   private boolean isDone;

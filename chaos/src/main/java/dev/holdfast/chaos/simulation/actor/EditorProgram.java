@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// An operator who gets in the planners' way: changes their names by hand, rolls them back,
+/// An operator who gets in the planners' way: changes their names manually, rolls them back,
 /// abandons their plans, and sets and lifts freezes, guards and drains.
 final class EditorProgram implements Process.Program {
   @Override

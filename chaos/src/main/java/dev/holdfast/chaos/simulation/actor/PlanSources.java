@@ -37,8 +37,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The plan files of the reconciled zone and the health of its backends. Each planner gets new
-/// files after a delay of its own. The judge learns each wish from here, and not from the planner's
-/// reading of the files.
+/// files after a delay of its own. The judge learns each desired state from here, and not from the
+/// planner's reading of the files.
 public final class PlanSources {
   /// The names of the planners; some runs have only the first.
   static final List<String> PLANNERS = List.of("planner-1", "planner-2");

@@ -106,7 +106,7 @@ final class PlannerProgram implements Process.Program {
     }
 
     void take(Step step) {
-      // As in the product, the first report follows the first look at the files.
+      // As in the product, the first report follows the first poll of the files.
       if (step == Step.REPORT && takenIn.isEmpty() || !running.add(step)) {
         return;
       }

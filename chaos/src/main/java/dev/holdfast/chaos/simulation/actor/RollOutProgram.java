@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Gives the planners' zone a rollout policy, and plays its gate and its operator. Verdicts are
+/// Gives the planners' zone a rollout policy, and plays its gate and its operator. Results are
 /// random, and arrive late or twice. At the end of the run, it removes the policy.
 public final class RollOutProgram implements Process.Program {
 

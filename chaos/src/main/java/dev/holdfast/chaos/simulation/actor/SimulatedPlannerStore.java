@@ -215,7 +215,7 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
         .anyMatch(plan -> plan.generation() < before && plan.origin().files().digest() == digest);
   }
 
-  /// Like a planner's watch, this shows only changes of what is wanted.
+  /// Like a planner's watch, this shows only changes of the desired state.
   @Override
   public Changes changes(PlannedContents files, Set<DomainName> zones) {
     State state = read();

@@ -98,7 +98,7 @@ public final class Cluster {
         && !rules.lowered().containsKey(Limit.STAGED_OCTETS_OF_CALLER);
   }
 
-  /// Octets of heap at the smallest node, if memory is short.
+  /// Bytes of heap at the smallest node, if memory is short.
   public Optional<Long> smallestHeap() {
     return smallestHeap;
   }

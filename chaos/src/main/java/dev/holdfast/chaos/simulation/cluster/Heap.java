@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The memory of one node. Production code decides which requests the leader accepts; a node that
-/// has no room for a committed entry ends. Only a few runs have so little memory; the others skip
+/// has no memory for a committed entry ends. Only a few runs have so little memory; the others skip
 /// this.
 final class Heap {
 
@@ -26,7 +26,7 @@ final class Heap {
   private final Optional<Long> most;
   private final HeapBudget budget;
 
-  /// @param most octets of heap at the smallest node, if memory is short
+  /// @param most bytes of heap at the smallest node, if memory is short
   Heap(Member member, Optional<Long> most) {
     this.member = member;
     this.most = most;

@@ -58,7 +58,7 @@ public final class Network {
     return !cut.isEmpty() && cut.contains(new Direction(from, to));
   }
 
-  /// Drops everything from one place to the other from here on.
+  /// Drops everything from one network id to the other from here on.
   public void cut(int from, int to) {
     cut.add(new Direction(from, to));
   }

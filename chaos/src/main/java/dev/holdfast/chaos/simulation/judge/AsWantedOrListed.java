@@ -37,9 +37,10 @@ import java.util.stream.Stream;
 /// Judges the planners of one zone by the log and by what the files and the backends really say. It
 /// uses neither the planner's code nor the provenance that the store keeps.
 ///
-/// - In the end every name is as wanted, or is listed as drift with a reason that is true.
-/// - Once a name has been at rest as wanted, planners do not change it until its wish changes. So a
-///   manual change stays.
+/// - In the end every name is in its desired state, or is listed as drift with a reason that is
+///   true.
+/// - Once a name has been at rest in its desired state, planners do not change it until its desired
+///   state changes. So a manual change stays.
 public final class AsWantedOrListed implements CommandListener {
   public static final String PROMISE = "as wanted or listed";
 
@@ -48,8 +49,8 @@ public final class AsWantedOrListed implements CommandListener {
 
   /// What a person has left of one record type.
   ///
-  /// @param desiredStates all that planners may have asked for at that time. The edit may stay only while
-  ///   the wish is one of them
+  /// @param desiredStates all that planners may have asked for at that time. The edit may stay only
+  ///   while the desired state is one of them
   private record ManualEdit(Optional<RecordSet> left, Set<RecordSets> desiredStates) {}
 
   private record Undone(RecordType type, Optional<RecordSet> value) {}
@@ -61,10 +62,10 @@ public final class AsWantedOrListed implements CommandListener {
     /// The number of the files that last changed its entry.
     private int changedIn;
 
-    /// Whether it has been at rest as wanted since its wish last changed.
+    /// Whether it has been at rest in its desired state since its desired state last changed.
     private boolean hasRested;
 
-    /// The wishes since it was last at rest.
+    /// The desired states since it was last at rest.
     private final Set<RecordSets> desiredStates = new HashSet<>();
 
     /// The last edit of each type, and earlier ones that a planner's plan may still bring back.
@@ -216,7 +217,8 @@ public final class AsWantedOrListed implements CommandListener {
       name.wasPlanned = true;
       name.keptOut.removeIf(it -> !wanted(was).find(it.type()).equals(wanted(is).find(it.type())));
     } else if (!name.wasPlanned) {
-      // A name that is as the files say needs no plan, so what it had may have been their wish.
+      // A name that is as the files say needs no plan, so what it had may have been their desired
+      // state.
       name.desiredStates.add(wanted(was));
     }
     if (name.isLastWriteManual) {

@@ -73,7 +73,7 @@ final class AuditComplete implements Promise {
                 it instanceof Refusal.NotNewer late && late.standing() == VersionComparison.HEAD_MOVED);
   }
 
-  /// An enactor is kept waiting by a stage or by a first health check, or reports a verdict that
+  /// An enactor is kept waiting by a stage or by a first health check, or reports a result that
   /// decides nothing.
   private static boolean waitsForRollOut(Request request, Outcome outcome, long revisions) {
     List<Refusal> refusals = outcome.refusals();

@@ -28,7 +28,7 @@ final class LimitsHold implements Promise {
 
   private static void judge(State state, Plans plans) {
     judge(state, Limit.OPEN_PLANS, plans.totals().open(), "the store");
-    // Each open plan was accepted while there was room for one more, and may be sealed.
+    // Each open plan was accepted while the limit allowed one more, and may be sealed.
     long mayBeSealed = plans.totals().sealed() + plans.totals().open();
     if (mayBeSealed
         > state.rules().most(Limit.SEALED_PLANS) + state.rules().most(Limit.OPEN_PLANS)) {

@@ -49,7 +49,7 @@ final class WholePlans implements Promise {
   }
 
   /// A planner's plan may leave record sets as they are. [AsWantedOrListed] checks that these were
-  /// changed by hand.
+  /// changed manually.
   private static boolean says(Plan.Sealed plan, NameState was, Live live) {
     RecordSets planned = plan.contents().endpoints().get(was.owner());
     RecordSets wanted = Answers.unimpaired(live.wanted());

@@ -42,7 +42,7 @@ record Act(
     }
   }
 
-  /// The names that want something else after the command.
+  /// The names whose desired state the command changes.
   List<DomainName> edited() {
     return written().stream().filter(owner -> !editedTypes(owner).isEmpty()).toList();
   }

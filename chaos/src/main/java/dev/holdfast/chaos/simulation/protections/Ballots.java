@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The votes and verdicts in each zone. Only [VerdictJudge] writes here, after it has checked a
-/// change against the reports, so the other judges can take a verdict for what the planners have
-/// last found.
+/// The votes and health states in each zone. Only [VerdictJudge] writes here, after it has checked
+/// a change against the reports, so the other judges can take a health state for what the planners
+/// have last found.
 final class Ballots {
   /// @param changed the revision at which the backend last went up or down, or a vote was last lost
   record Count(BackendResult verdict, Map<Reporter, BackendResult> votes, long changed) {}

@@ -17,14 +17,14 @@ import java.util.stream.IntStream;
 /// wait.
 ///
 /// Whenever the leader has nothing to refresh, the judge notes what the answer of each name rests
-/// on. The next change of that answer needs a change of these grounds. The verdicts among them have
-/// passed [VerdictJudge], so only a new result or a lost vote changes one. So the expiry of a
+/// on. The next change of that answer needs a change of these inputs. The health states among them
+/// have passed [VerdictJudge], so only a new result or a lost vote changes one. So the expiry of a
 /// report, the start of a planner, a new leader and a restore are no causes.
 final class CauseJudge {
   /// What is known of one value of a pool.
   private record Known(Optional<Boolean> isDown, World.Drained drained) {}
 
-  /// @param awaited the checks without a fresh verdict, if a drain may be waiting for them
+  /// @param awaited the checks without a fresh health state, if a drain may be waiting for them
   private record Inputs(List<Known> values, GuardSettings guards, List<Probe> awaited) {}
 
   private final World world;
@@ -39,7 +39,7 @@ final class CauseJudge {
     this.world = world;
   }
 
-  /// The leader has found that no refresh is due. A frozen name has not followed its grounds.
+  /// The leader has found that no refresh is due. A frozen name has not followed its inputs.
   void settle(View view) {
     for (View.Name name : view.names().values()) {
       if (!world.isFrozen(name.owner())) {
@@ -121,8 +121,8 @@ final class CauseJudge {
                     && present.get(i).drained != World.Drained.FORCED);
   }
 
-  /// A drain moves no client from a working value to one that only an old verdict calls healthy.
-  /// The record's own value is the last resort, whatever is known of it.
+  /// A drain moves no client from a working value to one that only a stale health state calls
+  /// healthy. The record's default answer is the last resort, whatever is known of it.
   private void judgeDrain(View.Name was, View.Name name) {
     DomainName owner = name.owner();
     name.pooled()

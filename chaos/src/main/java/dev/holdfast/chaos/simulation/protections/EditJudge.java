@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 
 /// Each command changes only the record sets that it is meant for, and an undo restores all that it
-/// is meant for. Health, drains and lookups never change what is wanted.
+/// is meant for. Health, drains and lookups never change the desired state.
 final class EditJudge {
 
   /// The last edit of a record set, which a plan has made.

@@ -115,7 +115,7 @@ final class FailOverJudge {
     gone.forEach(address -> known.add(new Loss(world.now(), address)));
   }
 
-  /// At rest, each verdict that a name uses is the truth. The only excuses are that no planner
+  /// At rest, each health state that a name uses is the truth. The only excuses are that no planner
   /// checks the zone, that blind planners are the majority, or that a silent planner still has its
   /// vote.
   ///
@@ -302,8 +302,8 @@ final class FailOverJudge {
       return !isDead(value) && !drained.contains(value);
     }
 
-    /// Whether clients have to be moved to this value. That needs a verdict, and a fresh one if a
-    /// drain may be the reason.
+    /// Whether clients have to be moved to this value. That needs a health state, and a fresh one
+    /// if a drain may be the reason.
     private boolean isOffered(String value) {
       return isGood(value)
           && (answer.contains(value)
@@ -539,8 +539,8 @@ final class FailOverJudge {
     }
 
     /// Whether a guard forbids the removal of one more address. That excuses only an answer which
-    /// has all good members of a pool, or the record's own value or last answer if its policy asks
-    /// for that. A move to another pool is no removal for `velocity`.
+    /// has all good members of a pool, or the record's default answer or last answer if its policy
+    /// asks for that. A move to another pool is no removal for `velocity`.
     private boolean isOfGuard() {
       boolean hasLastResort =
           record.policy() == Stated.Policy.FALLBACK

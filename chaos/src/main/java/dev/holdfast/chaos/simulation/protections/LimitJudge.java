@@ -46,13 +46,14 @@ final class LimitJudge {
   private final DomainName zone;
   private final List<Spent> spent = new ArrayList<>();
 
-  /// What each name wanted before its last edit, unless that was an undo.
+  /// The desired state of each name before its last edit, unless that was an undo.
   private final Map<DomainName, Replaced> replaced = new HashMap<>();
 
   /// The names that have not followed their files since a give-back. Their next plan always counts.
   private final Set<DomainName> givenBack = new HashSet<>();
 
-  /// What each name wanted before a person deleted its TXT record, while that record is missing.
+  /// The desired state of each name before a person deleted its TXT record, while that record is
+  /// missing.
   private final Map<DomainName, Replaced> deletedTexts = new HashMap<>();
 
   private final Map<Long, Set<DomainName>> changedByPlan = new HashMap<>();

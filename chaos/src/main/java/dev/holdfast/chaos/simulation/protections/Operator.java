@@ -455,7 +455,7 @@ final class Operator {
     commands.send(new Command.GiveBack(List.of(someName())));
   }
 
-  /// Submits some of the files by hand, and leaves the plan to the enactors.
+  /// Submits some of the files manually, and leaves the plan to the enactors.
   private void submit() {
     commands.submit(
         recent(versions), owner -> favourites.contains(owner) || Catalogue.ZONES.contains(owner));

@@ -24,7 +24,7 @@ record PlanFiles(SortedMap<DomainName, SortedMap<RecordType, Stated>> entries) {
   private static final Map<SortedMap<RecordType, Stated>, PlannedContents> PARSED =
       new ConcurrentHashMap<>();
 
-  /// The types at which a name wants something else than these files.
+  /// The types at which a name's desired state differs from these files.
   List<RecordType> differences(View.Name name) {
     SortedMap<RecordType, Stated> entry = entries.get(name.owner());
     if (entry == null) {

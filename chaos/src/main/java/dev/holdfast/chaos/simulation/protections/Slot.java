@@ -5,7 +5,8 @@ import dev.holdfast.record.RecordType;
 import java.util.List;
 import java.util.Optional;
 
-/// The place of one record set. An empty value stands for the absence of that record set.
+/// Identifies one record set by its name and type. An empty value stands for the absence of that
+/// record set.
 record Slot(DomainName owner, RecordType type) {
   private static final List<RecordType> TYPES =
       List.of(RecordType.A, RecordType.AAAA, RecordType.CNAME, RecordType.TXT);

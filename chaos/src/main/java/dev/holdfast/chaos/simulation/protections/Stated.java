@@ -21,7 +21,7 @@ sealed interface Stated {
   ///
   /// @param chain the pools of all clients outside the office, each followed by its fallback
   /// @param office the only pool of the office's clients; empty if the record has no rule for them
-  /// @param own the record's own value
+  /// @param own the record's default answer
   /// @param path of the check
   /// @param rise of the check
   /// @param weights of the members whose weight is not 1
@@ -70,7 +70,7 @@ sealed interface Stated {
       return new Pooled(ttl, chain, office, own, policy, path, Catalogue.otherRise(rise), weights);
     }
 
-    /// The members and the record's own value.
+    /// The members and the record's default answer.
     List<String> values() {
       List<String> values = members();
       values.add(own);

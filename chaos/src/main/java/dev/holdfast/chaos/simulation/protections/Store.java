@@ -127,7 +127,7 @@ final class Store {
     return view;
   }
 
-  /// The generation of each enactment that has changed what a name wants.
+  /// The generation of each enactment that has changed the desired state of a name.
   List<Long> enacted() {
     return enacted;
   }

@@ -16,7 +16,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Each preview equals its act, and the drift lists all names that differ from the files.
+/// Each preview equals the effect of its command, and the drift lists all names that differ from
+/// the files.
 final class TruthJudge {
 
   private final World world;

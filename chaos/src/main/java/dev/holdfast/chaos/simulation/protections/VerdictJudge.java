@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Only a new result or a lost vote changes a verdict. The judge compares the stored votes before
-/// and after each step, and demands a reason for each difference from its own record of [Reports]
-/// and roles.
+/// Only a new result or a lost vote changes a health state. The judge compares the stored votes
+/// before and after each step, and demands a reason for each difference from its own record of
+/// [Reports] and roles.
 final class VerdictJudge {
   /// What has happened in a step.
   ///
@@ -115,7 +115,7 @@ final class VerdictJudge {
         finding(ballot.verdict().isDown(), ballot.verdict().found()), votes, ballot.revision());
   }
 
-  /// At rest, the store has no verdict that neither a name nor a planner needs.
+  /// At rest, the store has no health state that neither a name nor a planner needs.
   void judgeRest(View view) {
     for (String check : seen.byCheck().keySet()) {
       Probe probe = Checks.probe(check);

@@ -26,9 +26,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// What each name answers in one state, and what the store shows as wanted there. The judges trust
-/// neither: [EditJudge] checks each change of the second against the command that made it, and
-/// [FailOverJudge] checks the first against the second.
+/// What each name answers in one state, and the desired state that the store shows there. The
+/// judges trust neither: [EditJudge] checks each change of the second against the command that made
+/// it, and [FailOverJudge] checks the first against the second.
 record View(Map<DomainName, Name> names) {
 
   static final View EMPTY = new View(Map.of()).next(Zones.NONE);
@@ -223,7 +223,7 @@ record View(Map<DomainName, Name> names) {
             : owner);
   }
 
-  /// Whether anything is wanted for the clients of this name, at the name or at the wildcard.
+  /// Whether there is a desired state for the clients of this name, at the name or at the wildcard.
   boolean serves(DomainName owner) {
     return !at(owner).wanted.isEmpty() || !source(owner).wanted.isEmpty();
   }

@@ -232,7 +232,7 @@ final class World {
   }
 
   /// A restore ends all overrides but the permissions to fail closed. It also drops the reports,
-  /// unless there is no verdict.
+  /// unless there is no health state.
   void restored() {
     if (Catalogue.ZONES.stream().anyMatch(zone -> !ballots.at(zone).isEmpty())) {
       reports.clear();

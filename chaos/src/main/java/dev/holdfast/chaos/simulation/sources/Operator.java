@@ -101,7 +101,7 @@ final class Operator {
                     List.of(10, 100), Duration.ofSeconds(10), Gate.http("http://127.0.0.1/")))));
   }
 
-  /// Reports a verdict of the gate, or resumes an aborted rollout; returns whether there was a
+  /// Reports a result of the gate, or resumes an aborted rollout; returns whether there was a
   /// rollout.
   boolean moveRollOut(GateAnswer.Verdict verdict) {
     Optional<RollOut> found =

@@ -2,8 +2,8 @@ package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.chaos.simulation.Scenario;
 
-/// What a series of runs must contain. The excuses for a way back are among these, so that the
-/// report shows how often each was needed.
+/// What a series of runs must contain. The exemptions for a return to older files are among these,
+/// so that the report shows how often each was needed.
 public enum Situation implements Scenario.Counted {
   COMMAND("commands"),
   SNAPSHOT_COPY("commands that a copy from a snapshot has applied too"),

@@ -1,4 +1,4 @@
-/// Simulates the way of plan files from a repository into the store. The state machine, the
+/// Simulates the path of plan files from a repository into the store. The state machine, the
 /// planner, the submission of a source, the enactor's pass and the drift are production code.
 ///
 /// Each [Team] has a [Repository], and each [Machine] has a clone of it with a planner. In a [Run],

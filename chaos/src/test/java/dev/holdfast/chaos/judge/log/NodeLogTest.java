@@ -15,12 +15,12 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Raft log files, written octet by octet.
+/// Raft log files, written byte by byte.
 class NodeLogTest {
 
   @TempDir Path data;
 
-  /// Term 1, an index, and a command of one octet.
+  /// Term 1, an index, and a command of one byte.
   private static byte[] frame(int index) throws IOException {
     byte[] entry = {0x08, 1, 0x10, (byte) index, 0x1a, 3, 0x0a, 1, (byte) (100 + index)};
     ByteArrayOutputStream out = new ByteArrayOutputStream();

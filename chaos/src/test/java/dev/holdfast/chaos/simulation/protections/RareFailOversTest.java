@@ -284,7 +284,7 @@ public class RareFailOversTest {
     Script run = startWith(1, pooled(FAIL_OPEN, OWN, List.of(site(1, 4), site(2, 1))));
     run.agents.enableAccess();
     kill(run, site(1, 3));
-    // The verdicts go with the role of the only planner.
+    // The health states go with the role of the only planner.
     run.agents.planner(0).toggleRole(Scope.STORE);
     run.world.pass(Reports.MINUTE);
     run.agents.planner(0).toggleRole(Scope.STORE);

@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Goal: in histories with pools, verdicts and drains, an index of waiting names that has followed
-/// each command equals a new one.
+/// Goal: in histories with pools, health states and drains, an index of waiting names that has
+/// followed each command equals a new one.
 @Tag("long")
 class WaitingIndexTest {
 

@@ -27,11 +27,11 @@ import java.util.Set;
 /// so may hang; one thread at a time calls it.
 ///
 /// It relies on no event and on no timing. A search reads the commit or number, checks that the
-/// disk has exactly the bytes of each [ZoneSnapshot], and reads the commit or number again. Its findings
-/// count only if both are the same.
+/// disk has exactly the bytes of each [ZoneSnapshot], and reads the commit or number again. Its
+/// results count only if both are the same.
 final class CheckoutFinder implements AutoCloseable {
 
-  /// What gives the files their order at one moment.
+  /// The commit or version number that orders the files at one moment.
   sealed interface Origin {}
 
   private record Plain() implements Origin {}

@@ -2,7 +2,7 @@ package dev.holdfast.agents.directory;
 
 import dev.holdfast.source.Checkout;
 
-/// What a [CheckoutFinder] has found out about one [ZoneSnapshot].
+/// The result of a [CheckoutFinder] for one [ZoneSnapshot].
 sealed interface CheckoutResult {
 
   Known UNORDERED = new Known(Checkout.NONE, false);
@@ -14,7 +14,7 @@ sealed interface CheckoutResult {
 
   /// The files may be partly those of another commit.
   ///
-  /// @param reason with the place and the next step
+  /// @param reason with the path and the next step
   record Unfinished(String reason) implements CheckoutResult {}
 
   /// The repository or the number cannot be read.

@@ -47,7 +47,7 @@ final class Debouncer {
     return incomplete.keySet();
   }
 
-  /// Takes in the present stamp of a file.
+  /// Records the current stamp of a file.
   ///
   /// @return whether it differs from the previous one
   boolean update(Path file, FileStamp stamp) {

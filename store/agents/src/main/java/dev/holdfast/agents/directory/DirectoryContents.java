@@ -6,7 +6,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;
 import java.util.Optional;
 
-/// What the plan files say.
+/// The parsed contents of the plan files, with the status of each zone.
 ///
 /// @param contents the newest good contents of each zone. Its remarks and its lists of included and
 ///   ignored files are empty, because [WatchedDirectory] logs them
@@ -16,7 +16,7 @@ import java.util.Optional;
 public record DirectoryContents(
     PlannedContents contents, SortedTable<DomainName, Zone> zones, Optional<String> problem) {
 
-  /// Those of a directory without files.
+  /// The contents of a directory without files.
   public static final DirectoryContents NONE =
       new DirectoryContents(PlannedContents.NONE, SortedTable.empty(), Optional.empty());
 

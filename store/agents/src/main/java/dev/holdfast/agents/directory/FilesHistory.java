@@ -7,7 +7,7 @@ import java.util.List;
 /// What the repository of some plan files knows about their commits.
 public interface FilesHistory {
 
-  /// That of files in no repository.
+  /// The history of files that are in no repository.
   FilesHistory NONE =
       new FilesHistory() {
         @Override

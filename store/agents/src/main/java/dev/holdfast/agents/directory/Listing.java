@@ -63,7 +63,7 @@ final class Listing implements AutoCloseable {
     return replaced;
   }
 
-  /// What is no directory has no entries.
+  /// A path that is not a directory has no entries.
   ///
   /// @param isScan whether to list the directory even if it seems unchanged
   /// @return the entries that may have appeared, changed or disappeared
@@ -86,7 +86,7 @@ final class Listing implements AutoCloseable {
             || touched.isEmpty() && !now.equals(before)
             || touched.stream().anyMatch(this::isOtherLink);
     if (isAllStale || isScan) {
-      // If the listing fails, the next update finds everything in doubt.
+      // If the listing fails, the next update treats all entries as stale.
       stamp = FileStamp.MISSING;
       Set<Path> listed = now.kind() == FileStamp.Kind.DIRECTORY ? list(isAllStale) : new HashSet<>();
       for (Path entry : listed) {

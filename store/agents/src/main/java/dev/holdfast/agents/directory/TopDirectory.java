@@ -13,17 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the places of the zones in one directory, by their names alone. A place is a plan file or the
-/// directory of a split zone. The planner's path may itself be one place.
+/// Finds the zone paths in one directory, by their names alone. A zone path is a plan file or the
+/// directory of a split zone. The planner's path may itself be one zone path.
 final class TopDirectory implements AutoCloseable {
 
   record ZonePath(DomainName zone, Path path) {}
 
-  /// @param changed the places that may have appeared, changed or disappeared
+  /// @param changed the zone paths that may have appeared, changed or disappeared
   /// @param replaced those paths among them that are known to have changed
-  /// @param all every place, if a scan was asked for
-  /// @param others new entries that are no places
-  /// @param misnamed a sentence for each new entry whose name is almost that of a place
+  /// @param all every zone path, if a scan was asked for
+  /// @param others new entries that are no zone paths
+  /// @param misnamed a sentence for each new entry whose name is almost that of a zone path
   /// @param entries how many the directory has
   record Found(
       Optional<String> problem,
@@ -51,10 +51,10 @@ final class TopDirectory implements AutoCloseable {
   private final WatchContext context;
   private final Listing listing;
 
-  /// Each entry, with a place for each zone that is read from it.
+  /// Each entry, with a zone path for each zone that is read from it.
   private final Map<Path, List<ZonePath>> known = new HashMap<>();
 
-  /// The stamp of `path` while it is a place itself.
+  /// The stamp of `path` while it is a zone path itself.
   private FileStamp single = FileStamp.MISSING;
 
   private boolean hasFailed;

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/// Lets a thread wait until a look is worth it. Any thread may call any method.
+/// Lets a thread wait until the next poll is due. Any thread may call any method.
 final class Wakeup {
 
-  /// The least time between two looks that events cause. A program that writes a file causes
-  /// thousands of events a second.
+  /// The least time between two polls that events cause. A program that writes a file causes
+  /// thousands of events per second.
   private static final long GAP_NANOS = Duration.ofMillis(20).toNanos();
 
   private OptionalLong dueNanos = OptionalLong.empty();

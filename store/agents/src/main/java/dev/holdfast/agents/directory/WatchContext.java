@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.Function;
 
-/// What all parts of a [WatchedDirectory] share. Tests replace the clock, and delay `stamps` to stand
-/// for a file system that hangs.
+/// The settings and services that all parts of a [WatchedDirectory] share. Tests replace the clock,
+/// and delay `stamps` to stand for a file system that hangs.
 ///
 /// @param settle how long a file that was written in place must stay unchanged
 record WatchContext(

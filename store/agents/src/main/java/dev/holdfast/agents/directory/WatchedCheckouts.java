@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/// Keeps the commit or number of each zone's contents in force, for the thread that looks at a
+/// Keeps the commit or number of each zone's contents in force, for the thread that polls a
 /// [WatchedDirectory].
 ///
 /// A checkout belongs to contents. New contents have none until a search has found it, and contents
@@ -67,7 +67,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   private SortedTable<DomainName, Zone> zones = SortedTable.empty();
   private SortedTable<DomainName, ZoneSnapshot> snapshots = SortedTable.empty();
 
-  /// The zones with a reading that no search has examined.
+  /// The zones with a snapshot that no search has examined.
   private final Set<DomainName> fresh = new HashSet<>();
 
   private final Set<DomainName> undecided = new HashSet<>();
@@ -77,7 +77,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   private boolean hasResult;
   private boolean isUnordered;
 
-  /// @param onResult runs in another thread when a look has not waited for its search
+  /// @param onResult runs in another thread when a poll has not waited for its search
   /// @param onChange receives each zone for which [#describe] may have changed
   WatchedCheckouts(
       PlanSource source, WatchContext context, Runnable onResult, Consumer<DomainName> onChange) {
@@ -88,7 +88,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
     this.thread = new CheckoutThread(source, context);
   }
 
-  /// Takes note of the contents that are in force for a zone.
+  /// Records the contents that are in force for a zone.
   ///
   /// @param snapshot is empty until the files of these contents are known for certain
   void put(DomainName name, PlannedContents contents, Optional<ZoneSnapshot> snapshot) {
@@ -109,7 +109,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
     undecided.remove(name);
   }
 
-  /// Whether a later look will find checkouts even if no file changes.
+  /// Whether a later poll will find checkouts even if no file changes.
   boolean isSearching() {
     return search.isPresent() || (!isUnordered && !fresh.isEmpty());
   }

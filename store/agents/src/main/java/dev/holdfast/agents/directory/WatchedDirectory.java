@@ -32,15 +32,33 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// The current contents of a directory of plan files, of a split zone's directory, of a single file, or
-/// of the files that a configuration of octoDNS names. One thread calls [#poll]; other threads
-/// access the file system for it.
+/// Keeps the parsed contents of a planner's plan files current. The files are a directory of plan
+/// files, the directory of a split zone, a single file, or the files that a configuration of
+/// octoDNS names.
+///
+/// One thread calls [#poll] repeatedly. That thread never accesses the file system, because a read
+/// can hang on a network file system, and a large zone takes long to parse. Other threads do that
+/// work, and a poll waits for them for about a second at most. Each poll takes these steps:
+///
+/// - It lists the directory, to find the zones that were added or removed.
+/// - It starts a check of each zone that is `due` because of an event or a timer. Events can be
+///   lost, so a rolling scan also checks all files in turn.
+/// - It collects the checks that have ended, and combines the contents of their zones.
+/// - It finds the commit or version number of the new contents, and publishes the result.
+///
+/// Zones are independent. If the files of a zone are invalid, half written or unreadable, that zone
+/// keeps its last good contents and gets a problem, while the other zones go on.
+///
+/// For example, a deployment renames a new `eu.example.yaml` into place, and overwrites
+/// `us.example.yaml` in place. The next poll reads the first file at once. The second file may be
+/// incomplete, so `us.example.` keeps its contents until the file has not changed for the settle
+/// time. A timer then makes the zone due, and a later poll returns its new contents.
 public final class WatchedDirectory implements AutoCloseable {
 
-  /// How long a look waits for the checks that it has started.
+  /// How long a poll waits for the checks that it has started.
   private static final Duration MAX_POLL_TIME = Duration.ofSeconds(1);
 
-  /// How long a look waits for the commit or number, even if the checks have used up its time.
+  /// How long a poll waits for the commit or number, even if the checks have used up its time.
   private static final Duration MIN_SEARCH = Duration.ofMillis(200);
 
   /// A check that takes longer is a problem.
@@ -48,10 +66,10 @@ public final class WatchedDirectory implements AutoCloseable {
 
   private static final Duration MAX_PARSE = Duration.ofMinutes(10);
 
-  /// Up to this many files, each look scans all of them.
+  /// Up to this many files, each poll scans all of them.
   static final int SMALL_DIRECTORY = 200;
 
-  /// A larger directory is scanned once in this time, within these limits of files a second.
+  /// A larger directory is scanned once in this time, within these limits of files per second.
   private static final int SCAN_SECONDS = 60;
 
   private static final int SLOWEST_SCAN = 200;
@@ -105,7 +123,7 @@ public final class WatchedDirectory implements AutoCloseable {
 
   private record Timer(long nanos, Zone zone) {}
 
-  /// What the looking thread keeps of a zone.
+  /// The state of one zone. Only the polling thread uses it.
   private static final class Zone {
     private final DomainName name;
     private WatchedZone watched;
@@ -140,8 +158,8 @@ public final class WatchedDirectory implements AutoCloseable {
     this.scannedAt = context.clock().instant();
   }
 
-  /// Looks for changes and reads what has changed, for about a second at most. What takes longer is
-  /// in the result of a later look.
+  /// Polls for changes and reads what has changed, for about a second at most. What takes longer is
+  /// in the result of a later poll.
   ///
   /// @return the same object as before if nothing has changed
   public DirectoryContents poll() throws InterruptedException {
@@ -172,13 +190,13 @@ public final class WatchedDirectory implements AutoCloseable {
     return checkouts;
   }
 
-  /// Returns after `longest`, or earlier when another look is worth it. Any thread may call it.
+  /// Returns after `longest`, or earlier when the next poll is due. Any thread may call it.
   public void awaitChange(Duration longest) throws InterruptedException {
     wakeup.await(longest);
   }
 
-  /// Whether the last look left a listing or a read unfinished. A caller that needs the files as
-  /// they are, however slow the machine is, looks again while this holds. The rolling scan does not
+  /// Whether the last poll left a listing or a read unfinished. A caller that needs the files as
+  /// they are, however slow the machine is, polls again while this holds. The rolling scan does not
   /// count, because it never ends.
   public boolean isReading() {
     return listing.isPresent()
@@ -259,8 +277,8 @@ public final class WatchedDirectory implements AutoCloseable {
     }
   }
 
-  /// Begins all zones anew, without any places. Each zone keeps its contents until it has been read
-  /// by the new layout, or until a check finds that it has no files there.
+  /// Resets all zones, so that they have no zone paths. Each zone keeps its contents until it has
+  /// been read by the new layout, or until a check finds that it has no files there.
   private void changeLayout(PlanLayout next) {
     layout = next;
     toScan.clear();
@@ -319,7 +337,7 @@ public final class WatchedDirectory implements AutoCloseable {
     return zone;
   }
 
-  /// Continues the rolling scan by as many files as the time since the last look allows.
+  /// Continues the rolling scan by as many files as the time since the last poll allows.
   private void scanSome() {
     Instant now = context.clock().instant();
     int rate = Math.clamp(Math.max(entries, files) / SCAN_SECONDS, SLOWEST_SCAN, FASTEST_SCAN);
@@ -330,7 +348,7 @@ public final class WatchedDirectory implements AutoCloseable {
       TopDirectory.ZonePath zonePath = toScan.remove();
       if (zones.containsKey(zonePath.zone())) {
         Zone zone = scan(zonePath);
-        // Each place also pays for its share of the other entries, which each round lists too.
+        // Each zone path also pays for its share of the other entries, which each round lists too.
         scanBudget -= Math.max(zone.files, Math.max(1.0, (double) entries / zones.size()));
         if (zone.check.isEmpty()) {
           start(zone).isScan = true;
@@ -373,7 +391,7 @@ public final class WatchedDirectory implements AutoCloseable {
     return check;
   }
 
-  /// Takes in the checks that have ended, and waits for those in `awaited`.
+  /// Collects the checks that have ended, and waits for those in `awaited`.
   private void takeReports(Set<Check> awaited, long endNanos) throws InterruptedException {
     while (true) {
       long left = awaited.isEmpty() ? 0 : endNanos - System.nanoTime();
@@ -416,7 +434,7 @@ public final class WatchedDirectory implements AutoCloseable {
 
   private void change(Zone zone, WatchedZone.State state) {
     WatchedZone.State before = zone.state;
-    // A zone that was begun anew has no contents of its own until a read succeeds.
+    // A zone that was reset has no contents of its own until a read succeeds.
     Optional<PlannedContents> contents =
         state.hasFiles() ? state.contents().or(before::contents) : Optional.empty();
     zone.state =
@@ -498,7 +516,7 @@ public final class WatchedDirectory implements AutoCloseable {
   }
 
   /// The search waits while many zones are being read, as after a change of the configuration. They
-  /// then get their commit in one look, which costs the store one command.
+  /// then get their commit in one poll, which costs the store one command.
   private void findCheckouts(long endNanos) throws InterruptedException {
     boolean hasQueue =
         running.stream()

@@ -16,12 +16,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Finds the places of all zones, with a [TopDirectory] for each directory of the present layout. If the
-/// planner's path is a configuration file of octoDNS, a change of that file changes the layout. One
-/// thread at a time calls [#check].
+/// Finds the zone paths of all zones, with a [TopDirectory] for each directory of the present
+/// layout. If the planner's path is a configuration file of octoDNS, a change of that file changes
+/// the layout. One thread at a time calls [#check].
 final class WatchedSource {
 
-  /// @param layout by which the places were found; the same object until the configuration changes
+  /// @param layout by which the zone paths were found; the same object until the configuration
+  ///   changes
   record Listed(PlanLayout layout, Found found) {}
 
   private final PlanSource source;

@@ -84,7 +84,7 @@ final class WatchedZone implements AutoCloseable {
   }
 
   /// @param again when to check again even if nothing changes
-  /// @param files how many a scan of the zone has to check; 0 if none of its places exists
+  /// @param files how many a scan of the zone has to check; 0 if none of its zone paths exists
   record Checked(State state, Optional<Duration> again, int files) {}
 
   private final DomainName zone;
@@ -134,7 +134,7 @@ final class WatchedZone implements AutoCloseable {
         };
   }
 
-  /// The next check looks at this place, and at all other files of the zone if `isScan`.
+  /// The next check examines this zone path, and at all other files of the zone if `isScan`.
   void notice(Path zonePath, boolean isScan) {
     if (zonePaths.add(zonePath) && !layout.isNamedAsSplitZone(zonePath)) {
       context.events().listen(zonePath, listener);
@@ -225,7 +225,7 @@ final class WatchedZone implements AutoCloseable {
     return zonePaths.contains(file) || directories.containsKey(file.getParent()) && SplitZone.isRead(file);
   }
 
-  /// Takes in the present stamp of a file.
+  /// Records the current stamp of a file.
   private void observe(Path file) {
     boolean isPlanFile = isPlanFile(file);
     if (!isPlanFile && !includes.contains(file)) {

@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/// The files from which the contents of one zone were read. Each reading is an object of its own.
+/// The files from which the contents of one zone were read. Each read of the zone creates a new
+/// snapshot, so snapshots are compared by identity.
 final class ZoneSnapshot {
   private final PlanLayout layout;
   private final Map<Path, FileStamp> stamps;

@@ -12,7 +12,7 @@ import java.util.stream.Gatherers;
 /// The names at which plans wait for their backends. The enactor previews a few of them between its
 /// passes.
 ///
-/// No event ends such a wait, because it depends on verdicts, drains and the answers of other
+/// No event ends such a wait, because it depends on health states, drains and the answers of other
 /// names. An event for each of these would let one flapping backend start passes without end.
 final class BackendWaits {
   static final Duration PAUSE = Duration.ofSeconds(2);

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// While plans wait for backends, it also polls those names; see [BackendWaits].
 ///
 /// An event only triggers a pass, which reads the state itself. A lost event therefore causes delay
-/// and nothing else. Beside the passes, a [GatePoller] asks the gates of rollouts.
+/// and nothing else. Alongside the passes, a [GatePoller] polls the gates of rollouts.
 public final class Enactor {
 
   private static final Logger log = LoggerFactory.getLogger(Enactor.class);

@@ -36,19 +36,19 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks the gates of running rollouts, and reports their answers to the store, which decides what
+/// Polls the gates of running rollouts, and reports their answers to the store, which decides what
 /// follows from them.
 ///
 /// It has its own thread, so an abort waits for no pass, and each gate is asked in a thread of its
 /// own, so a slow one holds up no other zone. Several enactors may poll the same gate: the store
-/// refuses every verdict but the first.
+/// refuses every result but the first.
 final class GatePoller implements AutoCloseable {
 
   static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private static final Logger log = LoggerFactory.getLogger(GatePoller.class);
 
-  /// What was last reported about a zone. The same is not reported again unless it can move the
+  /// The last report about a zone. The same result is not reported again unless it can move the
   /// rollout, because each report is an entry in the audit log.
   private record Report(long rollOut, int stage, RollOutPolicy policy, GateVerdict verdict) {}
 

@@ -38,7 +38,8 @@ final class GateProbe implements AutoCloseable {
 
   static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /// The most that is read of an answer. A query that needs more should aggregate its result.
+  /// The maximum size of a response that is read. A query that needs more should aggregate its
+  /// result.
   static final int MAX_BYTES = 64 << 10;
 
   /// How much of a body the answer's text shows.
@@ -64,7 +65,7 @@ final class GateProbe implements AutoCloseable {
     return url.replaceFirst("/$", "");
   }
 
-  /// The verdict and the text of the gate's answer.
+  /// The result and the text of the gate's answer.
   GateAnswer ask(RollOutPolicy policy) throws InterruptedException {
     FutureTask<GateAnswer> asking = new FutureTask<>(() -> exchange(policy));
     Thread.ofVirtual().name("gate").start(asking);

@@ -5,8 +5,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/// A repository exists, but gives no answer. The message has the place, the cause and the next
-/// step.
+/// A repository exists, but gives no answer. The message has the path, the cause and the next step.
 public final class UnreadableRepositoryException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -3,8 +3,9 @@ package dev.holdfast.agents.health;
 /// Counts the results of one check. By default a backend goes down sooner than it comes back, so
 /// that one that fails now and then stays out.
 ///
-/// A series is `rise` successes or `fall` failures in a row. The store accepts a result against its
-/// verdict only if a whole series has begun late enough, so this class also dates the last series.
+/// A series is `rise` successes or `fall` failures in a row. The store accepts a result against the
+/// backend's health state only if a whole series has begun late enough, so this class also dates
+/// the last series.
 final class BackendState {
 
   enum Health {

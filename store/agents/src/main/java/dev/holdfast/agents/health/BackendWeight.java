@@ -11,7 +11,7 @@ final class BackendWeight {
   /// A weight that grows or shrinks by a greater factor may be a fault of the backend.
   static final int MAX_FACTOR = 10;
 
-  /// So many answers in a row confirm such a change.
+  /// This many consecutive answers confirm such a change.
   static final int CONFIRMATIONS = 3;
 
   private int weight;

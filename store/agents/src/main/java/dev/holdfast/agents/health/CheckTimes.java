@@ -2,7 +2,7 @@ package dev.holdfast.agents.health;
 
 import java.time.Duration;
 
-/// The times at which one backend is checked: once in each interval, at a fixed place in it.
+/// The times at which one backend is checked: once in each interval, at a fixed offset in it.
 ///
 /// @param originNanos one of these times, as of [System#nanoTime]
 record CheckTimes(long originNanos, Duration interval) {

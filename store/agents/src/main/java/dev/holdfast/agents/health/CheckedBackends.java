@@ -54,8 +54,9 @@ final class CheckedBackends {
   /// The backends for which the report has no space.
   private final Set<Backend> unstarted = new LinkedHashSet<>();
 
-  // What the store does not have yet, in the order in which it is sent: backends that went down or
-  // came up, removals (which make space), new backends that are down, and all other changes.
+  // The changes that the store does not have yet, in the order in which it is sent: backends that
+  // went down or came up, removals (which make space), new backends that are down, and all other
+  // changes.
   private final Set<String> urgent = new LinkedHashSet<>();
   private final Set<String> removed = new LinkedHashSet<>();
   private final Set<String> newlyDown = new LinkedHashSet<>();
@@ -73,16 +74,16 @@ final class CheckedBackends {
     final HealthCheck check;
     final String name;
 
-    /// The definition of each endpoint that needs this check.
+    /// The routing policy of each endpoint that needs this check.
     final TreeMap<DomainName, Checked> users = new TreeMap<>();
 
     List<String> poolNames = List.of();
     Optional<Result> own = Optional.empty();
 
-    /// What the store has from this planner, which may be from an earlier run.
+    /// The store's copy of this planner's result, which may be from an earlier run.
     Optional<Boolean> storedDown = Optional.empty();
 
-    /// Whether the stored result has not counted, so that the next one may change the verdict.
+    /// Whether the stored result has not counted, so that the next one may change the health state.
     boolean isUncounted;
 
     Backend(HealthCheck check, String name) {
@@ -99,7 +100,7 @@ final class CheckedBackends {
     this.checks = checks;
   }
 
-  /// Starts and stops checks as these definitions require.
+  /// Starts and stops checks as these routing policies require.
   void check(SortedTable<DomainName, List<Checked>> next) {
     Set<Backend> touched = new LinkedHashSet<>();
     Map<Definition, List<Backend>> known = new IdentityHashMap<>();
@@ -185,7 +186,7 @@ final class CheckedBackends {
     }
   }
 
-  /// The pools of a definition that have this backend, each after its type.
+  /// The pools of a routing policy that have this backend, each after its type.
   private static List<String> poolsWith(HealthCheck check, Definition definition) {
     return switch (check.target()) {
       case HealthCheck.Target.Lookup _ -> List.of("ALIAS target");
@@ -367,7 +368,7 @@ final class CheckedBackends {
     hasFirstResults &= unsent() > 0;
   }
 
-  /// Takes in changes of the stored report. Own results that the store lacks or has otherwise are
+  /// Applies changes of the stored report. Own results that the store lacks or has otherwise are
   /// sent again: the report may have expired, or a delayed request may have overwritten them.
   /// Results that have not counted are checked again.
   void take(AgreedHealth changes) {

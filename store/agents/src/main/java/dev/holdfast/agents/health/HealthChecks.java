@@ -162,7 +162,7 @@ public final class HealthChecks implements AutoCloseable {
       if (state.health() == Health.UNKNOWN) {
         return Optional.empty();
       }
-      // A weight outlasts checks that read none, so it can be older than the health.
+      // A weight is kept when a check reads none, so it can be older than the health.
       int current = weighedAfter < outdatedBefore ? 0 : weight.weight().orElse(0);
       long after =
           current == 0 ? state.checkedAfter() : Math.min(state.checkedAfter(), weighedAfter);
@@ -327,7 +327,7 @@ public final class HealthChecks implements AutoCloseable {
     }
   }
 
-  /// Lets messages on a backend begin with the place in the plan files that needs it.
+  /// Lets messages on a backend begin with the position in the plan files that needs it.
   synchronized void name(HealthCheck check, String source) {
     backends.get(check).source = source;
   }

@@ -11,11 +11,11 @@ import java.util.Optional;
 /// Checks a planner's backends, and reports the results to the store. Any thread may call any
 /// method.
 public interface PoolHealth extends AutoCloseable {
-  /// @param source where the definition comes from, for messages
+  /// @param source where the routing policy comes from, for messages
   record Checked(String source, Definition definition) {}
 
-  /// Runs the checks and lookups of these definitions from here on, and no others. Costs as much as
-  /// `all` differs from the table of the last call.
+  /// Runs the checks and lookups of these routing policies from here on, and no others. The cost is
+  /// proportional to the difference between `all` and the table of the last call.
   void check(SortedTable<DomainName, List<Checked>> all);
 
   /// Declares that [#check] has been given the names of both the files and the store. Until then, a

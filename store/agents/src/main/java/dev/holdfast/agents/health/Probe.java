@@ -35,7 +35,7 @@ record Probe(Supplier<SocketFactory> tls, Supplier<ChannelCredentials> grpcTls) 
     }
   }
 
-  /// What is done with a connection.
+  /// An action on an open connection.
   private interface Use<T> {
     T apply(Socket socket) throws IOException;
   }
@@ -45,7 +45,7 @@ record Probe(Supplier<SocketFactory> tls, Supplier<ChannelCredentials> grpcTls) 
     this(SSLSocketFactory::getDefault, TlsChannelCredentials::create);
   }
 
-  /// Trusts others too.
+  /// Also trusts further certificate authorities.
   static Probe trusting(TrustedAuthorities authorities) {
     SSLSocketFactory sockets = authorities.sockets();
     ChannelCredentials credentials =

@@ -89,7 +89,7 @@ public final class ReportedHealth implements PoolHealth {
   /// Whether the last call with new checks has reached a limit, and none without them has failed.
   private boolean lacksSpace;
 
-  /// The definitions whose checks start as soon as the store's revision has been read.
+  /// The routing policies whose checks start as soon as the store's revision has been read.
   private Optional<SortedTable<DomainName, List<Checked>>> waiting = Optional.empty();
 
   /// The whole report that the store has, if that is certain.
@@ -97,7 +97,7 @@ public final class ReportedHealth implements PoolHealth {
 
   private Optional<String> trouble = Optional.empty();
 
-  /// Is over until it is set.
+  /// A deadline, which counts as expired until it is set.
   private final class Timer {
     private boolean isSet;
     private long endNanos;
@@ -361,7 +361,7 @@ public final class ReportedHealth implements PoolHealth {
   }
 
   /// With a request id of its own, a call that reaches a limit fails at once. Otherwise the client
-  /// would wait for room, and so would each failover.
+  /// would wait for free capacity, and so would each failover.
   private static RequestHeader header() {
     return RequestHeader.newBuilder().setRequestId(UUID.randomUUID().toString()).build();
   }

@@ -19,7 +19,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/// The authorities whose certificates checks accept: those that Java trusts, and a company's own.
+/// The certificate authorities (CAs) that health checks trust: those that Java trusts, and a
+/// company's own.
 final class TrustedAuthorities {
 
   private final TrustManager[] managers;

@@ -17,7 +17,7 @@ record Difference(DomainName owner, Kind kind, Endpoint target, Endpoint store) 
     /// The store has a newer generation.
     BEHIND,
 
-    /// The generations are equal but the records differ, so the target was edited by hand.
+    /// The generations are equal but the records differ, so the target was changed manually.
     EDITED,
 
     /// The target has a newer generation than the store. It stays as it is.

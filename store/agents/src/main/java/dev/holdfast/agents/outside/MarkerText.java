@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 
 /// The text of a marker: a checksum, then each generation with the names that have it, relative to
-/// the zone, as in `check=1f5c2a90 17 @ api.eu www; 19 mail`. The checksum reveals edits by hand.
+/// the zone, as in `check=1f5c2a90 17 @ api.eu www; 19 mail`. The checksum reveals manual changes.
 public final class MarkerText {
 
   private static final int CHARACTERS_A_STRING = 255;
@@ -60,7 +60,7 @@ public final class MarkerText {
         return generations;
       }
     } catch (InvalidRecordException | NumberFormatException edited) {
-      // It was written by hand.
+      // It was written manually.
     }
     return Collections.emptySortedMap();
   }

@@ -48,7 +48,7 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
 
   /// One marker as a target has it.
   ///
-  /// @param generations by owner; empty if the marker was divided or edited by hand
+  /// @param generations by owner; empty if the marker was divided or edited manually
   record Group(RecordSet held, SortedMap<DomainName, Long> generations) {}
 
   /// A marker that was divided.

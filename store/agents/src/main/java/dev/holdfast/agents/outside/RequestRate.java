@@ -37,7 +37,7 @@ final class RequestRate {
   private long last;
 
   /// @param burst the most tokens that gather during a pause
-  /// @param most the highest rate in tokens a second
+  /// @param most the highest rate in tokens per second
   /// @param least the lowest rate to which refusals lead
   RequestRate(double burst, double most, double least, Clock clock) {
     this.burst = burst;

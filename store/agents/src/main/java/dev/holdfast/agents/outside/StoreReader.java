@@ -175,7 +175,7 @@ final class StoreReader {
     return target.expressible(DnsRecords.managed(owner, zone, contents));
   }
 
-  /// External providers get only the catch-all, and one target of a CNAME.
+  /// External providers get only the default rule, and one target of a CNAME.
   private static RecordSet recordSet(dev.holdfast.v1.RecordSet set) {
     RecordSet catchAll = RecordSetMessages.recordSet(Field.FROM_NODE, set).variant(0);
     return catchAll.type().isAddress() ? catchAll : catchAll.flattened();

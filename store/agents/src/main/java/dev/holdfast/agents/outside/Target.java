@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// A DNS server or service that is not Holdfast.
+/// An external provider: a DNS server or service that is not Holdfast.
 ///
 /// All methods throw [TargetException] if the target refuses, does not answer, or does not serve
 /// the zone. Other batches of the same call may have been written by then.
@@ -34,8 +34,8 @@ public interface Target {
   /// that was read.
   Result write(DomainName zone, List<TargetChange> changes);
 
-  /// Whether the target limits the changes a second. An enactor then writes in short turns, so that
-  /// a failover does not wait for a large plan.
+  /// Whether the target limits the changes per second. An enactor then writes in short turns, so
+  /// that a failover does not wait for a large plan.
   default boolean limitsChanges() {
     return false;
   }

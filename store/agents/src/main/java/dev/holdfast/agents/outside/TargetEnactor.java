@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps zones of a target equal to those in the store. It writes each change of the store, and
-/// regularly compares whole zones to find edits by hand.
+/// regularly compares whole zones to find manual changes.
 public final class TargetEnactor {
 
   private static final Logger log = LoggerFactory.getLogger(TargetEnactor.class);
@@ -47,7 +47,7 @@ public final class TargetEnactor {
   private final Backlog backlog = new Backlog();
   private final Map<DomainName, Set<String>> logged = new HashMap<>();
 
-  /// @param repair whether records that were changed by hand are put back
+  /// @param repair whether records that were changed manually are put back
   /// @param recheck how often all zones are compared when nothing changes in the store
   public TargetEnactor(
       HoldfastClient client,

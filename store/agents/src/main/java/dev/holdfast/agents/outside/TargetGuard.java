@@ -34,7 +34,7 @@ import java.util.TreeMap;
 
 /// The rules for changes at a target: no return to an older generation, and the guards against
 /// losing records. The store has applied the guards only to changes of its own records. A target
-/// can hold other records, after an edit by hand or before its adoption, so they are applied again
+/// can hold other records, after a manual change or before its adoption, so they are applied again
 /// here.
 final class TargetGuard {
 
@@ -212,7 +212,7 @@ final class TargetGuard {
         });
   }
 
-  /// Whether a name with this definition can get from `answer` to `held` without an edit.
+  /// Whether a name with this routing policy can get from `answer` to `held` without an edit.
   private static boolean isFailOver(RecordSets answer, RecordSets held, Definition definition) {
     return new Wanted(answer, definition).isSameAs(new Wanted(held, definition))
         && definition.pooled().stream()

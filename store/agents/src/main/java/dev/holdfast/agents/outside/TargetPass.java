@@ -51,7 +51,7 @@ public final class TargetPass {
   /// How many turns in a row another writer has overtaken.
   private int overtakenTurns;
 
-  /// @param repair whether records that were changed by hand are put back; otherwise they stay
+  /// @param repair whether records that were changed manually are put back; otherwise they stay
   ///   until the endpoint gets its next generation
   public TargetPass(HoldfastClient client, Target target, DomainName zone, boolean repair) {
     this(client, target, zone, repair, false);
@@ -77,7 +77,7 @@ public final class TargetPass {
   /// The result of a pass.
   ///
   /// @param written how many endpoints were written
-  /// @param notices one line for each edit by hand, and for each reason why endpoints still differ
+  /// @param notices one line for each manual change, and for each reason why endpoints still differ
   public record Summary(int written, List<String> notices) {}
 
   /// @throws TargetException if the target does not answer, or the zone is not adopted
@@ -149,7 +149,7 @@ public final class TargetPass {
     return generations;
   }
 
-  /// `confirmed` without the changes that the target has not wholly stored. Each of these gets a
+  /// `confirmed` without the changes that the target has not fully stored. Each of these gets a
   /// notice.
   private Target.Result verified(Target.Result confirmed, Set<String> notices) {
     TargetZone held = readBack.after(confirmed.written(), copy.orElseThrow());

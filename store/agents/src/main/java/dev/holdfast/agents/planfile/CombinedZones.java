@@ -124,8 +124,8 @@ public final class CombinedZones {
     return zones;
   }
 
-  /// Replaces the accepted contents of `zone`, and returns the previous ones. In both places, null
-  /// means that there are none.
+  /// Replaces the accepted contents of `zone`, and returns the previous ones. In the argument and
+  /// in the result, null means that there are none.
   private PlannedContents replace(DomainName zone, PlannedContents next) {
     return next == null ? accepted.remove(zone) : accepted.put(zone, next);
   }

@@ -39,7 +39,7 @@ final class ZoneFiles {
     /// Called before the file is read.
     void included(Path file);
 
-    /// Called with the place of each name.
+    /// Called with the file and line of each name.
     default void entry(DomainName owner, String file, int line) {}
 
     /// Called at the end, even if the files have errors.

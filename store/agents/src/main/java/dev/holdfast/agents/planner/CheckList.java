@@ -20,11 +20,12 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides which backends a planner checks: those that the store wants, waits for or may restore in
-/// the planner's zones. So failover needs neither the planner's memory nor readable files.
+/// Decides which backends a planner checks: those in the desired state of its zones, in plans that
+/// wait there, or in what a rollback could restore. So failover needs neither the planner's memory
+/// nor readable files.
 ///
 /// The pools of the files are checked too. That keeps the planner's votes while the store has no
-/// definitions of them, and lets the log name the file of a backend that fails.
+/// routing policies of them, and lets the log name the file of a backend that fails.
 final class CheckList {
   private static final Logger log = LoggerFactory.getLogger(CheckList.class);
 

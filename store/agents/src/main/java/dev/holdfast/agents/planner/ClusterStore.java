@@ -170,7 +170,7 @@ public final class ClusterStore implements PlannerStore {
     try {
       return definitions(accepted(() -> client.planners().definitions(request)));
     } catch (BrokenException failure) {
-      // While a node of an earlier release runs, the format of the store has no definitions.
+      // While a node of an earlier release runs, the format of the store has no routing policies.
       if (failure.code() == Status.Code.UNIMPLEMENTED) {
         return new Definitions(List.of(), List.of(), "", false, false, OptionalLong.empty());
       }

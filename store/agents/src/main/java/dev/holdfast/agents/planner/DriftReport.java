@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// Keeps the store's copy of a planner's zones and drift current, by sending what has changed. Any
-/// thread may add findings; one thread sends.
+/// thread may add drift; one thread sends.
 final class DriftReport {
 
   /// The most names that a report lists. It counts the others.
@@ -44,7 +44,7 @@ final class DriftReport {
 
   private final NavigableSet<DomainName> unsentZones = new TreeSet<>();
 
-  /// What the store has; empty if the next report has to replace whatever it has.
+  /// The report as the store has it; empty if the next report has to replace whatever it has.
   private Optional<PlannerStatus.Summary> sent = Optional.empty();
 
   private Instant renewAt = Instant.MIN;

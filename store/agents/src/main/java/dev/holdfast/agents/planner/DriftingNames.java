@@ -20,8 +20,9 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The names that were not as wanted when they were last compared, and when to compare each again.
-/// New findings are logged and handed to the [DriftReport]. Any thread may call any method.
+/// The names that differed from their desired state when they were last compared, and when to
+/// compare each again. New drift is logged and handed to the [DriftReport]. Any thread may call any
+/// method.
 final class DriftingNames {
 
   /// A plan can be abandoned or overtaken without any change of the live contents, so no watch
@@ -38,7 +39,7 @@ final class DriftingNames {
   /// of these stops waiting, or for as long as settled names do.
   static final int SAMPLE = 50;
 
-  /// A rollback can leave a hundred thousand names changed by hand.
+  /// A rollback can leave a hundred thousand names changed manually.
   private static final int LINES_PER_MINUTE = 100;
 
   private static final Logger log = LoggerFactory.getLogger(DriftingNames.class);
@@ -191,7 +192,8 @@ final class DriftingNames {
     }
   }
 
-  /// Up to `most` names that are to be compared again. They stay due until they have a new verdict.
+  /// Up to `most` names that are to be compared again. They stay due until they have a new
+  /// [ReconcileResult].
   synchronized List<DomainName> due(int most) {
     Instant now = clock.instant();
     return schedule.stream()

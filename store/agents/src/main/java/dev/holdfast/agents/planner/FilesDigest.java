@@ -180,7 +180,7 @@ public record FilesDigest(
     return PlanDigest.extend(PlanDigest.EMPTY, owner, contents);
   }
 
-  /// Leaves out the place in the file, which differs between planners.
+  /// Leaves out the position in the file, which differs between planners.
   private static Digest pools(DomainName owner, List<DynamicRecord> sets) {
     StringBuilder text = new StringBuilder(owner.toString());
     sets.forEach(set -> text.append(set.definition()));

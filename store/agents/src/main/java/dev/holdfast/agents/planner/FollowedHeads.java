@@ -41,12 +41,33 @@ import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps a planner's files in step with the heads of its source. It asks the store in which zones
-/// the planner may plan, and offers their versions. The store has the rules, and checks them again
-/// in the write.
+/// Decides in which zones a planner may plan, so that a planner with an outdated clone cannot bring
+/// old records back.
+///
+/// A *source* is one team's set of plan files. For each zone of a source, the store keeps a *head*:
+/// the version of the files that it has accepted last. This class reads the heads, and keeps each
+/// one beside the planner's own version in a [FollowedZone]. A zone then goes through these steps:
+///
+/// - When its files or its head change, the zone is `unjudged`. [#follow] asks the store to compare
+///   the two versions.
+/// - If the planner's version is the head or is newer, the planner may plan there, and the names
+///   that may differ go into its work queue. Otherwise the zone is `refused`, and is compared again
+///   at intervals.
+/// - An [Offer] asks the store to move the head to the planner's version. [#seal] sends it together
+///   with a plan. [#sendOffers] sends it alone if no record has to change, and also reports the
+///   versions that were refused.
+///
+/// For example, planners A and B both have commit 1, which is the head. A pulls commit 2, which
+/// changes `www`, and seals a plan. The same write moves the head to commit 2. B sees that `www`
+/// differs from its files, but it also finds that its commit is behind the head, so it proposes
+/// nothing. Without heads, B would restore the old address, and the two planners would undo each
+/// other's plans until B pulls.
+///
+/// The rules for comparing versions are in the store, which applies them again in the write, like a
+/// compare-and-swap on the head. So an outdated view here leads only to a refused offer.
 public final class FollowedHeads {
 
-  /// A refused version can pass later, when other planners fall silent.
+  /// A refused version can pass later, when other planners stop reporting.
   private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
 
   /// How long a planner may be behind before it appears in the drift.
@@ -523,7 +544,7 @@ public final class FollowedHeads {
         parts);
   }
 
-  /// Takes note of whether a name keeps its zone from being wholly planned.
+  /// Records whether a name keeps its zone from being fully planned.
   void decided(DomainName owner, ReconcileResult decision) {
     // The name may have moved between the files of nested zones.
     for (FollowedZone zone : zonesOver(owner)) {

@@ -274,7 +274,7 @@ public final class FollowedZone {
             .isPresent();
   }
 
-  /// Takes note of an offer that the store has accepted at `revision`.
+  /// Records an offer that the store has accepted at `revision`.
   void accepted(Offer.OfZone offered, Set<DomainName> planned, long base, long revision) {
     hasReported = true;
     hasReportedLoss = version.isEmpty();

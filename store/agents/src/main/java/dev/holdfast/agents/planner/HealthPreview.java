@@ -75,7 +75,7 @@ public final class HealthPreview {
     return lines;
   }
 
-  /// The answer with `assumed` in the place of the verdict on its check.
+  /// The answer with `assumed` instead of the health state of its check.
   private Optional<RecordSet> select(PooledSet set, Backend assumed, Optional<RecordSet> previous) {
     Map<Rdata, Fact> facts = new HashMap<>();
     set.checks()

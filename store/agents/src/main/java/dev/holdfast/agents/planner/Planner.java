@@ -33,17 +33,39 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Chooses the names that the [Reconciler] has to look at, and carries out its verdicts.
+/// Turns the plan files into the store's desired state. It is a reconciliation loop, like a
+/// Kubernetes controller: it queues the names that may differ from their files, lets the
+/// [Reconciler] decide on each, and carries the decisions out.
 ///
-/// It has no thread of its own. [#followFiles], [#followHealth] and [#report] each take one step,
-/// and may run at the same time in a thread each. If the store fails, a step throws, and the next
-/// one continues its work.
+/// A large directory has too many names to compare on every change, so the planner keeps three sets
+/// of names:
+///
+/// - `toPropose` has the names that probably need a plan, mostly because their entries in the files
+///   have changed. The [Proposer] compares them with the store, and makes a plan of those that
+///   differ.
+/// - `changed` has the names that the watch of the store has reported. They are compared in
+///   batches, and move to `toPropose` if they need a plan.
+/// - `drifting` has the names that still differed at their last comparison. They are compared again
+///   at intervals, because no event shows that a plan was abandoned or overtaken.
+///
+/// A full comparison of all names runs in the background, in case an event was lost. So the queues
+/// need not survive a restart.
+///
+/// For example, a commit changes the address of `www`. The name enters `toPropose`, and the
+/// proposer seals plan 7. While that plan waits, `www` is in `drifting`. An enactor then makes the
+/// plan live, the watch puts `www` into `changed`, and the next comparison finds nothing left to
+/// do. If an operator abandons plan 7 instead, the periodic comparison of `drifting` notices that,
+/// and the planner proposes the change again.
+///
+/// The planner has no thread of its own. [#followFiles], [#followHealth] and [#report] each take
+/// one step, and may run concurrently, each in one thread. If the store fails, a step throws, and
+/// the next call continues its work.
 public final class Planner {
 
   /// Where the plan files come from.
   public interface Directory {
 
-    /// What they say at this moment; the same object as before if nothing has changed.
+    /// Their current contents; the same object as before if nothing has changed.
     DirectoryContents poll() throws InterruptedException;
   }
 
@@ -103,7 +125,7 @@ public final class Planner {
 
   private volatile boolean isWatching = true;
 
-  /// Whether new files have neither led to a plan nor been logged as needing none.
+  /// Whether the log has yet to report on new files: either a plan, or that none is needed.
   private boolean isUnanswered;
 
   // Only the thread that follows the files uses the fields from here on.
@@ -145,7 +167,7 @@ public final class Planner {
     this.lastFullComparison = clock.instant();
   }
 
-  /// Reports the results of checks, and reads which backends the store wants.
+  /// Reports the results of checks, and reads from the store which backends to check.
   ///
   /// @return whether more work is waiting
   public boolean followHealth() {
@@ -153,7 +175,7 @@ public final class Planner {
     return checks.followStore();
   }
 
-  /// Looks at the files and the store, and proposes a plan for the names that differ.
+  /// Polls the files and the store, and proposes a plan for the names that differ.
   ///
   /// @return whether more work is waiting
   public boolean followFiles() throws InterruptedException {
@@ -187,8 +209,8 @@ public final class Planner {
     return heads.sendOffers() || hasPlanningWork() || changed.size() > 0;
   }
 
-  /// An idle planner saves the call for the heads, because its calls for definitions show that the
-  /// store has not changed.
+  /// An idle planner saves the call for the heads, because its calls for routing policies show that
+  /// the store has not changed.
   private boolean isIdle() {
     return !hasPlanningWork()
         && changed.size() == 0
@@ -342,7 +364,7 @@ public final class Planner {
     }
   }
 
-  /// What is still wanted of these plans goes into the next one.
+  /// The changes of these plans that the files still ask for go into the next one.
   private void withdraw(List<Long> generations, String reason) {
     for (long generation : generations) {
       try {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// Runs a [Planner] on a directory and a cluster, with a thread for each of its steps.
 public final class PlannerLoop implements AutoCloseable {
 
-  /// How often the planner reads which backends the store wants.
+  /// How often the planner reads from the store which backends to check.
   private static final Duration HEALTH_PAUSE = Duration.ofMillis(500);
 
   private static final Duration REPORT_PAUSE = Duration.ofMillis(500);
@@ -75,7 +75,7 @@ public final class PlannerLoop implements AutoCloseable {
   }
 
   /// @param name under which it reports; no other planner has it
-  /// @param interval between looks at the files
+  /// @param interval between polls of the files
   /// @param settle how long a file that was written in place must stay unchanged
   /// @param checks of the backends in the files; closed with the planner
   /// @param resolvers for the targets of ALIAS records and CNAMEs that are outside the store
@@ -172,7 +172,7 @@ public final class PlannerLoop implements AutoCloseable {
           (files.isStuck() ? files : failOver).name,
           STUCK_AFTER.toMinutes());
     }
-    // Before the first look at the files a report would tell the store that there are no zones.
+    // Before the first poll of the files a report would tell the store that there are no zones.
     return !isStuck && files.hasSucceeded && planner.report();
   }
 

@@ -36,7 +36,8 @@ public interface PlannerStore extends AutoCloseable {
   SourceStore sources();
 
   /// @param zone of the store that the name is in; the root if there is none
-  /// @param definitions that the name has, waits for or may get back; none if it needs no checks
+  /// @param definitions that the name has, waits for or may get back; none if it needs no
+  ///   checks
   record Defined(DomainName owner, DomainName zone, List<Definition> definitions) {}
 
   /// @param reportedZones with `isFromStart`, the zones in the planner's last report
@@ -50,7 +51,7 @@ public interface PlannerStore extends AutoCloseable {
       boolean hasMore,
       OptionalLong revision) {}
 
-  /// The next names whose definitions have changed, among those at which the planner may plan.
+  /// The next names whose routing policies have changed, among those at which the planner may plan.
   ///
   /// @param position from the previous result; empty at first
   /// @throws NotAcceptedException if the store refuses to list them
@@ -97,7 +98,7 @@ public interface PlannerStore extends AutoCloseable {
   void close();
 
   /// A head or the owner of a name has changed since the planner read it, so the planner has to
-  /// look again.
+  /// compare again.
   final class OvertakenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

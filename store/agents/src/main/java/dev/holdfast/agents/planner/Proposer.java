@@ -48,7 +48,7 @@ final class Proposer {
   /// Receives what the proposer does not settle itself.
   interface Listener {
 
-    /// A verdict that has taken effect, or that needs something other than the plan under way.
+    /// A decision that has taken effect, or that needs something other than the plan under way.
     void decided(DomainName owner, ReconcileResult decision);
 
     /// Names that have to be compared once more.
@@ -84,7 +84,7 @@ final class Proposer {
     this.listener = listener;
   }
 
-  /// The verdicts on at most [#BATCH] names.
+  /// The decisions on at most [#BATCH] names.
   ///
   /// @param revision see [PlannerStore#inspect]
   Map<DomainName, ReconcileResult> compare(List<DomainName> owners, FilesInForce files, long revision) {
@@ -104,8 +104,8 @@ final class Proposer {
       if (refused.isEmpty()) {
         compared.add(owner);
       } else if (refused.get().isBehindWithSameRecords()) {
-        // Such files are no drift themselves, and no other planner may be there to list a change by
-        // hand.
+        // Such files are no drift themselves, and no other planner may be there to list a manual
+        // change.
         compared.add(owner);
         onlyReported.add(owner);
       } else {
@@ -223,7 +223,7 @@ final class Proposer {
     return parts.stream().flatMap(List::stream).toList();
   }
 
-  /// @param proposed receives the verdicts on the names of the plan
+  /// @param proposed receives the decisions on the names of the plan
   private void plan(
       List<DomainName> owners,
       FilesInForce files,

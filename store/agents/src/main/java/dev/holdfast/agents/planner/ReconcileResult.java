@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// What the [Reconciler] has decided about one name.
 ///
-/// @param drift why the name is not as wanted even after the action has taken effect
+/// @param drift why the name differs from its desired state even after the action has taken effect
 record ReconcileResult(Action action, Optional<Drift> drift) {
 
   static final ReconcileResult AS_WANTED = of(new Action.None());
@@ -70,7 +70,8 @@ record ReconcileResult(Action action, Optional<Drift> drift) {
     };
   }
 
-  /// Whether the name is as wanted, so that only a change gives a reason to compare it again.
+  /// Whether the name is in its desired state, so that only a change gives a reason to compare it
+  /// again.
   boolean isSettled() {
     return action instanceof Action.None && drift.isEmpty();
   }

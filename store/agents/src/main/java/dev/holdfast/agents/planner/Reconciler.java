@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The planner's decision, as a pure function of the files and the store. It compares only what is
-/// wanted, so health and drains never cause or delay a plan.
+/// The planner's decision, as a pure function of the files and the store. It compares only desired
+/// states, so health and drains never cause or delay a plan.
 ///
 /// @param repeatedZones those in which a name is proposed even if the right plan waits for it
 record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones) {
@@ -63,13 +63,14 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
                 "The entry conflicts with the live record sets that it keeps, because a CNAME cannot coexist with other records"));
   }
 
-  /// What is live at a name that has left the files stays, but no plan may still change it.
+  /// The live records of a name that has left the files stay, but no plan may still change them.
   private ReconcileResult notInFiles(EndpointStatus name, Waiting plan) {
     if (!isPast(name.owner(), plan)
         || ManualChanges.completed(plan.contents(), plan.intent(), name.wanted())
             .filter(it -> isSame(name, it, name.wanted()))
             .isPresent()) {
-      // If this plan is abandoned, an older one of this planner may come to light.
+      // If this plan is abandoned, an older plan of this planner may become the newest one that
+      // waits.
       return await(plan);
     }
     if (!files.lacks(name.owner())
@@ -83,7 +84,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
             : new Action.Withdraw(plan.generation()));
   }
 
-  /// States what the name wants already. As in every plan, its record sets ignore health and
+  /// Restates the name's current desired state. As in every plan, its record sets ignore health and
   /// drains.
   private static Command.Desired unchanged(EndpointStatus name) {
     RecordSets contents = name.live();
@@ -135,7 +136,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
         name.owner(), contents, new Intent(intent(stated).definition(), kept, hasEnteredSince));
   }
 
-  /// @param wanted what the name would want once `desired` is live
+  /// @param wanted the name's desired state once `desired` is live
   private ReconcileResult inFiles(EndpointStatus name, Command.Desired desired, Wanted wanted) {
     Intent intent = intent(desired);
     // If the files take over a manual change, a plan of equal contents lets the store note that.
@@ -181,7 +182,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
     return name.provenance() instanceof Provenance.InDoubt;
   }
 
-  /// Whether the name is as wanted once the waiting plan is live.
+  /// Whether the name is in its desired state once the waiting plan is live.
   private static boolean brings(
       Waiting plan, EndpointStatus name, Command.Desired desired, Wanted wanted) {
     Intent intent = intent(desired);
@@ -193,13 +194,13 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
           && plan.intent().keptTypes().equals(intent.keptTypes())
           && (plan.intent().endsHandEdit() || !intent.endsHandEdit());
     }
-    // The store ignores the failover of an earlier release at a name with a definition.
+    // The store ignores the failover of an earlier release at a name with a routing policy.
     boolean isIgnored = EarlierPlanners.isFailOver(plan) && !name.definition().isEmpty();
     return isSame(
         name, wanted, isIgnored ? name.wanted() : name.wanted().overwrittenBy(plan.contents()));
   }
 
-  /// The verdict on a name that other files decide.
+  /// The decision on a name that other files decide.
   private Optional<ReconcileResult> ofOthers(EndpointStatus name, Command.Desired desired) {
     if (isOfOtherSource(name)) {
       return Optional.of(
@@ -234,7 +235,7 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
     return desired.intent().orElse(Intent.NONE);
   }
 
-  /// Whether the same is wanted, apart from record sets that no plan can change here.
+  /// Whether the desired states are equal, apart from record sets that no plan can change here.
   private static boolean isSame(EndpointStatus name, Wanted one, Wanted other) {
     return one.isSameAs(other)
         || !name.ownedByNodes().isEmpty() && name.ownedByNodes().containsAll(one.differing(other));

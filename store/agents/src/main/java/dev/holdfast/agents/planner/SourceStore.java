@@ -22,7 +22,8 @@ public interface SourceStore {
   /// @param source counts only if `planner` is empty
   PlannerHeads heads(String planner, String source, long after);
 
-  /// The standing of each zone of the offer, in their order. It changes nothing.
+  /// Compares the version of each zone of the offer with its head, in the order of the zones. It
+  /// changes nothing.
   List<VersionComparison> judge(Offer offer);
 
   /// @return the revision of the change, or 0 if any zone was refused

@@ -213,7 +213,7 @@ public final class SourceSubmission {
     heads.takeFiles(files);
   }
 
-  /// Compares the suspect names, and does the first thing that they need.
+  /// Compares the queued names, and does the first thing that they need.
   ///
   /// @return false if nothing was left to do
   private boolean step() {

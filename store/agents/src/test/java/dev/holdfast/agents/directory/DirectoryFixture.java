@@ -110,7 +110,7 @@ abstract class DirectoryFixture {
     return Files.writeString(file, text);
   }
 
-  /// Writes the file beside its place and renames it at once.
+  /// Writes the file beside its destination and renames it at once.
   void rename(String name, String text) throws IOException {
     Path file = directory.resolve(name);
     Path beside = Files.writeString(file.resolveSibling(".new"), text);

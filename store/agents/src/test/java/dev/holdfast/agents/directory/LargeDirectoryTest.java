@@ -16,7 +16,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Directories that are too large to scan at each look. The rolling scan stands still with the clock.
+/// Directories that are too large to scan at each poll. The rolling scan stands still with the
+/// clock.
 @Tag("thorough")
 class LargeDirectoryTest extends DirectoryFixture {
 

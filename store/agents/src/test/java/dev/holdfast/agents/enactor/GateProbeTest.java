@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The verdicts on the answers of a real HTTP server.
+/// The results on the answers of a real HTTP server.
 class GateProbeTest {
 
   private final List<String> asked = new CopyOnWriteArrayList<>();

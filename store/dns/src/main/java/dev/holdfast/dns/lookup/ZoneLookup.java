@@ -308,7 +308,7 @@ final class ZoneLookup {
     }
 
     /// Resolvers cache the additional section for all their clients (RFC 7871, section 7.3.1), so
-    /// it leaves out hosts with variants. Glue cannot be left out, and has the catch-all.
+    /// it leaves out hosts with variants. Glue cannot be left out, and has the default rule.
     private void addUnlessVaried(DomainName host, RecordSets contents) {
       if (!contents.hasVariants()) {
         add(addresses, host, contents);

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 /// The sender of a request.
 ///
 /// @param port the source port, or 0 if it is unknown
-/// @param caller returns the name in the client's TLS certificate, if it has one that is still
+/// @param caller returns the principal in the client's TLS certificate, if it has one that is still
 ///   valid
 public record Client(
     Transport transport, InetAddress address, int port, Supplier<Optional<String>> caller) {

@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
-/// Limits how many similar responses one network receives over UDP. The sender's address of a query
-/// may be forged, and without a limit an attacker could use this server to flood that network.
+/// Response rate limiting (RRL): limits how many similar responses one network receives over UDP.
+/// The sender's address of a query may be forged, and without a limit an attacker could use this
+/// server to flood that network.
 ///
 /// Each pair of a network and a group of responses has a leaky bucket, which is stored as the time
 /// at which it will be empty. Each response moves that time forward. A response that would move it

@@ -18,7 +18,7 @@ public final class ResponseOptions {
   private final ServerCookies cookies;
   private final Supplier<GeoIpTable> geoIp;
 
-  /// For a server without a table of places.
+  /// For a server without a GeoIP database.
   public ResponseOptions(Optional<String> serverId, ServerCookies cookies) {
     this(serverId, cookies, GeoIpFile.of(Optional.empty()));
   }

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Lets the addresses in the answer section take turns as the first, because many clients connect
-/// to the first one.
+/// Rotates the addresses in the answer section (round-robin DNS), because many clients connect to
+/// the first one.
 ///
 /// Each response begins at a random address. A counter for each name would be shared between
 /// threads. With one counter for each thread, a client that alternates between A and AAAA would

@@ -35,7 +35,7 @@ public final class DatagramBatch {
   private static final int CONTROL_LENGTH = 40;
   private static final int LENGTH = 56;
 
-  /// The room for one `struct cmsghdr` of 16 octets, with the `in_pktinfo` or `in6_pktinfo` that
+  /// The space for one `struct cmsghdr` of 16 octets, with the `in_pktinfo` or `in6_pktinfo` that
   /// has the address to which a datagram was sent.
   private static final int CONTROL_SPACE = 40;
 

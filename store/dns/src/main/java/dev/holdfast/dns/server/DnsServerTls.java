@@ -13,7 +13,8 @@ import javax.net.ssl.SSLSession;
 /// @param address port 0 selects a free port
 /// @param context used for each connection, so its key manager may change the certificate at any
 ///   time
-/// @param callers returns the caller that a connection's certificate names, if there is a valid one
+/// @param callers returns the principal that a connection's certificate names, if there is a valid
+///   one
 public record DnsServerTls(
     InetSocketAddress address, SSLContext context, Function<SSLSession, Optional<String>> callers) {
 

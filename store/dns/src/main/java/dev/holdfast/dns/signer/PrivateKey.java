@@ -36,7 +36,7 @@ public final class PrivateKey {
         new ECDomainParameters(CustomNamedCurves.getByName("P-256"));
   }
 
-  /// @param octets 32 octets, or for RSA the key in PKCS #8
+  /// @param octets 32 bytes, or for RSA the key in PKCS #8
   /// @throws IllegalArgumentException if `octets` are not a key of that algorithm
   public PrivateKey(Algorithm algorithm, byte[] octets) {
     this.rsa =

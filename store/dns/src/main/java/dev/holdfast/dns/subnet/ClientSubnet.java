@@ -2,7 +2,7 @@ package dev.holdfast.dns.subnet;
 
 import dev.holdfast.record.Network;
 
-/// The network for which a query is answered.
+/// The network for which a query is answered: that of its EDNS Client Subnet option, or its sender.
 ///
 /// @param high the first 64 bits of the address; an IPv4 address fills the upper half
 /// @param low the last 64 bits of an IPv6 address

@@ -42,7 +42,7 @@ final class GeoIpDatabase {
             .asLongBuffer();
   }
 
-  /// @throws IOException if the file cannot be read, is damaged, or has no places
+  /// @throws IOException if the file cannot be read, is damaged, or has no locations
   static GeoIpTable read(Path path) throws IOException {
     try (Arena scratch = Arena.ofConfined()) {
       return new GeoIpDatabase(new MaxMindFile(copy(path, scratch)), scratch).convert();

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The places from a node's MaxMind DB file. A file that is missing or damaged leaves the last good
-/// table in use. Until there is one, all places are unknown.
+/// A node's GeoIP database, loaded from a MaxMind DB file. A file that is missing or damaged leaves
+/// the last good table in use. Until there is one, all locations are unknown.
 public final class GeoIpFile implements Supplier<GeoIpTable> {
   private static final Logger LOG = LoggerFactory.getLogger(GeoIpFile.class);
 
@@ -35,7 +35,7 @@ public final class GeoIpFile implements Supplier<GeoIpTable> {
 
   /// Reads the file at once, so that a node which restarts does not answer without it.
   ///
-  /// @param file empty for a node without places
+  /// @param file empty for a node without a GeoIP database
   public static GeoIpFile of(Optional<Path> file) {
     GeoIpFile geoIp = new GeoIpFile(file);
     geoIp.reload();
@@ -72,7 +72,7 @@ public final class GeoIpFile implements Supplier<GeoIpTable> {
     return problem;
   }
 
-  /// How often a place was needed before the node had a table.
+  /// How often a location was needed before the node had a table.
   public long misses() {
     return none.misses();
   }

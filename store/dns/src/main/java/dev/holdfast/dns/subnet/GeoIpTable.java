@@ -19,23 +19,23 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The places of all addresses, as a binary tree over their bits that lies outside the heap. Only
-/// the first 64 bits of an IPv6 address count.
+/// The locations of all addresses, as a binary tree over their bits that lies outside the heap.
+/// Only the first 64 bits of an IPv6 address count.
 ///
 /// A node is two links, one for each half of its network. The lowest bits of a link are its level:
 /// 1 if the network lies in one continent, 2 if in one country, 3 if in one province, and otherwise
-/// 0. A link of level 3 is a leaf, and its other bits are the index of its place. In other links
-/// they are the index of a node.
+/// 0. A link of level 3 is a leaf, and its other bits are the index of its location. In other links
+///    they are the index of a node.
 ///
-/// A place is packed into a long, with an octet for each character: two for the continent, two for
-/// the country and three for the province. Unknown parts are 0.
+/// A location is packed into a long, with an octet for each character: two for the continent, two
+/// for the country and three for the province. Unknown parts are 0.
 public final class GeoIpTable {
   private static final Logger LOG = LoggerFactory.getLogger(GeoIpTable.class);
 
   private static final int LEVEL_BITS = 2;
   private static final int LEAF = 3;
 
-  /// The link to a network whose place is unknown.
+  /// The link to a network whose location is unknown.
   static final int UNKNOWN = LEAF;
 
   private static final List<Detail> DETAILS = List.of(Detail.values());
@@ -63,15 +63,16 @@ public final class GeoIpTable {
           : location.province().isEmpty() ? COUNTRY : PROVINCE;
     }
 
-    /// The bits in which a client must equal a place of this kind. A country matches on whichever
-    /// continent the database has it, because sources disagree about countries such as Cyprus.
+    /// The bits in which a client must equal a location of this kind. A country matches on
+    /// whichever continent the database has it, because sources disagree about countries such as
+    /// Cyprus.
     long compared() {
       return compared;
     }
   }
 
   /// @param scopeBits the prefix length of the largest network around the address that has only
-  ///   this place
+  ///   this location
   record Found(long code, int scopeBits) {}
 
   private final Arena memory;
@@ -80,7 +81,7 @@ public final class GeoIpTable {
   /// The links to all IPv4 and to all IPv6 addresses.
   private final int[] roots;
 
-  /// The places to which the leaves refer.
+  /// The locations to which the leaves refer.
   private final long[] codes;
 
   private final boolean hasProvinces;
@@ -115,7 +116,7 @@ public final class GeoIpTable {
     return hasMissedProvince;
   }
 
-  /// The places of a node that has no table: every place is unknown.
+  /// The locations of a node that has no table: every location is unknown.
   public static GeoIpTable none() {
     return new GeoIpTable(
         Arena.global(),
@@ -130,7 +131,7 @@ public final class GeoIpTable {
     return builtAt;
   }
 
-  /// How often a place was needed while there was no table.
+  /// How often a location was needed while there was no table.
   long misses() {
     return misses.sum();
   }
@@ -164,7 +165,7 @@ public final class GeoIpTable {
     return link & LEAF;
   }
 
-  /// The index of the place at the start of a network.
+  /// The index of the location at the start of a network.
   private static int firstLocation(IntBuffer tree, int network) {
     int link = network;
     while (level(link) != LEAF) {
@@ -173,7 +174,7 @@ public final class GeoIpTable {
     return link >>> LEVEL_BITS;
   }
 
-  /// The place of `client` as far as it is known, such as `NA-US-KY` or `EU`; empty if it is
+  /// The location of `client` as far as it is known, such as `NA-US-KY` or `EU`; empty if it is
   /// unknown.
   public String describe(ClientSubnet client) {
     long code = search(client, Detail.PROVINCE).code();
@@ -210,7 +211,7 @@ public final class GeoIpTable {
     return text.length() > most ? 0 : packed;
   }
 
-  /// Builds the tree from its leaves upwards, and joins neighbours that have the same place.
+  /// Builds the tree from its leaves upwards, and joins neighbours that have the same location.
   static final class Builder {
     private static final int MAX_LOCATIONS = 65_535;
 

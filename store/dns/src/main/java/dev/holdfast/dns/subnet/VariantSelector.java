@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The conditions of one record set, packed for a quick search. A client gets the first variant
-/// that has its subnet, or else the first that has its place, or else the catch-all.
+/// that has its subnet, or else the first that has its location, or else the default rule.
 public final class VariantSelector {
   /// An entry of [#v4] or [#v6] has the two halves of the address, the prefix length and the
   /// variant. An entry of [#locations] has the code, its mask and the variant.
@@ -19,7 +19,7 @@ public final class VariantSelector {
   /// The heap for this object and the headers of its arrays.
   private static final int OVERHEAD_BYTES = 80;
 
-  /// Networks whose addresses show nothing about a client's place. None is longer than 64 bits.
+  /// Networks whose addresses show nothing about a client's location. None is longer than 64 bits.
   private static final List<ClientSubnet> UNROUTABLE =
       Stream.of(
               "10.0.0.0/8",
@@ -38,10 +38,10 @@ public final class VariantSelector {
   private final long[] v6;
   private final long[] locations;
 
-  /// The finest kind of place that a variant names. Coarser kinds give shorter scopes.
+  /// The finest kind of location that a variant names. Coarser kinds give shorter scopes.
   private final GeoIpTable.Detail detail;
 
-  /// @param variant its number; 0 for the catch-all
+  /// @param variant its number; 0 for the default rule
   /// @param scopeBits the prefix length of the network around the client in which all addresses get
   ///   this variant. It may be longer than the client's own prefix
   public record Choice(int variant, int scopeBits) {}
@@ -121,8 +121,8 @@ public final class VariantSelector {
     return choose(ClientSubnet.of(client), client.base().toBytes(), table);
   }
 
-  /// An unroutable client has the place of its resolver (RFC 7871, section 11.3). Any other client
-  /// gets the catch-all, with a scope that excludes the unroutable networks.
+  /// An unroutable client has the location of its resolver (RFC 7871, section 11.3). Any other
+  /// client gets the default rule, with a scope that excludes the unroutable networks.
   private Choice withoutLocation(ClientSubnet client, byte[] resolver, GeoIpTable table, int leastScope) {
     int scope = leastScope;
     for (ClientSubnet network : UNROUTABLE) {
@@ -147,7 +147,8 @@ public final class VariantSelector {
     return 0;
   }
 
-  /// The subnet or place by which `client` gets the variant of `choice`; empty for the catch-all.
+  /// The subnet or location by which `client` gets the variant of `choice`; empty for the default
+  /// rule.
   public String matched(Choice choice, Network client, GeoIpTable table) {
     if (choice.variant() == 0) {
       return "";

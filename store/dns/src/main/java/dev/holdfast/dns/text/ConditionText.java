@@ -7,12 +7,12 @@ import dev.holdfast.record.GeoLocation;
 import java.util.Locale;
 import java.util.Set;
 
-/// Parses the subnets and places that users write for variants.
+/// Parses the subnets and locations that users write for variants.
 public final class ConditionText {
   private static final Set<String> COUNTRIES =
       Locale.getISOCountries(Locale.IsoCountryCode.PART1_ALPHA2);
 
-  /// ISO 3166 has no code for Kosovo, and databases of places use this one.
+  /// ISO 3166 has no code for Kosovo, and GeoIP databases use this one.
   private static final String KOSOVO = "XK";
 
   private ConditionText() {}
@@ -31,7 +31,7 @@ public final class ConditionText {
   /// Also refuses an unknown country, which would match no client. The state machine cannot check
   /// that, because the list of countries depends on the version of Java.
   ///
-  /// @throws InvalidRecordException if `text` is not a place
+  /// @throws InvalidRecordException if `text` is not a location
   public static GeoLocation place(String text) {
     GeoLocation place = new GeoLocation(text);
     String country = place.country();

@@ -9,12 +9,12 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// The encoding in which a file was saved, as its first octets show it.
+/// The encoding in which a file was saved, as its first bytes show it.
 ///
-/// @param markBytes how many octets the byte-order mark has
+/// @param markBytes how many bytes the byte-order mark has
 public record FileEncoding(Charset charset, int markBytes) {
 
-  /// @param octets the first octets of the file. UTF-16 and UTF-32 without a byte-order mark are
+  /// @param octets the first bytes of the file. UTF-16 and UTF-32 without a byte-order mark are
   ///   recognized by the zeros around the first character, which is ASCII in all files that are
   ///   read here
   private record Beginning(Charset charset, boolean isMark, int... octets) {
@@ -29,7 +29,7 @@ public record FileEncoding(Charset charset, int markBytes) {
     }
   }
 
-  /// Any octet but zero.
+  /// Any byte but zero.
   private static final int ANY = -1;
 
   /// UTF-32 first, since its mark begins with that of UTF-16.
@@ -59,7 +59,7 @@ public record FileEncoding(Charset charset, int markBytes) {
     return encoding;
   }
 
-  /// @param first the first octets of a file, at least four if it has them
+  /// @param first the first bytes of a file, at least four if it has them
   public static FileEncoding of(byte[] first) {
     return BEGINNINGS.stream()
         .filter(beginning -> beginning.isThatOf(first))
@@ -70,7 +70,7 @@ public record FileEncoding(Charset charset, int markBytes) {
         .orElse(new FileEncoding(StandardCharsets.UTF_8, 0));
   }
 
-  /// Decodes `in`. An invalid octet causes a [java.nio.charset.CharacterCodingException].
+  /// Decodes `in`. An invalid byte causes a [java.nio.charset.CharacterCodingException].
   public Reader reader(InputStream in) {
     return new InputStreamReader(
         in,

@@ -22,12 +22,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Counts the zones, names, client networks and response codes of a node's queries, minute by
-/// minute.
+/// Traffic statistics: counts the zones, names, client networks and response codes of a node's
+/// queries, minute by minute.
 ///
-/// Client networks and response codes are counted twice. The counts by zone serve callers who may
-/// read only some zones. The counts over all zones also find a client that spreads its queries over
-/// thousands of zones.
+/// Client networks and response codes are counted twice. The counts by zone serve principals who
+/// may read only some zones. The counts over all zones also find a client that spreads its queries
+/// over thousands of zones.
 public final class TrafficLists {
   /// How many minutes are kept besides the current one.
   public static final int MINUTES = 15;

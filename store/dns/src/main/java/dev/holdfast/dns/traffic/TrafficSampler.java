@@ -8,15 +8,15 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 
-/// Selects the requests of one thread that go to the lists and to dnstap. Any other request costs
-/// one decrement.
+/// Selects the requests of one thread that go to the traffic statistics and to dnstap. Any other
+/// request costs one decrement.
 ///
 /// The requests are divided into blocks. One request of each block is chosen at random, and counts
 /// for the whole block. So a client cannot hide by the rhythm of its queries, and a total is wrong
 /// by less than one block.
 ///
-/// For dnstap, all blocks have the same size. For the lists, the first [#EXACT] requests of each
-/// second are blocks of their own, and later blocks grow with the number of requests in that
+/// For dnstap, all blocks have the same size. For the statistics, the first [#EXACT] requests of
+/// each second are blocks of their own, and later blocks grow with the number of requests in that
 /// second. A second with 300 000 requests has about 2 200 samples.
 public final class TrafficSampler {
   static final int EXACT = 1000;

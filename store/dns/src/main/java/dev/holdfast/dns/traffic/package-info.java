@@ -2,5 +2,5 @@
 /// response codes.
 ///
 /// Each answering thread has a [TrafficSampler], which selects requests for the [TrafficLists] and
-/// for dnstap. No traffic can make the lists grow beyond a fixed size.
+/// for dnstap. No traffic can make the statistics grow beyond a fixed size.
 package dev.holdfast.dns.traffic;

@@ -39,7 +39,7 @@ public final class SecondaryNotifier implements AutoCloseable {
   private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /// Secondaries that are up to date are polled at most ten times a second in total.
+  /// Secondaries that are up to date are polled at most ten times per second in total.
   private static final long IDLE_NANOS_PER_ENTRY = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final String FOREIGN =

@@ -37,7 +37,7 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
 
-/// Answers requests for zone transfers.
+/// Answers requests for zone transfers (AXFR and IXFR).
 public final class TransferResponder {
 
   private static final Logger LOG = LoggerFactory.getLogger(TransferResponder.class);

@@ -1,4 +1,4 @@
-/// DNS UPDATE (RFC 2136): what a message changes in one version of the zones.
+/// Dynamic updates (RFC 2136): what a message changes in one version of the zones.
 ///
 /// [dev.holdfast.dns.update.UpdateEvaluation] checks the prerequisites and computes the new record
 /// sets. It changes nothing; the server makes one transaction of the result, which fails if a name

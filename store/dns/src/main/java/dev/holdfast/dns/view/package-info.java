@@ -1,4 +1,4 @@
-/// Private zones: which zones exist for which clients.
+/// Private zones (split-horizon DNS): which zones exist for which clients.
 ///
 /// The server selects a [dev.holdfast.dns.view.ZoneView] by the source address of a request, and
 /// passes only that view's zones to the lookup, the cache and the transfers. These therefore need

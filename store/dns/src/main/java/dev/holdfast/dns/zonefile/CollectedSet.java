@@ -9,9 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Collects the records of one type at one owner, and remembers the place of the first. Signatures
-/// that cover different types are collected separately, because each has the TTL of the set it
-/// covers (RFC 4034, section 3).
+/// Collects the records of one type at one owner, and remembers the position of the first.
+/// Signatures that cover different types are collected separately, because each has the TTL of the
+/// set it covers (RFC 4034, section 3).
 final class CollectedSet {
 
   private static final int INDEX_FROM = 16;

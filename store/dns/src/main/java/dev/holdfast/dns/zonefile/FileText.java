@@ -16,7 +16,7 @@ import java.util.List;
 /// The text of a file: UTF-8, or UTF-16 or UTF-32 in either order, with or without a byte-order
 /// mark.
 ///
-/// Octets that are invalid in the encoding are kept. Each is returned as a lone surrogate, which
+/// Bytes that are invalid in the encoding are kept. Each is returned as a lone surrogate, which
 /// valid text cannot contain; [#octet(int)] converts it back.
 final class FileText extends Reader {
 
@@ -66,17 +66,17 @@ final class FileText extends Reader {
     decoder = FileEncoding.of(start).charset().newDecoder();
   }
 
-  /// Whether `c` stands for an octet that is not UTF-8.
+  /// Whether `c` stands for a byte that is not UTF-8.
   static boolean isOctet(int c) {
     return c >= FIRST_OCTET && c <= LAST_OCTET;
   }
 
-  /// The octet that `c` stands for.
+  /// The byte that `c` stands for.
   static int octet(int c) {
     return c & 0xff;
   }
 
-  /// The character that the octet behind `c` means in Windows-1252.
+  /// The character that the byte behind `c` means in Windows-1252.
   static char windowsCharacter(int c) {
     return new String(new byte[] {(byte) octet(c)}, Charset.forName("windows-1252")).charAt(0);
   }

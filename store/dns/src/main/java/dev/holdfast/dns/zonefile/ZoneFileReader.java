@@ -48,7 +48,7 @@ public final class ZoneFileReader {
   /// plan does not change it.
   ///
   /// @param included receives each file that `$INCLUDE` reads
-  /// @param positions receives the place of each name
+  /// @param positions receives the file and line of each name
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
   public static ZoneFile readPlan(

@@ -48,7 +48,7 @@ import org.xbill.DNS.Address;
 import org.xbill.DNS.ClientSubnetOption;
 import org.xbill.DNS.Message;
 
-/// gdnsd gives the same answers for the same subnets and places, and an unbound that caches by
+/// gdnsd gives the same answers for the same subnets and locations, and an unbound that caches by
 /// subnet never returns the answer for another one.
 ///
 /// Needs `gdnsd` and `unbound` on the PATH.
@@ -57,7 +57,7 @@ class ClientSubnetPeersIT {
   private static final String ZONE =
       "$ORIGIN example.\n$TTL 600\n@ SOA ns.test. host 1 7200 900 1209600 300\n@ NS ns.test.\n";
 
-  /// The rules with subnets. Those with places follow them.
+  /// The rules with subnets. Those with locations follow them.
   private static final int OF_SUBNETS = 6;
 
   private static final List<String> RULED_LOCATIONS = List.of("NA-US-KY", "NA-US", "EU");

@@ -21,7 +21,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
-/// Each variant has a signature of its own, and transfers have the catch-all.
+/// Each variant has a signature of its own, and transfers have the default rule.
 class SignedVariantsTest {
   private final SigningServer server = new SigningServer(SigningServer.SECRET);
 

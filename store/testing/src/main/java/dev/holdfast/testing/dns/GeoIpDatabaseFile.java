@@ -40,8 +40,8 @@ public final class GeoIpDatabaseFile {
 
   /// Replaces `file` in one step, as an updater does.
   ///
-  /// @param locations networks that do not overlap, each with a place such as `NA-US-KY`, or with an
-  ///   empty text for data without a place
+  /// @param locations networks that do not overlap, each with a location such as `NA-US-KY`, or
+  ///   with an empty text for data without a location
   public static Path write(Path file, long builtAtSeconds, Map<String, String> locations)
       throws IOException {
     return write(file, builtAtSeconds, locations, Integer.SIZE, 0);

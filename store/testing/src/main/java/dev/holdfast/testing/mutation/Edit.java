@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 /// @param original found once in the file
 public record Edit(Path file, String original, String replacement) {
 
-  /// @throws IllegalStateException if `text` does not hold the original once: the source has moved
-  ///   on, and the change with it
+  /// @throws IllegalStateException if `text` does not hold the original once: the source has
+  ///   changed, so the edit has to be updated
   String applied(String text) {
     int found = text.split(Pattern.quote(original), -1).length - 1;
     if (found != 1) {

@@ -10,7 +10,7 @@ public final class SelectiveClassLoader extends URLClassLoader {
 
   private final Predicate<String> own;
 
-  /// @param classPath where its own classes are, changed ones first
+  /// @param classPath the locations of its own classes, changed ones first
   /// @param own names of the classes that it loads itself
   public SelectiveClassLoader(URL[] classPath, ClassLoader parent, Predicate<String> own) {
     super(classPath, parent);

@@ -1,3 +1,3 @@
-/// Sources of ours changed for the worse, compiled, and loaded beside the real classes: what a
-/// check is tried on that must find the change.
+/// Mutation testing: compiles sources with a seeded bug and loads them beside the real classes, so
+/// that a test can show that a check finds the bug.
 package dev.holdfast.testing.mutation;

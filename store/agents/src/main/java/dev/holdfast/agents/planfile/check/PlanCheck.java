@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// All that is wrong or doubtful in plan files. The check needs no store and no network.
+/// The errors and warnings of plan files, as `holdfast plan check` prints them. The check needs no
+/// store and no network.
 ///
 /// @param errorCount also counts the errors beyond those that are kept
 /// @param contents of the zones without errors

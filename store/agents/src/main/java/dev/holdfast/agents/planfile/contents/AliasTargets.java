@@ -76,7 +76,7 @@ public record AliasTargets(PlannedContents files) {
   ///
   /// @param reader returns the live contents of names
   /// @param copiesLive whether the plan must repeat the live addresses where a lookup fails. A
-  ///   store with definitions keeps them by itself
+  ///   store with routing policies keeps them by itself
   /// @throws InvalidPlanException if ALIAS records form a loop
   public PlannedContents resolved(
       TargetResolver resolver,

@@ -205,8 +205,8 @@ public record PlannedContents(
         });
   }
 
-  /// Adds the kept record sets from `live` to these contents. A store in a format without
-  /// definitions cannot keep them by itself.
+  /// Adds the kept record sets from `live` to these contents. A store in a format without routing
+  /// policies cannot keep them by itself.
   ///
   /// @throws InvalidPlanException if a set that stays conflicts with a new one
   public PlannedContents completed(Map<DomainName, RecordSets> live) {
@@ -240,7 +240,7 @@ public record PlannedContents(
         remarks);
   }
 
-  /// All that the files want at one of their endpoints, as a plan states it.
+  /// The desired state of one endpoint of the files, as a plan states it.
   public Command.Desired desired(DomainName owner) {
     RecordSets stated = endpoints.get(owner);
     List<DynamicRecord> dynamic = pools.getOrDefault(owner, List.of());

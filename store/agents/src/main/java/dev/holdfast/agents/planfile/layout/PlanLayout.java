@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 
-/// Decides which files belong to which zones, and how they are read. A *place* is a plan file or
-/// the directory of a split zone. A layout finds places by their names, without access to the disk.
+/// Decides which files belong to which zones, and how they are read. A *zone path* is a plan file
+/// or the directory of a split zone. A layout finds zone paths by their names, without access to
+/// the disk.
 public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
 
   /// The layout of a plan file, or of a directory that has no configuration.
@@ -35,13 +36,14 @@ public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
     return this instanceof OctodnsLayout;
   }
 
-  /// The directories whose entries may be places. Without a configuration, the only path in the list
-  /// may itself be a place.
+  /// The directories whose entries may be zone paths. Without a configuration, the only path in the
+  /// list may itself be a zone path.
   public abstract List<Path> tops();
 
-  /// The zones that are read from this entry. The list is empty unless the entry is a place.
+  /// The zones that are read from this entry. The list is empty unless the entry is a zone path.
   ///
-  /// @throws InvalidRecordException if the name has the form of a place, but is not that of a zone
+  /// @throws InvalidRecordException if the name has the form of a zone path, but is not that of a
+  ///   zone
   public abstract List<DomainName> zonesOf(Path entry);
 
   public abstract boolean isNamedAsPlanFile(Path entry);
@@ -65,7 +67,7 @@ public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
   /// The problems of the configured zones that are not among `found`, the zones that have files.
   public abstract List<PlanProblem> missing(Set<DomainName> found);
 
-  /// @param files all files at the places of the zone
+  /// @param files all files at the zone paths of the zone
   public abstract Rules rules(DomainName zone, SortedSet<Path> files);
 
   /// How the files of one zone are read.
@@ -84,6 +86,6 @@ public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
   /// One file to read.
   ///
   /// @param isPart whether the file may add record sets to the names of other such files
-  /// @param isIncluded whether the file lies outside the places of the zone
+  /// @param isIncluded whether the file lies outside the zone paths of the zone
   public record Input(Path file, YamlOptions options, boolean isPart, boolean isIncluded) {}
 }

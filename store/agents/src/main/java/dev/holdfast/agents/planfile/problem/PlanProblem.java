@@ -1,12 +1,12 @@
 package dev.holdfast.agents.planfile.problem;
 
-/// A problem or remark on a plan file, with its place.
+/// A problem or remark on a plan file, with its position.
 ///
 /// @param line counted from 1, or 0 for the file as a whole
 /// @param key the path within a YAML file, such as `www.values[1]`; empty for other files
 /// @param reason like the key, it is shortened if it is long, because both may quote arbitrary text
 ///   from the file
-/// @param group the same for problems that have one cause, and differ only in their places
+/// @param group the same for problems that have one cause, and differ only in their positions
 public record PlanProblem(String file, int line, String key, String reason, String group) {
 
   private static final int MAX_CHARACTERS = 500;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /// Collects remarks on plan files: things that were left out or look wrong, but do not make a file
 /// unusable. Files of octoDNS repeat the same options at hundreds of names, so equal remarks on one
-/// file are merged into one, which names the first place.
+/// file are merged into one, which names the first occurrence.
 public final class PlanRemarks {
 
   static final int LIMIT = 1000;

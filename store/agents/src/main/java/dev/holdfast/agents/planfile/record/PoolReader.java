@@ -48,7 +48,7 @@ final class PoolReader {
     this.reader = reader;
   }
 
-  /// @param lastResort the record's own values
+  /// @param lastResort the record's default answer
   static DynamicRecord read(
       DomainName owner, Fields record, RecordSet lastResort, ValueReader reader) {
     HoldfastOptions own = options(record, KEY, lastResort.type());
@@ -172,7 +172,7 @@ final class PoolReader {
     return new Pool(name, members);
   }
 
-  /// Returns `text`, which stands at `key`, if the nodes accept it in a definition. They would
+  /// Returns `text`, which stands at `key`, if the nodes accept it in a routing policy. They would
   /// otherwise refuse the whole plan, without naming a file.
   static String line(Fields parent, String key, String text, int longest) {
     if (text.length() > longest) {

@@ -16,7 +16,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /// Reads the `rules` of octoDNS's `dynamic`: any number with `subnets` or `geos`, and then the
-/// catch-all, which has neither.
+/// default rule, which has neither.
 final class RuleReader {
   static final String KEY = "rules";
   static final String POOL = "pool";
@@ -73,8 +73,8 @@ final class RuleReader {
     return outer.prefixBits() <= inner.prefixBits() && outer.holds(inner.base());
   }
 
-  /// Reads the subnets or places of one rule, and adds them to `earlier`. One that an earlier rule
-  /// covers would never match, so it is a mistake.
+  /// Reads the subnets or locations of one rule, and adds them to `earlier`. One that an earlier
+  /// rule covers would never match, so it is a mistake.
   private static <T> List<T> entries(
       Fields rule,
       String name,

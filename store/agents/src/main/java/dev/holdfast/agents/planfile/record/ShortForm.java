@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// Reads the short form of a checked pool: `{type: A, values: [...], healthcheck: URL}`, with
-/// optional spares under `fallback`.
+/// optional backups under `fallback`.
 ///
 /// The result equals that of octoDNS's `dynamic` with the pools `main` and `spare` and one rule.
 /// The store keeps these names, so changing them would edit every record that has this form.

@@ -2,7 +2,8 @@ package dev.holdfast.agents.planfile.yaml;
 
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 
-/// Thrown for a problem at one place in a YAML file. The code that catches it adds the file's name.
+/// Thrown for a problem at one position in a YAML file. The code that catches it adds the file's
+/// name.
 public final class YamlProblem extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A definition that the nodes would refuse is an error of its file, and so stops only its zone.
+/// A routing policy that the nodes would refuse is an error of its file, and so stops only its
+/// zone.
 class DefinitionLimitsTest {
 
   @TempDir Path directory;
