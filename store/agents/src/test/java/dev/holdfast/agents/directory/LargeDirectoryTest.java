@@ -77,7 +77,7 @@ class LargeDirectoryTest extends DirectoryFixture {
   }
 
   @Test
-  void noticesASwitchedLinkToTheDirectoryAtTheNextLook() throws Exception {
+  void noticesASwitchedLinkToTheDirectoryAtTheNextPoll() throws Exception {
     writeZones("first/", 1);
     writeZones("second/", 2);
     Path link = Files.createSymbolicLink(directory.resolve("current"), Path.of("first"));

@@ -115,7 +115,7 @@ class WatchedCheckoutsTest extends DirectoryFixture {
   }
 
   @Test
-  void unchangedZonesGetACommitInOneLookAndUnnoticedChangesDoNot() throws Exception {
+  void unchangedZonesGetACommitInOnePollAndUnnoticedChangesDoNot() throws Exception {
     for (int i = 0; i < WatchedDirectory.SMALL_DIRECTORY; i++) {
       origin.write("plans/z%d.example.yaml".formatted(i), entry("www", 1));
     }

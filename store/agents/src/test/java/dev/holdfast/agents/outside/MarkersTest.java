@@ -86,7 +86,7 @@ class MarkersTest {
   }
 
   @Test
-  void haveNoGenerationsAfterAnEditByHand() {
+  void haveNoGenerationsAfterAManualChange() {
     write(0, 5);
     String text = MarkerText.text(markers.held(root()).orElseThrow());
 

@@ -340,7 +340,7 @@ class TargetEnactorTest {
   }
 
   @Test
-  void anEditByHandIsRepairedOrLeftAsConfigured() {
+  void aManualChangeIsRepairedOrLeftAsConfigured() {
     long generation = enact("api", "192.0.2.1");
     new Adoption(client, target, zone).adopt();
     edit("api", "192.0.2.66");

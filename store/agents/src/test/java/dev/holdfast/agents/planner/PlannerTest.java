@@ -471,7 +471,7 @@ class PlannerTest {
     }
 
     @Test
-    void createsANameAgainThatWasDeletedByHandWhileTheFilesLackedIt() throws Exception {
+    void createsANameAgainThatWasDeletedManuallyWhileTheFilesLackedIt() throws Exception {
       String text = "note: {type: TXT, value: hello}\n";
       planner.publish(a("www", ONE) + text);
       planner.publish(a("www", ONE));
@@ -1061,7 +1061,7 @@ class PlannerTest {
     }
 
     @Test
-    void listsAChangeByHandWhileItIsBehindWithTheSameRecords() throws Exception {
+    void listsAManualChangeWhileItIsBehindWithTheSameRecords() throws Exception {
       planner.checkout = Checkout.of(1);
       planner.publish(a("www", ONE));
       other.checkout = Checkout.of(2);

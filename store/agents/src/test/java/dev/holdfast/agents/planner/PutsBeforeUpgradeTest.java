@@ -31,7 +31,7 @@ class PutsBeforeUpgradeTest {
       """;
 
   @Test
-  void theLastOfElevenPutsStaysAndShowsAsChangedByHand(@TempDir Path directory) throws Exception {
+  void theLastOfElevenPutsStaysAndShowsAsChangedManually(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.startInFormat(5);
         HoldfastClient client = cluster.client("operator")) {
       LiveZone zone = LiveZone.create(client);

@@ -190,7 +190,7 @@ class VariantAnswersTest {
   }
 
   @Test
-  void leavesVariantsOutOfAdditionalAddressesAndGivesGlueTheCatchAll() {
+  void leavesVariantsOutOfAdditionalAddressesAndGivesGlueTheDefaultRule() {
     assertThat(ask(Varied.query("example. MX", "10.0.5.0/24")).getSection(Section.ADDITIONAL))
         .extracting(Record::getType)
         .containsExactly(Type.OPT);

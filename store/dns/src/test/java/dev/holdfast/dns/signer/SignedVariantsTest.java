@@ -72,7 +72,7 @@ class SignedVariantsTest {
   }
 
   @Test
-  void transfersTheCatchAllAndTheHeaviestTarget() throws Exception {
+  void transfersTheDefaultRuleAndTheHeaviestTarget() throws Exception {
     assertThat(server.axfr("example."))
         .filteredOn(record -> record.getType() == Type.A || record.getType() == Type.CNAME)
         .extracting(Record::rdataToString)

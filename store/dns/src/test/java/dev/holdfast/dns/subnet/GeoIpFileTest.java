@@ -61,7 +61,7 @@ class GeoIpFileTest {
   }
 
   @Test
-  void scopeIsAsWideAsTheFinestKindOfPlaceInTheRulesAllows() throws IOException {
+  void scopeIsAsWideAsTheFinestKindOfLocationInTheRulesAllows() throws IOException {
     GeoIpFile geoIp = world();
 
     assertThat(choice(geoIp, "10.0.0.0/24", "NA -> 192.0.2.1")).isEqualTo("1 /22 NA");
@@ -74,7 +74,7 @@ class GeoIpFileTest {
   }
 
   @Test
-  void aSubnetBeatsAnEarlierPlace() throws IOException {
+  void aSubnetBeatsAnEarlierLocation() throws IOException {
     assertThat(choice(world(), "10.0.0.0/24", "NA -> 192.0.2.1", "10.0.0.0/8 -> 192.0.2.2"))
         .isEqualTo("2 /8 10.0.0.0/8");
   }
@@ -112,7 +112,7 @@ class GeoIpFileTest {
   }
 
   @Test
-  void withoutATableGivesTheCatchAllForOnlyTheClientsSubnet() {
+  void withoutATableGivesTheDefaultRuleForOnlyTheClientsSubnet() {
     GeoIpFile geoIp = GeoIpFile.of(Optional.of(file()));
 
     assertThat(choice(geoIp, "10.0.0.0/24", "NA -> 192.0.2.1")).isEqualTo("0 /24");
@@ -182,7 +182,7 @@ class GeoIpFileTest {
     "10.0.0.0/24,2,22",
     "192.169.0.0/24,0,16"
   })
-  void aPrivateSubnetThatNeitherRuleNorFileNamesHasThePlaceOfItsResolver(
+  void aPrivateSubnetThatNeitherRuleNorFileNamesHasTheLocationOfItsResolver(
       String client, int variant, int scope) throws IOException {
     var sets =
         Varied.set(

@@ -120,7 +120,7 @@ class PoolReaderTest {
         "{a: {}} | [{pool: a}] | pools.a | it lacks 'values'",
         "{} | [{pool: a}] | rules[0].pool | there is no pool 'a'",
       })
-  void refusesPoolsAndRulesWithPlaceAndCause(String pools, String rules, String key, String cause) {
+  void refusesPoolsAndRulesWithPositionAndCause(String pools, String rules, String key, String cause) {
     assertThatThrownBy(() -> read(record(pools, rules)))
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContainingAll("eu.example.yaml:1: www.dynamic." + key + ": ", cause);
@@ -137,7 +137,7 @@ class PoolReaderTest {
         "{path: up} | path | 'up'",
         "{path: \"/a b\"} | path | without spaces",
       })
-  void refusesHealthCheckWithPlaceAndCause(String check, String key, String cause) {
+  void refusesHealthCheckWithPositionAndCause(String check, String key, String cause) {
     String record = RECORD.replaceFirst("healthcheck: \\{.*?}", "healthcheck: " + quoted(check));
     assertThatThrownBy(() -> read(record))
         .isInstanceOf(InvalidPlanException.class)
@@ -155,7 +155,7 @@ class PoolReaderTest {
   }
 
   @Test
-  void readsARuleWithoutPlacesAsTheRuleForAll() throws IOException {
+  void readsARuleWithoutLocationsAsTheRuleForAll() throws IOException {
     String pools = "{a: {values: [{value: 192.0.2.1}]}}";
 
     assertThat(addresses(read(record(pools, "[{pool: a, geos: [], subnets: null}]"))))
