@@ -177,7 +177,7 @@ final class StoreReader {
 
   /// External providers get only the default rule, and one target of a CNAME.
   private static RecordSet recordSet(dev.holdfast.v1.RecordSet set) {
-    RecordSet catchAll = RecordSetMessages.recordSet(Field.FROM_NODE, set).variant(0);
-    return catchAll.type().isAddress() ? catchAll : catchAll.flattened();
+    RecordSet defaultVariant = RecordSetMessages.recordSet(Field.FROM_NODE, set).variant(0);
+    return defaultVariant.type().isAddress() ? defaultVariant : defaultVariant.flattened();
   }
 }

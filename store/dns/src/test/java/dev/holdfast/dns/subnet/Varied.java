@@ -21,11 +21,11 @@ import org.xbill.DNS.Section;
 public final class Varied {
   private Varied() {}
 
-  /// @param catchAll values with spaces between them, each with `=weight` or all without
+  /// @param defaultVariant values with spaces between them, each with `=weight` or all without
   /// @param rules such as `10.0.0.0/8 EU -> 192.0.2.1`
-  public static RecordSets set(RecordType type, String catchAll, String... rules) {
+  public static RecordSets set(RecordType type, String defaultVariant, String... rules) {
     List<RecordSet> parts =
-        Stream.concat(Stream.of(catchAll), Stream.of(rules).map(rule -> rule.split(" -> ")[1]))
+        Stream.concat(Stream.of(defaultVariant), Stream.of(rules).map(rule -> rule.split(" -> ")[1]))
             .map(values -> plain(type, List.of(values.split(" "))))
             .toList();
     List<Clients> conditions =

@@ -71,7 +71,7 @@ final class PoolReader {
     for (RuleReader.Rule rule : stated.conditional()) {
       rules.add(new PooledSet.Rule(rule.clients(), pools.chain(rule.fields(), all)));
     }
-    List<Pool> chain = pools.chain(stated.catchAll(), all);
+    List<Pool> chain = pools.chain(stated.defaultRule(), all);
     PooledSet set = new PooledSet(lastResort, chain, own.policy(), rules, options);
     all.values().removeAll(set.allPools());
     all.keySet().forEach(pools::remarkUnused);

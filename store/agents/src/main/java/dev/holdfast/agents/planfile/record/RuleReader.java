@@ -26,7 +26,7 @@ final class RuleReader {
 
   record Rule(Clients clients, Fields fields) {}
 
-  record Rules(List<Rule> conditional, Fields catchAll) {}
+  record Rules(List<Rule> conditional, Fields defaultRule) {}
 
   private RuleReader() {}
 
