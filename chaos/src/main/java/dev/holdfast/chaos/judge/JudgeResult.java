@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.judge;
 
-import dev.holdfast.dns.text.Plural;
+import dev.holdfast.contract.Plural;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -28,7 +28,7 @@ public record JudgeResult(
         new StringBuilder(
             held()
                 ? "%s: held %s".formatted(judge, counts)
-                : "%s: %s %s".formatted(judge, Plural.of(found, "violation"), counts));
+                : Plural.format("%s: %d {violation|violations} %s", judge, found, counts));
     violations.forEach(violation -> text.append(System.lineSeparator()).append("  ").append(violation));
     return text.toString();
   }

@@ -4,7 +4,7 @@ import dev.holdfast.chaos.history.Change;
 import dev.holdfast.chaos.history.Outcome;
 import dev.holdfast.chaos.history.Refusal;
 import dev.holdfast.chaos.history.RequestedChange;
-import dev.holdfast.dns.text.Plural;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
@@ -131,7 +131,7 @@ record Response(
             : refusals.equals(given.refusals);
     return same && total == given.total
         ? Optional.empty()
-        : differs("%s: %s".formatted(Plural.of(total, "refusal"), refusals));
+        : differs(Plural.format("%d {refusal|refusals}: %s", total, refusals));
   }
 
   private static Optional<String> differs(String expectedValue) {

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.report;
 
-import dev.holdfast.dns.text.Plural;
+import dev.holdfast.contract.Plural;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -66,14 +66,14 @@ public final class Page {
                 "%s, %s: %s of %s in %d min %d s; seed %d.",
                 report.startedAt(),
                 "three nodes",
-                Plural.of(happened, "fault"),
-                Plural.of(
+                Plural.format("%d {fault|faults}", happened),
+                Plural.format(
+                    "%d {kind|kinds}",
                     report.faults().stream()
                         .filter(FaultBar::happened)
                         .map(FaultBar::name)
                         .distinct()
-                        .count(),
-                    "kind"),
+                        .count()),
                 report.time().toMinutes(),
                 report.time().toSecondsPart(),
                 report.seed()))

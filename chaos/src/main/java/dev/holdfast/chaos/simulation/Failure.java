@@ -4,7 +4,7 @@ import dev.holdfast.chaos.simulation.actor.SimulatedProcesses;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.fault.Fault;
 import dev.holdfast.chaos.simulation.fault.Schedule;
-import dev.holdfast.dns.text.Plural;
+import dev.holdfast.contract.Plural;
 import java.util.List;
 
 /// A seed that broke a promise, reduced to the fewest faults, with the log of that run.
@@ -45,12 +45,10 @@ public record Failure(SimulationResult found, SimulationResult minimal, int runs
     List<String> present =
         SimulatedProcesses.names().stream().filter(it -> !needed.absent().contains(it)).toList();
     text.append(
-        "Reduced from %s to %d in %s. The processes that are needed: %s.%n"
-            .formatted(
-                Plural.of(all.faults().size(), "fault"),
-                needed.faults().size(),
-                Plural.of(runs, "run"),
-                String.join(", ", present)));
+        Plural.format(
+            "Reduced from %d {fault|faults} to %d in %d {run|runs}. The processes that are needed:"
+                + " %s.%n",
+            all.faults().size(), needed.faults().size(), runs, String.join(", ", present)));
     for (Fault fault : needed.faults()) {
       text.append("  %8.3f  %s%n".formatted(fault.atMicros() / 1e6, Run.words(fault)));
     }
@@ -60,7 +58,7 @@ public record Failure(SimulationResult found, SimulationResult minimal, int runs
     List<EventLog.Line> lines = minimal.eventLog();
     int left = Math.max(0, lines.size() - LINES);
     if (left > 0) {
-      text.append("  (%s omitted)%n".formatted(Plural.of(left, "earlier line")));
+      text.append(Plural.format("  (%d earlier {line|lines} omitted)%n", left));
     }
     for (EventLog.Line line : lines.subList(left, lines.size())) {
       text.append("  %8.3f  %-10s %s%n".formatted(line.atMicros() / 1e6, line.who(), line.what()));

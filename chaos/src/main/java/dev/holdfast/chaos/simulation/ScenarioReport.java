@@ -2,7 +2,6 @@ package dev.holdfast.chaos.simulation;
 
 import com.google.gson.JsonObject;
 import dev.holdfast.chaos.simulation.judge.BreachException;
-import dev.holdfast.dns.text.Plural;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -86,7 +85,7 @@ public record ScenarioReport<S extends Enum<S> & Scenario.Counted>(
 
   /// In one line.
   public String summary() {
-    return "%s in %.1f s".formatted(Plural.grouped(seeds, "seed"), took.toMillis() / 1e3);
+    return "%,d %s in %.1f s".formatted(seeds, seeds == 1 ? "seed" : "seeds", took.toMillis() / 1e3);
   }
 
   public String text() {

@@ -2,7 +2,6 @@ package dev.holdfast.chaos.simulation;
 
 import com.google.gson.JsonObject;
 import dev.holdfast.chaos.simulation.engine.Tally;
-import dev.holdfast.dns.text.Plural;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,9 +28,14 @@ public record SimulationReport(
 
   /// In one line.
   public String summary() {
-    return "%s, %,d events, %s of simulated time, in %s (%,d events per second)"
+    return "%,d %s, %,d events, %s of simulated time, in %s (%,d events per second)"
         .formatted(
-            Plural.grouped(seeds, "seed"), events, hours(simulated), hours(took), eventsPerSecond());
+            seeds,
+            seeds == 1 ? "seed" : "seeds",
+            events,
+            hours(simulated),
+            hours(took),
+            eventsPerSecond());
   }
 
   private long eventsPerSecond() {

@@ -6,7 +6,7 @@ import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.client.OutcomeUnknownException;
 import dev.holdfast.client.UnauthenticatedException;
 import dev.holdfast.client.UnreachableException;
-import dev.holdfast.dns.text.Plural;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.v1.CleanUpResponse;
@@ -458,7 +458,7 @@ public final class EnactorPass {
           log.warn(
               "Plan {}: {} by {}.",
               generation,
-              Plural.of(count - LoggedRefusals.LINES_PER_RULE, "more refusal"),
+              Plural.format("%d more {refusal|refusals}", count - LoggedRefusals.LINES_PER_RULE),
               rule);
         }
       });

@@ -4,9 +4,9 @@ import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.client.RefusedException;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.contract.TimeMessages;
-import dev.holdfast.dns.text.Plural;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.v1.GateAnswer;
@@ -247,12 +247,12 @@ final class GatePoller implements AutoCloseable {
           "{} is aborted in stage {}; restored: {}, not restored: {}. The gate failed: {}",
           name,
           stage,
-          Plural.of(result.getEndpointCount(), "name"),
+          Plural.format("%d {name|names}", result.getEndpointCount()),
           result.getNotRestoredCount(),
           answer.getText());
     } else if (result.getPhase() == RollOutPhase.ROLL_OUT_PHASE_DONE) {
       log.info(
-          "{} is done, and has changed {}.", name, Plural.of(result.getEndpointCount(), "name"));
+          "{} is done, and has changed {}.", name, Plural.format("%d {name|names}", result.getEndpointCount()));
     } else if (result.getPassed()) {
       log.info("{} has passed stage {}.", name, stage);
     } else if (answer.getVerdict() == GateVerdict.GATE_VERDICT_UNCLEAR) {

@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import dev.holdfast.dns.text.Plural;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.v1.GateAnswer;
 import dev.holdfast.v1.GateKind;
@@ -175,9 +175,9 @@ final class GateProbe implements AutoCloseable {
             : "0";
     return answer(
         failing > 0 ? GateVerdict.GATE_VERDICT_FAILED : GateVerdict.GATE_VERDICT_PASSED,
-        "%d of %s %s %s"
-            .formatted(
-                failing, Plural.of(values.size(), "value"), failing == 1 ? "is" : "are", what));
+        Plural.format(
+            "%d of %s {is|are} %s",
+            failing, Plural.format("%d {value|values}", values.size()), what));
   }
 
   private static boolean isOutside(RollOutPolicy policy, double value) {

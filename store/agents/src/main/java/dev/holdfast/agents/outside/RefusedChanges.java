@@ -1,6 +1,6 @@
 package dev.holdfast.agents.outside;
 
-import dev.holdfast.dns.text.Plural;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,8 +55,9 @@ final class RefusedChanges {
         lines.add(
             all.size() == 1
                 ? "%s stays as it is: %s".formatted(all.getFirst(), cause)
-                : "%s and %s stay as they are: %s"
-                    .formatted(all.getFirst(), Plural.of(all.size() - 1, "more name"), cause)));
+                : Plural.format(
+                    "%s and %d more {name|names} stay as they are: %s",
+                    all.getFirst(), all.size() - 1, cause)));
     return lines;
   }
 

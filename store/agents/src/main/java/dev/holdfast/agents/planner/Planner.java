@@ -9,7 +9,7 @@ import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.agents.planner.ReconcileResult.Action;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.dns.text.Plural;
+import dev.holdfast.contract.Plural;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.protocol.reports.EndpointStatus;
@@ -453,7 +453,7 @@ public final class Planner {
       report.countMissed(missed.size());
       log.warn(
           "The full comparison found drift at {} that no event had reported, for example {}",
-          Plural.of(missed.size(), "name"),
+          Plural.format("%d {name|names}", missed.size()),
           missed.getFirst());
     }
     comparedUpTo = names.size() < Proposer.BATCH ? Optional.empty() : Optional.of(names.getLast());

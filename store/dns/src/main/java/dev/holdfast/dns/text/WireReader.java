@@ -1,5 +1,6 @@
 package dev.holdfast.dns.text;
 
+import dev.holdfast.contract.Plural;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Rdata;
@@ -60,8 +61,7 @@ final class WireReader {
   void end() {
     if (remaining() > 0) {
       throw new InvalidRecordException(
-          "%s %s left over at the end"
-              .formatted(Plural.of(remaining(), "octet"), remaining() == 1 ? "is" : "are"));
+          Plural.format("%d {octet is|octets are} left over at the end", remaining()));
     }
   }
 

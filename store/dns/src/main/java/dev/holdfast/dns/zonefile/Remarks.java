@@ -1,6 +1,6 @@
 package dev.holdfast.dns.zonefile;
 
-import dev.holdfast.dns.text.Plural;
+import dev.holdfast.contract.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -51,7 +51,8 @@ final class Remarks {
       if (kind.total > LIMIT) {
         remarks.add(
             new Problem(
-                kind.last, "the last of " + Plural.of(kind.total - LIMIT, "more such remark")));
+                kind.last,
+                Plural.format("the last of %d more such {remark|remarks}", kind.total - LIMIT)));
       }
     }
     remarks.sort(

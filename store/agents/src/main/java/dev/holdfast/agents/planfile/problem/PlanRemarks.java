@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planfile.problem;
 
-import dev.holdfast.dns.text.Plural;
+import dev.holdfast.contract.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,7 +70,10 @@ public final class PlanRemarks {
     if (beyondLimit > 0) {
       all.add(
           new PlanProblem(
-              all.getLast().file(), 0, "", Plural.of(beyondLimit, "more remark") + " not shown"));
+              all.getLast().file(),
+              0,
+              "",
+              Plural.format("%d more {remark is|remarks are} not shown", beyondLimit)));
     }
     all.addAll(skipped);
     return all;
