@@ -98,7 +98,7 @@ public final class ReloadingTls implements AutoCloseable {
 
   private synchronized void warnOfEnd(TlsMaterial.Own own) {
     nearEnd
-        .poll(own.begin(), own.end(), Instant.now())
+        .check(own.begin(), own.end(), Instant.now())
         .ifPresent(warning ->
             log.warn(
                 "The certificate of {} {}. Replace its files; they are reloaded automatically",

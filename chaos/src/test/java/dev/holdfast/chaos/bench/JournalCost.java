@@ -34,7 +34,7 @@ public final class JournalCost {
         HoldfastTarget with = new HoldfastTarget(List.of(on.client("bench")));
         HoldfastTarget without = new HoldfastTarget(List.of(off.client("bench")))) {
       for (HoldfastTarget each : List.of(with, without)) {
-        each.prepare(new Values(LoadOptions.DEFAULT.valueOctets()), LoadOptions.DEFAULT.keys());
+        each.prepare(new Values(LoadOptions.DEFAULT.valueBytes()), LoadOptions.DEFAULT.keys());
         rate(each, WARM_UP);
       }
       long losses = losses(on);

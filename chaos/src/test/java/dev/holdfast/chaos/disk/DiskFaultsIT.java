@@ -180,7 +180,7 @@ class DiskFaultsIT {
     LogFile log = LogFile.of(follower.dataDirectory());
     int middle = log.end() / 2;
     log.flip(middle);
-    assertDoesNotStart(follower, "is damaged at octet");
+    assertDoesNotStart(follower, "is damaged at byte");
     log.flip(middle);
 
     Path raft = follower.dataDirectory().resolve("raft");

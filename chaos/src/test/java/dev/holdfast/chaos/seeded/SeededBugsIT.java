@@ -61,7 +61,7 @@ class SeededBugsIT {
     try (RecordedCluster stage = RecordedCluster.open(options, false)) {
       long begun = System.nanoTime();
       bug.scenario().play(stage, bug.zone());
-      List<RuleViolation> findings = stage.findings();
+      List<RuleViolation> findings = stage.violations();
       changes.assertLoaded();
       Duration took = Duration.ofNanos(System.nanoTime() - begun);
       TABLE.add(
@@ -91,7 +91,7 @@ class SeededBugsIT {
       for (SeededBug bug : bugs) {
         bug.scenario().play(stage, bug.zone());
       }
-      assertThat(stage.findings()).isEmpty();
+      assertThat(stage.violations()).isEmpty();
       changes.assertLoaded();
     }
   }

@@ -206,8 +206,8 @@ final class SourceBugs {
                 STUCK,
                 edit(
                     ZONE,
-                    "standing != VersionComparison.AT_HEAD",
-                    "standing != VersionComparison.AT_HEAD && !saysWhatHeadSays()"))
+                    "comparison != VersionComparison.AT_HEAD",
+                    "comparison != VersionComparison.AT_HEAD && !saysWhatHeadSays()"))
             .from(2));
   }
 
@@ -218,8 +218,8 @@ final class SourceBugs {
             NOT_LIVE,
             edit(
                 PLANNER + "DriftingNames.java",
-                "if (!verdict.isSettled()) {",
-                "if (verdict.drift().isPresent()) {"),
+                "if (!decision.isSettled()) {",
+                "if (decision.drift().isPresent()) {"),
             edit(ZONE, "head.orElseThrow().doubtedAt() <= agreed.get().at", "true")),
         Mutation.of(
             "a head is live while its plan waits",

@@ -44,7 +44,7 @@ class FullNodesIT {
           Cli.run("zone", "import", file.toString(), "--server", servers, "--timeout", "120s");
 
       assertThat(run.exitCode()).as(run.err()).isEqualTo(1);
-      assertThat(run.err()).contains("memory of node", "or give the node more with -Xmx");
+      assertThat(run.err()).contains("memory of node", "or raise the heap with -Xmx");
       assertThat(cluster.nodes()).allMatch(NodeProcess::isAlive);
       assertThat(Cli.run("zone", "list", "--server", servers).out()).doesNotContain("bulky.test.");
       Cli cleaned =

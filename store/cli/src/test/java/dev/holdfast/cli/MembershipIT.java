@@ -131,7 +131,7 @@ class MembershipIT {
             "127.0.0.1:3",
             "--http",
             "127.0.0.1:4");
-    assertThat(again.err()).contains("c was a member and was removed; an id does not come back");
+    assertThat(again.err()).contains("c was a member and was removed; ids cannot be reused");
     cluster.forget(lost);
     cluster.awaitReady();
   }

@@ -21,6 +21,7 @@ class LegacyEntriesTest {
       protocol.legacy.BackendHealth: Facts
       protocol.legacy.DrainedNames: DrainTransitions Traits
       protocol.legacy.LiveDefinition: AnswerIndex AnswerWriter ChangeKind DefinitionFeed Proposals
+      protocol.legacy.OldAuditTexts: AuditEntry Protocol
       protocol.legacy.OldCleanUp: CleanUpTransitions
       protocol.legacy.OldManualChanges: Provenances
       protocol.legacy.OldOrphanReports: CommandTable HeadMoves PlannerTransitions

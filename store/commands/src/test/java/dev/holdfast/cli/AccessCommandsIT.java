@@ -132,7 +132,7 @@ class AccessCommandsIT {
     assertThat(SharedNode.done("outcome", "move-1").out())
         .startsWith("Done at")
         .doesNotContainPattern(":\\d\\d\\.\\d+Z")
-        .contains("all comparisons held; 1 endpoints written");
+        .contains("all comparisons held; 1 name written");
     Cli never = SharedNode.run("outcome", "never-sent");
     assertThat(never.exitCode()).isEqualTo(3);
     assertThat(never.out()).contains("Unknown", "same --request-id");

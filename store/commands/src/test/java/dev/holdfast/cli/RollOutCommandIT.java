@@ -96,7 +96,7 @@ class RollOutCommandIT {
     assertThat(aborted.exitCode()).isOne();
     assertThat(aborted.out()).contains("aborted in stage 1", "no monitoring");
     assertThat(done("records", "list", "--zone", ZONE)).doesNotContain("192.0.2.2");
-    assertThat(done("audit")).contains("AbortRollOut", "1 endpoints restored");
+    assertThat(done("audit")).contains("AbortRollOut", "1 name restored");
 
     assertThat(run("drift").out()).contains("rollout aborted");
 

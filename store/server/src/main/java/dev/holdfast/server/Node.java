@@ -507,7 +507,7 @@ public final class Node implements AutoCloseable {
   private void logAddresses() {
     MemberConfig self = config.self();
     log.info(
-        "Node {} of cluster {} serves gRPC at {}, answers DNS at {}{} and HTTP at {};"
+        "Node {} of cluster {} takes calls at {}, answers DNS at {}{} and HTTP at {};"
             + " its data is in {}",
         self.id(),
         config.cluster(),

@@ -91,7 +91,7 @@ class FailingReplicaTest {
     assertThat(refused.message())
         .isEqualTo(
             "free disk space of node n3 (free-space-alarm): the limit is 2048 MiB at least, this is"
-                + " 1024 MiB; make room on its disk");
+                + " 1024 MiB; free some disk space");
     assertThat(refused.retryAfter()).isEmpty();
     assertThat(one.node().get("/metrics").body())
         .contains("holdfast_refusals_total{rule=\"free-space-alarm\"} 1.0");

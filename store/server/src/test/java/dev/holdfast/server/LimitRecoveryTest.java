@@ -45,8 +45,8 @@ class LimitRecoveryTest {
 
   /// @param most the limit in this test
   /// @param filling what is accepted before
-  /// @param refused accepted again after `wayOn`
-  record Case(Limit limit, long most, List<String> filling, String refused, String wayOn) {
+  /// @param refused accepted again after `remedy`
+  record Case(Limit limit, long most, List<String> filling, String refused, String remedy) {
     @Override
     public String toString() {
       return limit.name();
@@ -167,9 +167,9 @@ class LimitRecoveryTest {
   void theNextStepOfARefusalMakesRoom(Case tried) {
     fill(tried);
 
-    assertThat(refusal(tried.refused()).getMessage()).contains(tried.limit().wayOn());
+    assertThat(refusal(tried.refused()).getMessage()).contains(tried.limit().remedy());
 
-    call(tried.wayOn());
+    call(tried.remedy());
     call(tried.refused());
   }
 
@@ -178,9 +178,9 @@ class LimitRecoveryTest {
   void theNextStepReplacesARequestThatIsTooLarge(Case tried) {
     fill(tried);
 
-    assertThat(refusal(tried.refused()).getMessage()).contains(tried.limit().wayOn());
+    assertThat(refusal(tried.refused()).getMessage()).contains(tried.limit().remedy());
 
-    call(tried.wayOn());
+    call(tried.remedy());
   }
 
   @Test

@@ -78,6 +78,6 @@ class VariantsApiTest {
                 VARIED.toBuilder()
                     .addVariants(Variant.newBuilder().addValues("192.0.2.4"))
                     .build()))
-        .hasMessageContaining("needs a subnet or a place");
+        .hasMessageContaining("needs a subnet or a location");
   }
 }

@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 public record DamagedLog() implements Fault {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final String REFUSAL = "is damaged at octet";
+  private static final String REFUSAL = "is damaged at byte";
 
   @Override
   public String name() {

@@ -47,7 +47,7 @@ final class LoadFlags {
       names = "--value-size",
       paramLabel = "N",
       description = "The size of each written value in bytes. Default: 256.")
-  private int valueOctets = LoadOptions.DEFAULT.valueOctets();
+  private int valueBytes = LoadOptions.DEFAULT.valueBytes();
 
   @Option(
       names = "--warm-up",
@@ -67,7 +67,7 @@ final class LoadFlags {
     within("--in-flight", inFlight, 1, 100_000);
     within("--rate", rate, 0, 1_000_000);
     within("--keys", keys, 1, 10_000_000);
-    within("--value-size", valueOctets, 16, 4096);
+    within("--value-size", valueBytes, 16, 4096);
     if (!measured.isPositive()) {
       throw CommandException.usage("--duration must be greater than 0.");
     }
@@ -76,7 +76,7 @@ final class LoadFlags {
         inFlight,
         rate == 0 ? OptionalInt.empty() : OptionalInt.of(rate),
         keys,
-        valueOctets,
+        valueBytes,
         warmUp,
         measured);
   }

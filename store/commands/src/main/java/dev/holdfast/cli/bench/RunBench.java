@@ -62,7 +62,7 @@ public final class RunBench extends ClusterCommand {
     }
     var options = flags.options();
     console.note("preparing %s".formatted(Texts.counted(options.keys(), "record set")));
-    new HoldfastTarget(List.of(client)).prepare(new Values(options.valueOctets()), options.keys());
+    new HoldfastTarget(List.of(client)).prepare(new Values(options.valueBytes()), options.keys());
     UnaryOperator<ClientOptions> howToCall =
         flags.atRate() ? ClientOptions::withoutWaitingForRoom : UnaryOperator.identity();
     List<HoldfastClient> all = new ArrayList<>();

@@ -27,7 +27,7 @@ public final class Load {
   private Load(Target target, LoadOptions options) {
     this.target = target;
     this.options = options;
-    this.values = new Values(options.valueOctets());
+    this.values = new Values(options.valueBytes());
     this.measuredFrom = begin + options.warmUp().toNanos();
     this.end = measuredFrom + options.measured().toNanos();
   }

@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 /// @param rate operations started per second, regardless of earlier ones; without a rate, each slot
 ///   starts its next operation when the last one ends
 /// @param keys to spread the operations over
-/// @param valueOctets of each written value
+/// @param valueBytes of each written value
 /// @param warmUp how long the load runs before it counts
 /// @param measured how long it counts
 public record LoadOptions(
@@ -15,7 +15,7 @@ public record LoadOptions(
     int inFlight,
     OptionalInt rate,
     int keys,
-    int valueOctets,
+    int valueBytes,
     Duration warmUp,
     Duration measured) {
 
@@ -30,23 +30,23 @@ public record LoadOptions(
           Duration.ofSeconds(10));
 
   public LoadOptions withMix(Mix changed) {
-    return new LoadOptions(changed, inFlight, rate, keys, valueOctets, warmUp, measured);
+    return new LoadOptions(changed, inFlight, rate, keys, valueBytes, warmUp, measured);
   }
 
   public LoadOptions withInFlight(int changed) {
-    return new LoadOptions(mix, changed, rate, keys, valueOctets, warmUp, measured);
+    return new LoadOptions(mix, changed, rate, keys, valueBytes, warmUp, measured);
   }
 
   public LoadOptions withKeys(int changed) {
-    return new LoadOptions(mix, inFlight, rate, changed, valueOctets, warmUp, measured);
+    return new LoadOptions(mix, inFlight, rate, changed, valueBytes, warmUp, measured);
   }
 
   public LoadOptions withRate(int perSecond) {
     return new LoadOptions(
-        mix, inFlight, OptionalInt.of(perSecond), keys, valueOctets, warmUp, measured);
+        mix, inFlight, OptionalInt.of(perSecond), keys, valueBytes, warmUp, measured);
   }
 
   public LoadOptions lasting(Duration before, Duration counted) {
-    return new LoadOptions(mix, inFlight, rate, keys, valueOctets, before, counted);
+    return new LoadOptions(mix, inFlight, rate, keys, valueBytes, before, counted);
   }
 }

@@ -210,7 +210,7 @@ public final class WarmUpRun {
             servers, ClientOptions.DEFAULT.withCaller("drill").withCredentials(credentials));
     LoadOptions load = LoadOptions.DEFAULT.withMix(MIX).lasting(Duration.ZERO, time.dividedBy(2));
     try (Target target = new HoldfastTarget(List.of(client))) {
-      target.prepare(new Values(load.valueOctets()), load.keys());
+      target.prepare(new Values(load.valueBytes()), load.keys());
       Load.run(target, load);
       // Above, hundreds of writes share a log entry. Single writes exercise the code for each
       // entry.

@@ -122,13 +122,13 @@ public enum Limit {
   private final String rule;
   private final long usual;
   private final String what;
-  private final String wayOn;
+  private final String remedy;
 
-  Limit(String rule, long usual, String what, String wayOn) {
+  Limit(String rule, long usual, String what, String remedy) {
     this.rule = rule;
     this.usual = usual;
     this.what = what;
-    this.wayOn = wayOn;
+    this.remedy = remedy;
   }
 
   /// The rule that refuses what would go beyond it.
@@ -147,8 +147,8 @@ public enum Limit {
   }
 
   /// The next step for a refused caller. Limits of one rule share it.
-  public String wayOn() {
-    return wayOn;
+  public String remedy() {
+    return remedy;
   }
 
   /// This limit for one of the callers that share it. An administrator of the whole store may

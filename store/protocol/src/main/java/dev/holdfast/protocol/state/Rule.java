@@ -138,7 +138,7 @@ public final class Rule {
 
   /// The rules that limit how much the store holds at a time. A request that they refuse may pass
   /// later, for example after plans were sealed or cleaned up.
-  public static final Set<String> OF_PLENTY =
+  public static final Set<String> CAPACITY_RULES =
       Set.of(
           TOO_MANY_OPEN_PLANS,
           TOO_MANY_PLANS,

@@ -51,7 +51,7 @@ public final class StateReader {
       }
       records++;
       if (records % RECORDS_PER_HEAP_CHECK == 0) {
-        heap.accept(building.heap().octets());
+        heap.accept(building.heap().bytes());
       }
     }
     throw new CodecException("a state ends after %d records, before its end".formatted(records));

@@ -37,16 +37,16 @@ public final class AlarmGate {
 
   /// Takes over the result of a check.
   ///
-  /// @param stateOctets 0 while the size is not known
-  public synchronized void update(List<Alarm> alarms, Set<String> voters, long stateOctets) {
+  /// @param stateBytes 0 while the size is not known
+  public synchronized void update(List<Alarm> alarms, Set<String> voters, long stateBytes) {
     alarm = alarms.stream().filter(one -> voters.contains(one.node())).findFirst();
     if (alarm.isEmpty()) {
       firstOctets = 0;
       grownBytes = 0;
       hasLogged = false;
-    } else if (stateOctets > 0) {
-      firstOctets = firstOctets == 0 ? stateOctets : firstOctets;
-      grownBytes = stateOctets - firstOctets;
+    } else if (stateBytes > 0) {
+      firstOctets = firstOctets == 0 ? stateBytes : firstOctets;
+      grownBytes = stateBytes - firstOctets;
     }
   }
 

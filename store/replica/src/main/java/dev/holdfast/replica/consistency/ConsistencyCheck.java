@@ -28,7 +28,7 @@ public record ConsistencyCheck(
   }
 
   /// The size of this node's state, each item encoded by itself; 0 while it is being computed.
-  public long stateOctets() {
+  public long stateBytes() {
     return sum.map(StateSum::octets).orElse(0L);
   }
 }

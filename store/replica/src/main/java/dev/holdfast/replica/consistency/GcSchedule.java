@@ -26,7 +26,7 @@ final class GcSchedule {
 
   /// @param over whether memory is over its limit, or not yet well below it again
   /// @return whether to run a collection before the next check
-  boolean isDue(boolean over, long stateOctets) {
+  boolean isDue(boolean over, long stateBytes) {
     if (!over) {
       confirmed = false;
       return false;
@@ -35,18 +35,18 @@ final class GcSchedule {
       confirmed = true;
       looks = 0;
       next = FIRST;
-      largestState = stateOctets;
+      largestState = stateBytes;
       return true;
     }
     looks++;
-    largestState = Math.max(largestState, stateOctets);
-    boolean smaller = stateOctets < SMALLER * largestState;
+    largestState = Math.max(largestState, stateBytes);
+    boolean smaller = stateBytes < SMALLER * largestState;
     if (looks == next) {
       next *= 2;
     } else if (!smaller) {
       return false;
     }
-    largestState = stateOctets;
+    largestState = stateBytes;
     return true;
   }
 }

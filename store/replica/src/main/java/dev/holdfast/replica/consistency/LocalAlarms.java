@@ -39,7 +39,7 @@ public final class LocalAlarms {
   /// Updates the alarms.
   ///
   /// @return whether to collect memory before the next check, see [GcSchedule]
-  public synchronized boolean update(long freeOctets, MemoryUse memory, long stateOctets) {
+  public synchronized boolean update(long freeOctets, MemoryUse memory, long stateBytes) {
     judge(
         new Alarm(node, Alarm.Kind.DISK_SPACE, freeSpaceAlarm, freeOctets),
         freeOctets < freeSpaceAlarm,
@@ -51,11 +51,11 @@ public final class LocalAlarms {
         full && heap.isConfirmed(),
         memory.usedOctets() <= MEMORY_BACK_AT * memory.maxOctets());
     judge(
-        new Alarm(node, Alarm.Kind.STATE_SIZE, stateQuota, stateOctets),
-        stateOctets > stateQuota,
-        stateOctets <= STATE_BACK_AT * stateQuota);
+        new Alarm(node, Alarm.Kind.STATE_SIZE, stateQuota, stateBytes),
+        stateBytes > stateQuota,
+        stateBytes <= STATE_BACK_AT * stateQuota);
     now = List.copyOf(raised.values());
-    return heap.isDue(full || raised.containsKey(Alarm.Kind.MEMORY), stateOctets);
+    return heap.isDue(full || raised.containsKey(Alarm.Kind.MEMORY), stateBytes);
   }
 
   /// Raises the alarm for copies that differ without a majority; clears it where `differs` is

@@ -165,7 +165,7 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
     probe = sums.last();
     recountWhenDue();
     ConsistencyCheck next = currentResult();
-    gate.update(next.alarms(), now.voters(), next.stateOctets());
+    gate.update(next.alarms(), now.voters(), next.stateBytes());
     last = next;
   }
 

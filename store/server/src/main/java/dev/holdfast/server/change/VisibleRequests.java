@@ -71,7 +71,7 @@ record VisibleRequests(State state, String caller, boolean seesAll) {
   private static boolean isAbout(AuditEntry audited, RequestTable.Entry entry) {
     return audited.revision() == entry.reply().revision()
         && audited.at().equals(entry.at())
-        && audited.result().equals(entry.reply().result())
+        && audited.hasResultOf(entry.reply().outcome())
         && (!(entry.reply().outcome() instanceof Outcome.Refused refused)
             || audited.lists(refused.refusals().getFirst()));
   }

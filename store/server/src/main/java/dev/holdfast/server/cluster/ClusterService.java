@@ -202,7 +202,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
     if (checkup.comparedIndex() >= 0) {
       status.setComparedIndex(checkup.comparedIndex());
     }
-    status.setStateOctets(checkup.stateOctets()).addAllDifferingNodeIds(checkup.differing());
+    status.setStateOctets(checkup.stateBytes()).addAllDifferingNodeIds(checkup.differing());
   }
 
   private static void clock(StoreClock clock, StatusResponse.Builder status) {

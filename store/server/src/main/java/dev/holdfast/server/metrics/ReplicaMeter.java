@@ -171,7 +171,7 @@ public final class ReplicaMeter {
         "Size of the store in bytes, which the setting `replication.state_quota`"
             + " limits. After a start it is 0 until the node has measured it",
         replica,
-        r -> r.checkup().stateOctets(),
+        r -> r.checkup().stateBytes(),
         registry);
     gauge(
         "holdfast.compared.index",

@@ -33,8 +33,8 @@ class LimitsPageTest {
         .allSatisfy(limit ->
             assertThat(Limit.values())
                 .filteredOn(other -> other.rule().equals(limit.rule()))
-                .extracting(Limit::wayOn)
-                .containsOnly(limit.wayOn()));
+                .extracting(Limit::remedy)
+                .containsOnly(limit.remedy()));
   }
 
   private static String row(Limit limit) {

@@ -95,7 +95,7 @@ class PoolReaderTest {
         "{a: {values: [{value: 192.0.2.1}]}} | [{pool: ''}] | rules[0].pool | there is no pool ''",
         "{a: {values: [{value: 192.0.2.1}]}} | [] | rules | lacks a default rule",
         "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, geos: [EU-UK]}, {pool: a}] | rules[0].geos[0] | unknown country UK",
-        "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, geos: [Europe]}, {pool: a}] | rules[0].geos[0] | is not a place",
+        "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, geos: [Europe]}, {pool: a}] | rules[0].geos[0] | is not a location",
         "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, geos: [EU]}, {pool: a, geos: [EU-DE]}, {pool: a}] | rules[1].geos[0] | never matches",
         "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, subnets: [10.0.0.0/8]}, {pool: a, subnets: [10.1.0.0/16]}, {pool: a}] | rules[1].subnets[0] | never matches",
         "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, subnets: [10.0.0.1/8]}, {pool: a}] | rules[0].subnets[0] | write 10.0.0.0/8",

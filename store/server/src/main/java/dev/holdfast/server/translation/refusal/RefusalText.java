@@ -62,7 +62,7 @@ public final class RefusalText {
 
     /// Adds the value of the limit that was reached, and takes the next step from that limit.
     Sentence over(Limit limit, long most) {
-      return new Sentence(problem + "; the limit is " + most, showsRule, limit.wayOn());
+      return new Sentence(problem + "; the limit is " + most, showsRule, limit.remedy());
     }
   }
 

@@ -26,7 +26,7 @@ final class Throttling {
   private Throttling() {}
 
   static boolean isThrottled(List<Refusal> refusals) {
-    return refusals.stream().allMatch(refusal -> Rule.OF_PLENTY.contains(refusal.rule()));
+    return refusals.stream().allMatch(refusal -> Rule.CAPACITY_RULES.contains(refusal.rule()));
   }
 
   /// How long to wait; absent where waiting alone does not help.
