@@ -10,5 +10,5 @@ initialise: true
 members:
   - {id: n1, raft: "127.0.0.1:7101", grpc: "127.0.0.1:7201", dns: "127.0.0.1:53", http: "127.0.0.1:7221"}
 
-# For more than one machine: other addresses, all members, and certificates (docs/tasks/tls.md).
+# For more than one machine: other addresses, all members, and certificates (docs/tasks/security.md).
 # tls: {certificate: /etc/holdfast/certs/n1.crt, key: /etc/holdfast/certs/n1.key, ca: /etc/holdfast/certs/ca.crt}

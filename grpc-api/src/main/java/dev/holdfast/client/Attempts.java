@@ -279,8 +279,7 @@ final class Attempts {
   static Duration pause(int failures) {
     long ceiling =
         Math.min(
-            MAX_PAUSE.toNanos(),
-            FIRST_PAUSE.toNanos() << Math.min(Math.max(0, failures - 1), 16));
+            MAX_PAUSE.toNanos(), FIRST_PAUSE.toNanos() << Math.min(Math.max(0, failures - 1), 16));
     return Duration.ofNanos(ThreadLocalRandom.current().nextLong(ceiling / 2, ceiling + 1));
   }
 

@@ -46,7 +46,9 @@ public final class BackupDownload implements AutoCloseable {
     } catch (StatusException thrown) {
       close();
       throw new UnreachableException(
-          Plural.format("The backup was interrupted after %d {byte|bytes}; start it again. %s", byteCount, Failure.of(thrown).message()));
+          Plural.format(
+              "The backup was interrupted after %d {byte|bytes}; start it again. %s",
+              byteCount, Failure.of(thrown).message()));
     }
   }
 

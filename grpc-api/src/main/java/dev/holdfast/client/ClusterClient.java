@@ -81,7 +81,9 @@ public final class ClusterClient {
     calls.nodes().leaderOrCurrent();
     List<NodeReport> reports = new ArrayList<>();
     // A node may report further nodes only in its status.
-    for (List<String> next = calls.nodes().addresses(); !next.isEmpty(); next = notYetAsked(reports)) {
+    for (List<String> next = calls.nodes().addresses();
+        !next.isEmpty();
+        next = notYetAsked(reports)) {
       reports.addAll(next.parallelStream().map(address -> report(address, request)).toList());
     }
     return reports.stream().filter(report -> !isRepeated(report, reports)).toList();

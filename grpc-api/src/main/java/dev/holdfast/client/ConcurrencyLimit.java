@@ -13,8 +13,8 @@ import java.util.concurrent.TimeoutException;
 
 /// An adaptive limit on the concurrent calls of one method at one node.
 ///
-/// A call that the node refuses for overload costs a round trip and CPU time that other calls
-/// need, so the client avoids sending such calls. There is no limit before the first refusal. That
+/// A call that the node refuses for overload costs a round trip and CPU time that other calls need,
+/// so the client avoids sending such calls. There is no limit before the first refusal. That
 /// refusal sets the limit a little below the current number of calls, and each further refusal
 /// lowers it. While callers want more, the limit grows by one each time that as many calls as it
 /// allows have succeeded.

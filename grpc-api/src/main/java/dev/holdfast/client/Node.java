@@ -26,8 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// One node and the channel to it.
 ///
 /// Calls are sent as ordinary gRPC calls until two small reads or writes of record sets overlap.
-/// From then on, such calls share one [MultiplexedStream] stream, which is cheaper. Nodes of older releases
-/// do not offer that stream, and always get ordinary calls.
+/// From then on, such calls share one [MultiplexedStream] stream, which is cheaper. Nodes of older
+/// releases do not offer that stream, and always get ordinary calls.
 final class Node {
 
   private static final Set<MethodDescriptor<?, ?>> MULTIPLEXED =
@@ -161,14 +161,16 @@ final class Node {
       return (R) prototype.getParserForType().parseFrom(octets);
     } catch (InvalidProtocolBufferException malformed) {
       throw Status.INTERNAL
-          .withDescription("the node's answer is not a valid message of " + method.getFullMethodName())
+          .withDescription(
+              "the node's answer is not a valid message of " + method.getFullMethodName())
           .withCause(malformed)
           .asRuntimeException();
     }
   }
 
   private synchronized MultiplexedStream exchange() {
-    MultiplexedStream open = exchange.filter(MultiplexedStream::isOpen).orElseGet(() -> MultiplexedStream.open(channel));
+    MultiplexedStream open =
+        exchange.filter(MultiplexedStream::isOpen).orElseGet(() -> MultiplexedStream.open(channel));
     exchange = Optional.of(open);
     return open;
   }

@@ -81,7 +81,8 @@ public final class CheckRun {
     }
     try (ShutdownGuard _ = new ShutdownGuard();
         TlcDirectory directory =
-            TlcDirectory.make(family.get().sources(), check.configuration(), model.configuration())) {
+            TlcDirectory.make(
+                family.get().sources(), check.configuration(), model.configuration())) {
       TlcReport report = launch.in(directory.path());
       return new Outcome(Diagnosis.of(report, configuration), report, since(start));
     } catch (IOException e) {
@@ -156,7 +157,8 @@ public final class CheckRun {
     // ConsensusInduction draws random states, and must give the same result every time.
     arguments.addAll(List.of("-seed", "1"));
     arguments.addAll(List.of("-metadir", directory.resolve("states").toString()));
-    arguments.addAll(List.of("-config", directory.resolve(check.configuration() + ".cfg").toString()));
+    arguments.addAll(
+        List.of("-config", directory.resolve(check.configuration() + ".cfg").toString()));
     arguments.add(directory.resolve(check.module() + ".tla").toString());
     return arguments;
   }

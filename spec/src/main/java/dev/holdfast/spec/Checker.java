@@ -12,8 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Runs checks in parallel, one per CPU.
 ///
 /// Most checks take less than a second, so running several at a time is faster than giving each
-/// several threads. A single check that must hold gets all CPUs. One that must break always
-/// gets one thread, and so finds the same counterexample every time.
+/// several threads. A single check that must hold gets all CPUs. One that must break always gets
+/// one thread, and so finds the same counterexample every time.
 public final class Checker {
 
   private final ProgressListener listener;

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Reads the files of `spec/tla`: modules, their models, and the tables of checks. They come from
-/// the jar, unless the variable `HOLDFAST_SPEC` names such a directory. `./holdfast` sets it, so that
-/// an edited file is checked without a build.
+/// the jar, unless the variable `HOLDFAST_SPEC` names such a directory. `./holdfast` sets it, so
+/// that an edited file is checked without a build.
 public final class Resources {
 
   /// The directory with the models of what only earlier releases need.
@@ -37,7 +37,8 @@ public final class Resources {
   private static final Optional<Path> DIRECTORY =
       Optional.ofNullable(System.getenv("HOLDFAST_SPEC")).filter(it -> !it.isEmpty()).map(Path::of);
 
-  private static final String ORIGIN = DIRECTORY.map(it -> it + " (HOLDFAST_SPEC)").orElse("the jar");
+  private static final String ORIGIN =
+      DIRECTORY.map(it -> it + " (HOLDFAST_SPEC)").orElse("the jar");
 
   private static Optional<CheckList> checks = Optional.empty();
 

@@ -13,7 +13,8 @@ record TlcDirectory(Path path) implements AutoCloseable {
   /// @param configuration name of the model
   static TlcDirectory make(Map<String, String> modules, String configuration, String model)
       throws IOException {
-    TlcDirectory directory = new TlcDirectory(Files.createTempDirectory("holdfast-check-").toRealPath());
+    TlcDirectory directory =
+        new TlcDirectory(Files.createTempDirectory("holdfast-check-").toRealPath());
     for (Map.Entry<String, String> module : modules.entrySet()) {
       Files.writeString(directory.path.resolve(module.getKey() + ".tla"), module.getValue());
     }

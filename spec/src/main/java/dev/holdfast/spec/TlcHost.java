@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/// The main class of TLC's own JVM. Each line of its input is one run: a directory and TLC's arguments
-/// or those of [TlcWalks], separated by tabs.
+/// The main class of TLC's own JVM. Each line of its input is one run: a directory and TLC's
+/// arguments or those of [TlcWalks], separated by tabs.
 final class TlcHost {
 
   static final String SEPARATOR = "\t";

@@ -27,9 +27,9 @@ final class TlcProcess implements AutoCloseable {
   /// For a run that visits many states with several threads.
   static final List<String> LONG = List.of("-XX:+UseParallelGC");
 
-  /// For many runs, or a long one, with a single thread: these options use the least CPU
-  /// time. TLC's evaluator has very large methods, for which more inlining costs more compilation
-  /// than it saves. The young generation holds the tables of a short run, which then die there.
+  /// For many runs, or a long one, with a single thread: these options use the least CPU time.
+  /// TLC's evaluator has very large methods, for which more inlining costs more compilation than it
+  /// saves. The young generation holds the tables of a short run, which then die there.
   static final List<String> LONG_WITH_ONE_THREAD =
       List.of(
           "-XX:+UseSerialGC",

@@ -57,7 +57,8 @@ final class SampledCheck {
           System.out.printf(
               "%s: %d states, depth %d%n",
               check.configuration(), report.distinctStates(), report.depth().orElse(0));
-          assertThat(Diagnosis.of(report, Configuration.read(model))).isEqualTo(new TlcResult.Held());
+          assertThat(Diagnosis.of(report, Configuration.read(model)))
+              .isEqualTo(new TlcResult.Held());
           assertThat(report.distinctStates()).as("states").isGreaterThan(100);
         });
   }

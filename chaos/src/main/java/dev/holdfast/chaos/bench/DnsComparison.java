@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 
 /// Compares how fast one thread of a node and of other name servers answers over UDP.
 ///
-/// All servers hold the same zone and share one CPU, on which only the measured one has work;
-/// the client has the other. Each round measures all servers one after the other, so that other
-/// load of the machine changes the ratios little.
+/// All servers hold the same zone and share one CPU, on which only the measured one has work; the
+/// client has the other. Each round measures all servers one after the other, so that other load of
+/// the machine changes the ratios little.
 public final class DnsComparison {
 
   private static final int QUERIES = 1 << 17;
@@ -236,8 +236,7 @@ public final class DnsComparison {
   private void measure(String name, long pid, InetSocketAddress address, Results.Figures figures) {
     Duration before = ProcessStatus.cpuTime(pid);
     QueryLoad.Result result = load(address, options.measured());
-    double micros =
-        ProcessStatus.cpuTime(pid).minus(before).toNanos() / 1e3 / result.answered();
+    double micros = ProcessStatus.cpuTime(pid).minus(before).toNanos() / 1e3 / result.answered();
     figures.perSecond().add(result.perSecond());
     figures.micros().add(micros);
     rounds.log("  %s: %.0f /s, %.2f µs", name, result.perSecond(), micros);
@@ -355,8 +354,7 @@ public final class DnsComparison {
     String markdown() {
       StringBuilder text =
           new StringBuilder(
-              Table.heading(
-                  "server", "queries/s", "CPU time", "Holdfast is", "range of ratios"));
+              Table.heading("server", "queries/s", "CPU time", "Holdfast is", "range of ratios"));
       text.append(row("holdfast", own, "", ""));
       peers.forEach((peer, figures) -> {
         Series ratios = own.perSecond().dividedBy(figures.perSecond());

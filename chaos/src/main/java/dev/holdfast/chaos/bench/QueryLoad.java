@@ -18,8 +18,8 @@ import org.HdrHistogram.Histogram;
 
 /// Sends queries from one socket: a fixed number at first, and then one for each response.
 ///
-/// One thread on one CPU must be faster than any server, so it sends and receives in batches
-/// and checks only the header of a response.
+/// One thread on one CPU must be faster than any server, so it sends and receives in batches and
+/// checks only the header of a response.
 final class QueryLoad {
 
   private static final int IDS = 1 << 16;

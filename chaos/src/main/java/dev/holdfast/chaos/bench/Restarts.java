@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Measures how long the nodes of a large store take from their start to their first DNS answer:
-/// all three at once, and one while the others run. The table includes each node's CPU time,
-/// which depends little on other load of the machine. [RestartsUnderLoad] adds the last rows, with
-/// a cluster of its own.
+/// all three at once, and one while the others run. The table includes each node's CPU time, which
+/// depends little on other load of the machine. [RestartsUnderLoad] adds the last rows, with a
+/// cluster of its own.
 public final class Restarts {
 
   private static final int VALUE_BYTES = 256;
@@ -27,8 +27,8 @@ public final class Restarts {
   /// A node counts as idle when it uses less than a tenth of a CPU.
   private static final int SHARE_AT_REST = 10;
 
-  /// All nodes share this machine's CPUs. With a larger store, the node that starts takes
-  /// them from the two that serve, which nodes on separate machines cannot do to each other.
+  /// All nodes share this machine's CPUs. With a larger store, the node that starts takes them from
+  /// the two that serve, which nodes on separate machines cannot do to each other.
   private static final int MAX_UNDER_LOAD = 100_000;
 
   private static final String LARGE_HEAP = "-Xmx4g";
@@ -96,8 +96,9 @@ public final class Restarts {
 
   private static boolean areAtRest(List<Duration> before, List<Duration> now) {
     return IntStream.range(0, now.size())
-        .allMatch(
-            i -> now.get(i).minus(before.get(i)).compareTo(SAMPLE_INTERVAL.dividedBy(SHARE_AT_REST)) < 0);
+        .allMatch(i ->
+            now.get(i).minus(before.get(i)).compareTo(SAMPLE_INTERVAL.dividedBy(SHARE_AT_REST))
+                < 0);
   }
 
   private static int stop(List<NodeProcess> nodes) {

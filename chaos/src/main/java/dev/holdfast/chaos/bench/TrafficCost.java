@@ -112,9 +112,7 @@ public final class TrafficCost {
     }
 
     double micros() {
-      return ProcessStatus.cpuTime(node.pid()).minus(cpuTimeBefore).toNanos()
-          / 1e3
-          / answered;
+      return ProcessStatus.cpuTime(node.pid()).minus(cpuTimeBefore).toNanos() / 1e3 / answered;
     }
   }
 }

@@ -51,7 +51,8 @@ public final class WriteCache implements AutoCloseable {
 
   /// Like [#of], but no sync finishes. A power cut then removes all that was written after this
   /// call, however late it comes.
-  public static WriteCache stalled(long pid, Path directory) throws IOException, InterruptedException {
+  public static WriteCache stalled(long pid, Path directory)
+      throws IOException, InterruptedException {
     return attach(pid, directory, ENDLESS_SYNC);
   }
 
@@ -75,7 +76,13 @@ public final class WriteCache implements AutoCloseable {
                 "-e",
                 injection));
     return new WriteCache(
-        log, mark, mark.read(), Files.readAllBytes(log.syncedMark()), dataDirectory, output, strace);
+        log,
+        mark,
+        mark.read(),
+        Files.readAllBytes(log.syncedMark()),
+        dataDirectory,
+        output,
+        strace);
   }
 
   /// Removes all unsynced data after the process has ended.

@@ -26,7 +26,8 @@ public final class EtcdCluster implements AutoCloseable {
     directory = TemporaryDirectory.create("etcd-");
     Runtime.getRuntime().addShutdownHook(atExit);
     for (int index = 0; index < MEMBERS; index++) {
-      servers.add(new EtcdServer("e" + index, directory.path(), FreePorts.next(), FreePorts.next()));
+      servers.add(
+          new EtcdServer("e" + index, directory.path(), FreePorts.next(), FreePorts.next()));
     }
     String members = servers.stream().map(EtcdServer::member).collect(Collectors.joining(","));
     for (EtcdServer server : servers) {

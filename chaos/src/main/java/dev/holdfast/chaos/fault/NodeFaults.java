@@ -14,7 +14,11 @@ public interface NodeFaults {
   }
 
   static Optional<ActiveFault> each(
-      FaultContext faultContext, NodeSelection victims, RandomGenerator random, NodeAction harm, NodeAction undo)
+      FaultContext faultContext,
+      NodeSelection victims,
+      RandomGenerator random,
+      NodeAction harm,
+      NodeAction undo)
       throws Exception {
     List<NodeProcess> nodes = faultContext.reserve(victims, random);
     if (nodes.isEmpty()) {
@@ -44,8 +48,8 @@ public interface NodeFaults {
 
   /// Applies a fault to one node, and releases the node after the fault was undone or was not
   /// possible.
-  static Optional<ActiveFault> one(FaultContext faultContext, RandomGenerator random, Injection injection)
-      throws Exception {
+  static Optional<ActiveFault> one(
+      FaultContext faultContext, RandomGenerator random, Injection injection) throws Exception {
     List<NodeProcess> nodes = faultContext.reserve(NodeSelection.ONE, random);
     if (nodes.isEmpty()) {
       return Optional.empty();

@@ -28,8 +28,8 @@ import java.util.concurrent.TimeoutException;
 ///
 /// There are two acts. In each, enactor A reads a plan and is paused before it writes; the other
 /// enactors apply newer plans until cleanup deletes the plan that A holds; and A is released. In
-/// the first act that happens after the cleanup, in the second just when the cleanup begins. At
-/// the end newer plans are proposed, to see whether the endpoint can be repaired.
+/// the first act that happens after the cleanup, in the second just when the cleanup begins. At the
+/// end newer plans are proposed, to see whether the endpoint can be repaired.
 public final class IncidentSchedule {
 
   /// Enough for the old protocol's cleanup to delete the plan that A holds.

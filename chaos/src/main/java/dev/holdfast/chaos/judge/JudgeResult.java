@@ -29,7 +29,8 @@ public record JudgeResult(
             held()
                 ? "%s: held %s".formatted(judge, counts)
                 : Plural.format("%s: %d {violation|violations} %s", judge, found, counts));
-    violations.forEach(violation -> text.append(System.lineSeparator()).append("  ").append(violation));
+    violations.forEach(
+        violation -> text.append(System.lineSeparator()).append("  ").append(violation));
     return text.toString();
   }
 }

@@ -28,7 +28,8 @@ public final class JudgeResultBuilder {
   public void found(String rule, String what, Object... window) {
     found++;
     if (violations.size() < LISTED) {
-      violations.add(new RuleViolation(rule, what, Stream.of(window).map(Object::toString).toList()));
+      violations.add(
+          new RuleViolation(rule, what, Stream.of(window).map(Object::toString).toList()));
     }
   }
 

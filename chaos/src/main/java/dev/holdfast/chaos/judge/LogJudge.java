@@ -51,7 +51,8 @@ public final class LogJudge implements Replay.Audience {
   }
 
   private JudgeResult judgeResult(History history, CommittedLog log) {
-    log.disagreements().forEach(it -> resultBuilder.found(it.rule(), it.what(), it.window().toArray()));
+    log.disagreements()
+        .forEach(it -> resultBuilder.found(it.rule(), it.what(), it.window().toArray()));
     List<Change> changes = history.all(Change.class);
     List<Read> allReads = history.all(Read.class);
     changes.forEach(this::expect);
@@ -118,7 +119,8 @@ public final class LogJudge implements Replay.Audience {
   private void compare(Change change, Position at, Request request, Step step) {
     Response expectedResponse = Response.of(request, step.reply());
     Response given = Response.of(change);
-    expectedResponse.differenceTo(given)
+    expectedResponse
+        .differenceTo(given)
         .ifPresent(difference ->
             resultBuilder.found(
                 RESPONSE,
@@ -153,18 +155,21 @@ public final class LogJudge implements Replay.Audience {
     for (Endpoint reported : view.endpoints()) {
       Endpoint expectedResponse = HistoryText.read(state, reported.name());
       if (!expectedResponse.equals(reported)) {
-        resultBuilder.found(READ, "revision %d holds %s".formatted(state.revision(), expectedResponse), read);
+        resultBuilder.found(
+            READ, "revision %d holds %s".formatted(state.revision(), expectedResponse), read);
         return;
       }
     }
   }
 
   private void notInTheLog(Change change) {
-    resultBuilder.found(DURABLE, "the log of the majority has no command where this was decided", change);
+    resultBuilder.found(
+        DURABLE, "the log of the majority has no command where this was decided", change);
   }
 
   private void notInTheLog(Read read) {
-    resultBuilder.found(DURABLE, "the log of the majority does not reach where this was read", read);
+    resultBuilder.found(
+        DURABLE, "the log of the majority does not reach where this was read", read);
   }
 
   /// Finds the result of changes without an answer.

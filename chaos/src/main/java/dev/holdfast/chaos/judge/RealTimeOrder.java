@@ -81,7 +81,8 @@ final class RealTimeOrder {
     return one == null || other.at().compareTo(one.at()) > 0 ? other : one;
   }
 
-  private static void compare(Placed now, Placed furthest, Placed binding, JudgeResultBuilder resultBuilder) {
+  private static void compare(
+      Placed now, Placed furthest, Placed binding, JudgeResultBuilder resultBuilder) {
     if (now.isChange() && furthest != null && furthest.at().compareTo(now.at()) >= 0) {
       resultBuilder.found(
           CHANGES,

@@ -67,10 +67,12 @@ public final class SessionJudge {
     }
   }
 
-  private static void judge(Read read, long revision, Saw newest, JudgeResultBuilder resultBuilder) {
+  private static void judge(
+      Read read, long revision, Saw newest, JudgeResultBuilder resultBuilder) {
     resultBuilder.count(READS);
     if (revision < read.minRevision()) {
-      resultBuilder.found(MIN_REVISION, "%d instead of %d".formatted(revision, read.minRevision()), read);
+      resultBuilder.found(
+          MIN_REVISION, "%d instead of %d".formatted(revision, read.minRevision()), read);
     }
     if (read.consistency() == Read.Consistency.LINEARIZABLE
         && newest != null

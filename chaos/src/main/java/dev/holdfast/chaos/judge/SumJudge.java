@@ -69,7 +69,8 @@ public final class SumJudge implements Replay.Audience {
     here.stream()
         .filter(one -> !one.sum().equals(expectedValue))
         .findFirst()
-        .ifPresent(
-            one -> resultBuilder.found(LOG, "the log gives %s at index %d".formatted(expectedValue, index), one));
+        .ifPresent(one ->
+            resultBuilder.found(
+                LOG, "the log gives %s at index %d".formatted(expectedValue, index), one));
   }
 }

@@ -19,7 +19,11 @@ public final class LegacyEnactor {
   private final LegacyStep.Hook hook;
 
   LegacyEnactor(
-      String name, LegacyDns dns, LegacyPlanStore planStore, LegacyRules rules, LegacyStep.Hook hook) {
+      String name,
+      LegacyDns dns,
+      LegacyPlanStore planStore,
+      LegacyRules rules,
+      LegacyStep.Hook hook) {
     this.dns = dns;
     this.rules = rules;
     this.hook = hook;

@@ -45,7 +45,8 @@ final class RecordPuts implements RegionLoad.Part {
         .build();
   }
 
-  private void retryUntilDone(LoadContext load, PutRecordSetsRequest put) throws InterruptedException {
+  private void retryUntilDone(LoadContext load, PutRecordSetsRequest put)
+      throws InterruptedException {
     while (true) {
       try {
         client.recordSets().put(put);

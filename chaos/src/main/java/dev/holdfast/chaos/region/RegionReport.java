@@ -60,8 +60,7 @@ public record RegionReport(
   /// A Markdown table, and what was wrong.
   public String text() {
     StringBuilder text = new StringBuilder();
-    String region =
-        "%,d names, %,d backends".formatted(options.endpoints(), options.backends());
+    String region = "%,d names, %,d backends".formatted(options.endpoints(), options.backends());
     text.append(Table.heading(region, "count", "median", "p99"));
     for (Measured measured : Measured.values()) {
       text.append(row(measured.text(options), micros.get(measured)));

@@ -1,10 +1,10 @@
 package dev.holdfast.chaos.run;
 
 import dev.holdfast.chaos.history.History;
+import dev.holdfast.chaos.judge.JudgeResult;
 import dev.holdfast.chaos.judge.LogJudge;
 import dev.holdfast.chaos.judge.SessionJudge;
 import dev.holdfast.chaos.judge.SumJudge;
-import dev.holdfast.chaos.judge.JudgeResult;
 import dev.holdfast.chaos.judge.log.CommittedLog;
 import dev.holdfast.chaos.judge.order.LinearizabilityJudge;
 import dev.holdfast.chaos.judge.watch.WatchJudge;
@@ -55,7 +55,8 @@ final class HistoryChecks {
   }
 
   /// @param compared the counts that show that the judge had something to judge
-  private static Check check(String name, String words, JudgeResult judgeResult, List<String> compared) {
+  private static Check check(
+      String name, String words, JudgeResult judgeResult, List<String> compared) {
     List<String> against = new ArrayList<>();
     compared.stream()
         .filter(count -> judgeResult.count(count) == 0)

@@ -67,7 +67,8 @@ final class RegionRun implements AutoCloseable {
   private void plan(String name, Path plans, boolean hasShortTimeout) {
     HealthChecks checks =
         new HealthChecks(
-            HealthChecks.INTERVAL, hasShortTimeout ? RegionLoad.SHORT_TIMEOUT : HealthChecks.TIMEOUT);
+            HealthChecks.INTERVAL,
+            hasShortTimeout ? RegionLoad.SHORT_TIMEOUT : HealthChecks.TIMEOUT);
     HoldfastClient client = client(name);
     planners.add(
         Thread.ofVirtual()

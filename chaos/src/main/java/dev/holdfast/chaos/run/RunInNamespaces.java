@@ -38,7 +38,10 @@ final class RunInNamespaces {
   private final Instant startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
   RunInNamespaces(
-      RunOptions options, Capabilities capabilities, Optional<Network> network, Consumer<String> output) {
+      RunOptions options,
+      Capabilities capabilities,
+      Optional<Network> network,
+      Consumer<String> output) {
     this.options = options;
     this.capabilities = capabilities;
     this.network = network;
@@ -177,8 +180,8 @@ final class RunInNamespaces {
   private List<String> leftOut() {
     return Faults.all().stream()
         .filter(fault -> options.faults().isEmpty())
-        .flatMap(
-            fault -> capabilities.obstacle(fault.needs()).stream().map(why -> fault.name() + ": " + why))
+        .flatMap(fault ->
+            capabilities.obstacle(fault.needs()).stream().map(why -> fault.name() + ": " + why))
         .toList();
   }
 

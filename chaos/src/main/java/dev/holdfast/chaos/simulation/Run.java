@@ -80,7 +80,8 @@ final class Run {
             rules,
             size.below(4) == 0 ? 15 + size.below(30) : 60 + size.below(200),
             size);
-    this.environment = new Environment(timeline, cluster, witness, tally, eventLog, behaviour, sources);
+    this.environment =
+        new Environment(timeline, cluster, witness, tally, eventLog, behaviour, sources);
     this.processes = SimulatedProcesses.of(environment, random.fork("processes"));
     this.stager = SimulatedProcesses.stager(environment, random, rollOuts);
     this.refresher = SimulatedProcesses.refresher(environment, random);
@@ -137,7 +138,8 @@ final class Run {
     safety();
     Member left = healQuorum();
     RecoveryCheck recoveryCheck = new RecoveryCheck();
-    Process recoveryProcess = SimulatedProcesses.recoveryProcess(environment, random, recoveryCheck);
+    Process recoveryProcess =
+        SimulatedProcesses.recoveryProcess(environment, random, recoveryCheck);
     recoveryProcess.start();
     List<Member> quorum = cluster.members().stream().filter(it -> it != left).toList();
     await(
@@ -229,7 +231,10 @@ final class Run {
     AsWantedOrListed judge = environment.sources().judge();
     awaitRest(judge);
     judge.countDrift(witness.state());
-    eventLog.log("judge", () -> "all names are in their desired state or listed as drift; freezes and guards are lifted");
+    eventLog.log(
+        "judge",
+        () ->
+            "all names are in their desired state or listed as drift; freezes and guards are lifted");
     Clearance clearance = new Clearance();
     SimulatedProcesses.clearer(environment, random, clearance).start();
     await(clearance::isDone, "freezes and guards are not lifted");

@@ -85,7 +85,8 @@ public record ScenarioReport<S extends Enum<S> & Scenario.Counted>(
 
   /// In one line.
   public String summary() {
-    return "%,d %s in %.1f s".formatted(seeds, seeds == 1 ? "seed" : "seeds", took.toMillis() / 1e3);
+    return "%,d %s in %.1f s"
+        .formatted(seeds, seeds == 1 ? "seed" : "seeds", took.toMillis() / 1e3);
   }
 
   public String text() {

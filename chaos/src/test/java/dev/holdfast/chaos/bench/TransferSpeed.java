@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Measures how fast a node and Knot send a large zone (AXFR). They take turns on one CPU;
-/// the client has the other.
+/// Measures how fast a node and Knot send a large zone (AXFR). They take turns on one CPU; the
+/// client has the other.
 final class TransferSpeed {
 
   /// With four addresses each, 1 000 000 records.

@@ -70,7 +70,9 @@ class ClusterIT {
     }
     assertThat(pids).allMatch(pid -> ProcessHandle.of(pid).isEmpty());
     Traces.areExplained(traces, 7, "CreateZone", "PutRecordSets");
-    assertThat(directories).noneMatch(Files::exists).noneMatch(path -> Files.exists(path.getParent()));
+    assertThat(directories)
+        .noneMatch(Files::exists)
+        .noneMatch(path -> Files.exists(path.getParent()));
   }
 
   @Test

@@ -120,7 +120,10 @@ final class AcknowledgedWrites implements AutoCloseable {
             .collect(Collectors.toSet());
     assertThat(expectedChanges).hasSizeGreaterThan(PROGRESS);
     // AssertJ's containsAll takes quadratic time, while the writers go on adding names.
-    assertThat(expectedChanges).filteredOn(name -> !found.contains(name)).as("lost writes").isEmpty();
+    assertThat(expectedChanges)
+        .filteredOn(name -> !found.contains(name))
+        .as("lost writes")
+        .isEmpty();
   }
 
   /// Checks that the journal, as `node` returns it, has every acknowledged write exactly once.

@@ -207,8 +207,8 @@ class DiskFaultsIT {
     assertThat(log).contains(why, "see 'A node that lost its data' in docs/tasks/operating.md");
   }
 
-  /// A new term creates and renames files. None of these names may be relied on before the directory
-  /// was synced.
+  /// A new term creates and renames files. None of these names may be relied on before the
+  /// directory was synced.
   @Test
   void syncsNewFileNamesBeforeAcknowledgingEntries() throws Exception {
     NodeProcess follower = follower();

@@ -38,7 +38,8 @@ final class Entries {
   }
 
   static Change change(String id, Span span, Outcome outcome, RequestedChange... requestedChanges) {
-    String call = requestedChanges[0] instanceof RequestedChange.Enact ? "EnactPlan" : "PutRecordSets";
+    String call =
+        requestedChanges[0] instanceof RequestedChange.Enact ? "EnactPlan" : "PutRecordSets";
     return new Change("client", call, id, List.of(requestedChanges), span, outcome);
   }
 

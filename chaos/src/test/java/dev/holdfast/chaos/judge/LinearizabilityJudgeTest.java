@@ -159,7 +159,8 @@ class LinearizabilityJudgeTest {
 
   @Test
   void aSearchThatDoesNotEndInTimeFails() {
-    JudgeResult judgeResult = LinearizabilityJudge.judge(History.of(List.of(FIRST)), Duration.ofNanos(-1));
+    JudgeResult judgeResult =
+        LinearizabilityJudge.judge(History.of(List.of(FIRST)), Duration.ofNanos(-1));
 
     assertThat(judgeResult.violations())
         .extracting(RuleViolation::rule)

@@ -25,8 +25,8 @@ class MutatedRunsTest {
     for (int i = 0; i < GOOD.size(); i++) {
       int seed = i + 1;
       assertThat(GOOD.get(i).judgeResults())
-          .allSatisfy(
-              judgeResult -> assertThat(judgeResult.held()).as("seed %d, %s", seed, judgeResult).isTrue());
+          .allSatisfy(judgeResult ->
+              assertThat(judgeResult.held()).as("seed %d, %s", seed, judgeResult).isTrue());
     }
   }
 

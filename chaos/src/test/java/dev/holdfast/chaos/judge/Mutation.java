@@ -148,7 +148,12 @@ enum Mutation {
 
   private static Change with(Change change, Outcome outcome) {
     return new Change(
-        change.session(), change.call(), change.request(), change.requestedChanges(), change.span(), outcome);
+        change.session(),
+        change.call(),
+        change.request(),
+        change.requestedChanges(),
+        change.span(),
+        outcome);
   }
 
   /// The logs end before the entry of an acknowledged change.

@@ -57,7 +57,8 @@ class DeterminismTest {
     ParallelRuns.run(
         LongStream.rangeClosed(1, SEEDS),
         workers,
-        simulationResult -> simulationResults.put(simulationResult.schedule().seed(), simulationResult) == null);
+        simulationResult ->
+            simulationResults.put(simulationResult.schedule().seed(), simulationResult) == null);
     return simulationResults;
   }
 }

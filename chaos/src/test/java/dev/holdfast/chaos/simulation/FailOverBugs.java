@@ -98,7 +98,10 @@ final class FailOverBugs {
         Mutation.of(
                 "a restarted planner loses the votes that its first report lacks",
                 VERDICTS,
-                edit(VOTING, ".equals(Optional.of(ReporterSession.SESSION_TIMEOUT))", ".isPresent()"))
+                edit(
+                    VOTING,
+                    ".equals(Optional.of(ReporterSession.SESSION_TIMEOUT))",
+                    ".isPresent()"))
             .from(2),
         Mutation.of(
                 "a planner keeps the votes that it never confirms",

@@ -35,7 +35,10 @@ public final class FirstBrokenSeed {
               .ifPresent(breach ->
                   found.set(
                       "%s%nseed %d%n%s"
-                          .formatted(breach.promise(), simulationResult.schedule().seed(), breach.what())));
+                          .formatted(
+                              breach.promise(),
+                              simulationResult.schedule().seed(),
+                              breach.what())));
           return simulationResult.breach().isEmpty();
         });
     return found.get();

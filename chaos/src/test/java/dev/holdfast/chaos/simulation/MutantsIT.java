@@ -96,7 +96,8 @@ class MutantsIT {
 
   @ParameterizedTest
   @MethodSource("ofPrograms")
-  void findsEachMissingRuleForPrograms(Mutation mutation, @TempDir Path directory) throws IOException {
+  void findsEachMissingRuleForPrograms(Mutation mutation, @TempDir Path directory)
+      throws IOException {
     try (Mutant mutant = Mutant.of(mutation, directory)) {
       assertFound(mutation, mutant.huntInPrograms(mutation.firstSeed(), SEEDS));
     }

@@ -123,7 +123,10 @@ final class SourceBugs {
         Mutation.of(
                 "a commit that lacks the head is newer",
                 BACK,
-                edit(ORDER, "case APART -> VersionComparison.DIVERGED", "case APART -> VersionComparison.NEWER"))
+                edit(
+                    ORDER,
+                    "case APART -> VersionComparison.DIVERGED",
+                    "case APART -> VersionComparison.NEWER"))
             .from(11),
         Mutation.of(
                 "times decide although the clone has the history",

@@ -19,8 +19,8 @@ public final class Traces {
 
   private Traces() {}
 
-  /// Requires that the specification explains each trace in `directory`, that `actions` occur in each,
-  /// and that a trace with one changed record is rejected at that record.
+  /// Requires that the specification explains each trace in `directory`, that `actions` occur in
+  /// each, and that a trace with one changed record is rejected at that record.
   public static void areExplained(Path directory, long seed, String... actions)
       throws IOException, InterruptedException {
     List<Path> traces;

@@ -117,7 +117,11 @@ class SecondariesIT {
       for (Map.Entry<SecondaryServer.Kind, Integer> port : ports.entrySet()) {
         servers.add(
             SecondaryServer.start(
-                port.getKey(), directory.resolve(port.getKey().name()), port.getValue(), ZONE, nodes));
+                port.getKey(),
+                directory.resolve(port.getKey().name()),
+                port.getValue(),
+                ZONE,
+                nodes));
         observers.add(new SerialObserver(port.getKey().name(), APEX, servers.getLast().address()));
       }
       awaitEqual(client, nodes, servers);

@@ -91,7 +91,8 @@ class WatchPromisesIT {
   void reliable() {
     assertThat(fixture.streams())
         .allSatisfy(events ->
-            assertThat(revisions(events)).containsExactlyElementsOf(fixture.acknowledged().keySet()));
+            assertThat(revisions(events))
+                .containsExactlyElementsOf(fixture.acknowledged().keySet()));
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.directory.DirectoryContents;
+import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.planner.ReconcileResult.Action;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.FilesVersion;
@@ -50,7 +50,8 @@ public final class PlannerDecisions {
       FilesVersion version,
       Map<DomainName, Long> entered) {
     FilesInForce files =
-        new FilesInForce(directory, directory.contents(), version, FilesDigest.of(directory.contents()));
+        new FilesInForce(
+            directory, directory.contents(), version, FilesDigest.of(directory.contents()));
     this.state = state;
     this.heads =
         new FollowedHeads(
@@ -67,7 +68,8 @@ public final class PlannerDecisions {
   }
 
   public Decision at(DomainName owner) {
-    ReconcileResult verdict = reconciler.decide(EndpointStatus.reader(state, state.clock()).apply(owner));
+    ReconcileResult verdict =
+        reconciler.decide(EndpointStatus.reader(state, state.clock()).apply(owner));
     return switch (verdict.action()) {
       case Action.Propose(Command.Desired desired, _) ->
           new Decision("propose", Optional.of(desired), Optional.empty());

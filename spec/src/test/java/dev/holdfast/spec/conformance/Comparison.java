@@ -16,8 +16,8 @@ import java.util.function.Function;
 /// at the first disagreement, which has one of the shortest paths.
 public final class Comparison {
 
-  /// States compared at a time: enough for all CPUs, and few, because a disagreement in the
-  /// first makes the work on the others useless.
+  /// States compared at a time: enough for all CPUs, and few, because a disagreement in the first
+  /// makes the work on the others useless.
   private static final int SLICE = 64;
 
   private final Specification spec;

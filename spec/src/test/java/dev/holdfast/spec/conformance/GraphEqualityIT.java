@@ -47,8 +47,7 @@ class GraphEqualityIT {
     assertThat(storage.requests()).as("stored requests").isGreaterThanOrEqualTo(MIN_STORED);
   }
 
-  /// A rollback restores something only from the third generation on, which most small models
-  /// lack.
+  /// A rollback restores something only from the third generation on, which most small models lack.
   private static Tally compareRollBacks(Stack stack) throws IOException {
     List<String> replaced =
         List.of(

@@ -28,12 +28,18 @@ final class SourceMutations {
             "Head",
             "a commit that lacks the head taken for newer",
             "PlanAtOnce",
-            edit(ORDER, "case APART -> VersionComparison.DIVERGED;", "case APART -> VersionComparison.NEWER;")),
+            edit(
+                ORDER,
+                "case APART -> VersionComparison.DIVERGED;",
+                "case APART -> VersionComparison.NEWER;")),
         Mutation.in(
             "Head",
             "a plan of old files sealed",
             "PlanAtOnce",
-            edit(MOVES, "if (!comparison.mayPlan()) {", "if (comparison == VersionComparison.HEAD_MOVED) {")),
+            edit(
+                MOVES,
+                "if (!comparison.mayPlan()) {",
+                "if (comparison == VersionComparison.HEAD_MOVED) {")),
         Mutation.in(
             "Head",
             "no compare-and-set",
@@ -49,7 +55,9 @@ final class SourceMutations {
             "a version without edits only noted",
             "PlanAtOnce",
             edit(
-                MOVES, "moves.move(zone, comparison, 0, List.of());", "moves.note(zone, comparison);")),
+                MOVES,
+                "moves.move(zone, comparison, 0, List.of());",
+                "moves.note(zone, comparison);")),
         Mutation.in(
             "Head",
             "no name marked",

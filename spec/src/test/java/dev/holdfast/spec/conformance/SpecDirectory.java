@@ -16,9 +16,9 @@ import util.FilenameToStream;
 import util.ToolIO;
 import util.UniqueString;
 
-/// A temporary directory with one configuration and the modules that TLC loads. TLC reads only files,
-/// while the modules are in jars; and when TLC unpacks its own modules, it uses the same names as
-/// every other TLC on the machine.
+/// A temporary directory with one configuration and the modules that TLC loads. TLC reads only
+/// files, while the modules are in jars; and when TLC unpacks its own modules, it uses the same
+/// names as every other TLC on the machine.
 final class SpecDirectory implements FilenameToStream, AutoCloseable {
 
   private static final String TLCS = "/tla2sany/StandardModules/";

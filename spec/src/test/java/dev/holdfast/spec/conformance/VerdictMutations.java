@@ -85,10 +85,7 @@ final class VerdictMutations {
             "Verdicts_roles",
             "a vote that outlasts its role",
             "RevokeRole",
-            edit(
-                "protocol/verdicts/BallotBox.java",
-                "!group.contains(vote.caller())",
-                "false")),
+            edit("protocol/verdicts/BallotBox.java", "!group.contains(vote.caller())", "false")),
         Mutation.in(
             "Verdicts_roles",
             "a stored report counted with a new role",

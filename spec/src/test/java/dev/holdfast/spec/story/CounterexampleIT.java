@@ -26,8 +26,8 @@ class CounterexampleIT {
         .contains("  1. OpenPlan. A planner opens a plan and gets the next generation.\n")
         .contains("       lastGeneration 0 → 1\n")
         .endsWith(
-            "Broken: ForwardOnly. Promise 1 is that an endpoint never goes back to an older"
-                + " generation, even after the endpoint or its zone was deleted.\n");
+            "Broken: ForwardOnly. Promise 1 is that a name never goes back to an older"
+                + " generation, even after the name or its zone was deleted.\n");
   }
 
   @Test

@@ -53,7 +53,8 @@ class TraceReaderTest {
     assertRefused(List.of(), "is empty: nothing was recorded");
     assertRefused(List.of("$ORIGIN eu.example."), "is no trace of a node", "line 1");
     assertRefused(List.of("{\"some\":\"json\"}"), "is no trace of a node");
-    Path binary = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff, 0, (byte) 0xfe});
+    Path binary =
+        Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff, 0, (byte) 0xfe});
     assertThatThrownBy(() -> TraceReader.read(binary)).hasMessageContaining("it is not text");
   }
 

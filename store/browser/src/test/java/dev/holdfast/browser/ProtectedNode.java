@@ -30,7 +30,9 @@ record ProtectedNode(TestCluster cluster, Path directory) implements AutoCloseab
 
   private static TlsFiles files(Path directory, String name) {
     return TlsFiles.of(
-        directory.resolve("ca.crt"), directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
+        directory.resolve("ca.crt"),
+        directory.resolve(name + ".crt"),
+        directory.resolve(name + ".key"));
   }
 
   /// A new token of `caller`.

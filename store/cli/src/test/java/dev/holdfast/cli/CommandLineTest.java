@@ -66,7 +66,8 @@ class CommandLineTest {
   }
 
   @Test
-  void commandsThatReadPlanFilesShowAValidFileWithAPool(@TempDir Path directory) throws IOException {
+  void commandsThatReadPlanFilesShowAValidFileWithAPool(@TempDir Path directory)
+      throws IOException {
     String heading = "plans/eu.example.yaml:";
     for (String command :
         List.of("planner", "plan check", "plan compare", "plan diff", "plan submit")) {

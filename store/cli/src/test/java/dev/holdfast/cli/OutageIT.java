@@ -104,10 +104,10 @@ class OutageIT {
     Cli put =
         Cli.timedOut(
             () -> run("zone", "delete", "lost.test.", "--timeout", "5s"),
-            "knows no leader",
+            "has no leader",
             "There is no leader");
     assertThat(put.err())
-        .contains("At %s: ".formatted(left), "knows no leader", "Connection refused")
+        .contains("At %s: ".formatted(left), "has no leader", "Connection refused")
         .contains("Changes and linearizable reads wait", "'holdfast status'")
         .doesNotContain("This command works");
 

@@ -61,7 +61,7 @@ class RegionBenchIT {
     assertInvalid("--failures is 601. It must be 1 to 600.", "--failures", "601");
     assertInvalid("--duration is 0 s. It must be greater than 0", "--duration", "0s");
     assertInvalid(
-        "--endpoints is 100, which is too few: 60 endpoints have a pool",
+        "--endpoints is 100, which is too few: 60 names have a pool",
         "--endpoints",
         "100",
         "--changed",

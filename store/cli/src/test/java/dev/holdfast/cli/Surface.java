@@ -241,13 +241,15 @@ final class Surface {
     }
   }
 
-  private static Stream<Class<?>> named(Path directory, String packageDirectory) throws IOException {
+  private static Stream<Class<?>> named(Path directory, String packageDirectory)
+      throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       List<String> names =
           files
               .map(file -> file.getFileName().toString())
               .filter(file -> file.endsWith(".class") && !file.startsWith("package-info"))
-              .map(file -> packageDirectory.replace('/', '.') + file.substring(0, file.length() - 6))
+              .map(
+                  file -> packageDirectory.replace('/', '.') + file.substring(0, file.length() - 6))
               .toList();
       return names.stream().map(Surface::load);
     }

@@ -88,7 +88,7 @@ class AddressesEndToEnd {
     eventually(() ->
         assertThat(holdfast("status --server '[fd00::1]:7201'"))
             .containsOnlyOnce("10.77.0.1:53")
-            .contains("DNS is well")
+            .contains("DNS is healthy")
             .doesNotContain("Read locally"));
     eventually(() -> run(2, update("127.0.0.53")));
     eventually(() -> run(CLIENT, "curl -sf --noproxy '*' 'http://[fd00::1]:7301/readyz'"));

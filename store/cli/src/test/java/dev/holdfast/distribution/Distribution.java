@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/// The directory that `package` has just built, and copies of it as users get them: without the class
-/// cache that a warm-up has left behind.
+/// The directory that `package` has just built, and copies of it as users get them: without the
+/// class cache that a warm-up has left behind.
 final class Distribution {
 
   static final Path DIRECTORY = Script.tree().resolve("store/cli/target/holdfast");

@@ -276,8 +276,8 @@ class DistributionIT {
     return command.getAnnotation(CommandLine.Command.class).name();
   }
 
-  /// Packages ship the cache of the machine that has built them. QEMU emulates a CPU that has
-  /// only the instructions of all CPUs of its kind.
+  /// Packages ship the cache of the machine that has built them. QEMU emulates a CPU that has only
+  /// the instructions of all CPUs of its kind.
   private void assertRunsOnTheSimplestProcessor(Path distribution) throws Exception {
     var jdk = Path.of(System.getProperty("java.home"));
     var emulator =

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Which JDK the build and the launcher take, on machines made up of directories that look like JDKs.
+/// Which JDK the build and the launcher take, on machines made up of directories that look like
+/// JDKs.
 class FindJdkTest {
 
   @TempDir Path machine;

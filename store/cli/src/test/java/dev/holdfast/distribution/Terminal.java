@@ -20,8 +20,8 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
-/// A person with the distribution and a terminal, in a directory of their own, whose cluster has ports
-/// of its own.
+/// A person with the distribution and a terminal, in a directory of their own, whose cluster has
+/// ports of its own.
 record Terminal(Path launcher, Path directory, int basePort) {
 
   Terminal(Path directory) {
@@ -87,8 +87,8 @@ record Terminal(Path launcher, Path directory, int basePort) {
             process
                 .info()
                 .commandLine()
-                .filter(
-                    line -> line.contains(directory.toString()) || line.contains(":" + (basePort + 1)))
+                .filter(line ->
+                    line.contains(directory.toString()) || line.contains(":" + (basePort + 1)))
                 .isPresent());
   }
 

@@ -139,7 +139,9 @@ final class MixedCluster implements AutoCloseable {
 
   private TlsFiles tlsFiles(String name) {
     return TlsFiles.of(
-        directory.resolve("ca.crt"), directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
+        directory.resolve("ca.crt"),
+        directory.resolve(name + ".crt"),
+        directory.resolve(name + ".key"));
   }
 
   /// The address of the first member's DNS server.

@@ -342,7 +342,8 @@ class UpgradeEndToEnd {
               holdfast: {interval: 1s}
             """
                 .formatted(plainAddress, port));
-    Files.move(draft, directory.resolve("plans/" + PLANNED + "yaml"), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(
+        draft, directory.resolve("plans/" + PLANNED + "yaml"), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private void awaitAddresses(HoldfastClient client, String name, String... addresses) {

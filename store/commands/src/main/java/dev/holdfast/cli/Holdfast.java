@@ -50,8 +50,9 @@ import picocli.CommandLine.ScopeType;
 /// The `holdfast` command, of which all others are subcommands.
 @Command(
     name = "holdfast",
-    description = "A Raft-replicated store for DNS record sets that cannot go backwards, go"
-        + " missing or go empty.",
+    description =
+        "A Raft-replicated store for DNS record sets that cannot go backwards, go"
+            + " missing or go empty.",
     versionProvider = Version.class,
     footer = {
       "  holdfast up",

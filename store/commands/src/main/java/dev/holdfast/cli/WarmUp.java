@@ -23,8 +23,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "warm-up",
     hidden = true,
-    description =
-        "Builds the JVM's AOT cache, so that nodes and commands start faster.",
+    description = "Builds the JVM's AOT cache, so that nodes and commands start faster.",
     footer = {"  holdfast warm-up", "  holdfast warm-up --load 60s"})
 final class WarmUp implements Callable<Integer> {
 

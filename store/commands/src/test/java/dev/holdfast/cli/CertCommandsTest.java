@@ -39,7 +39,9 @@ class CertCommandsTest {
 
   private TlsFiles files(String name) {
     return TlsFiles.of(
-        directory.resolve("ca.crt"), directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
+        directory.resolve("ca.crt"),
+        directory.resolve(name + ".crt"),
+        directory.resolve(name + ".key"));
   }
 
   @Test
@@ -57,7 +59,8 @@ class CertCommandsTest {
       assertThat(PeerNames.nodeOf(alice.certificate(), "example")).isEmpty();
     }
     assertThat(
-            PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("ca.key"))))
+            PosixFilePermissions.toString(
+                Files.getPosixFilePermissions(directory.resolve("ca.key"))))
         .isEqualTo("rw-------");
   }
 
@@ -95,8 +98,8 @@ class CertCommandsTest {
     String before = Files.readString(directory.resolve("ca.key"));
     assertThat(certs("init", "--cluster", "example"))
         .satisfies(refused -> assertThat(refused.exitCode()).isEqualTo(1))
-        .satisfies(refused -> assertThat(refused.err()).contains("already has a certificate"
-            + " authority"));
+        .satisfies(refused ->
+            assertThat(refused.err()).contains("already has a certificate" + " authority"));
     certs("client", "alice");
     assertThat(certs("client", "alice").err()).contains("exists already", "--renew");
     assertThat(directory.resolve("ca.key")).hasContent(before);

@@ -145,7 +145,8 @@ class ConfigCommandsTest {
     assertThat(run.exitCode()).isZero();
     assertThat(run.lines())
         .anyMatch(line -> line.matches("KEY +VALUE +FROM"))
-        .anyMatch(line -> line.matches("data +\\Q%s/data\\E +\\Q%s\\E:3".formatted(directory, file)))
+        .anyMatch(
+            line -> line.matches("data +\\Q%s/data\\E +\\Q%s\\E:3".formatted(directory, file)))
         .anyMatch(line -> line.matches("dns\\.threads +2 +--set dns\\.threads=2"))
         .anyMatch(line -> line.matches("members\\[0]\\.grpc +127\\.0\\.0\\.1:7201 +.*:5"))
         .anyMatch(line -> line.matches("limits\\.calls +1000 +default"));

@@ -101,7 +101,8 @@ class DnssecProceduresIT {
     String text = "$TTL %d\ntest. SOA ns host 1 1 1 600 %<d\ntest. NS ns.invalid.\n";
     registry.start(
         Files.writeString(directory.resolve("test"), text.formatted(ManualZone.TTL)), false);
-    Path anchor = Files.writeString(directory.resolve("anchor"), "test. DS " + registry.ds() + "\n");
+    Path anchor =
+        Files.writeString(directory.resolve("anchor"), "test. DS " + registry.ds() + "\n");
     String secondary = "%s=127.0.0.1:%d".formatted(COPIED, secondaryPort);
     nodes = keep(SigningNodes.start(file -> file.with("dns.notify", secondary)));
     TestCluster cluster = nodes.cluster();

@@ -37,7 +37,7 @@ class DriftCommandIT {
 
     assertThat(SharedNode.done("drift", ZONE).out())
         .containsPattern("zone drift.test. +\\S+Z +error in a file +- +drift-1 +drift.test.yaml:3")
-        .containsPattern("n0.drift.test. +\\S+Z +changed by hand")
+        .containsPattern("n0.drift.test. +\\S+Z +changed manually")
         .contains("no type AAA", "holdfast records give-back n0.drift.test.")
         .containsPattern("drift-1 \\(bob\\) +reporting +\\S+Z +drift.test.");
     assertThat(SharedNode.done("drift", ZONE, "--output", "json").out())
@@ -45,7 +45,7 @@ class DriftCommandIT {
     assertThat(SharedNode.done("status").out())
         .contains(
             "DNS works, but",
-            "WARNING: Drift at 1 name: changed by hand, since",
+            "WARNING: Drift at 1 name: changed manually, since",
             "holdfast records give-back");
   }
 

@@ -38,7 +38,7 @@ class ExplainCommandIT {
         .doesNotContain("Nothing was ever live");
     assertThat(done("explain", "Bücher.WILD.explain.test", "a").out())
         .startsWith("xn--bcher-kva.wild.explain.test. A answers with 192.0.2.7 (TTL 60).")
-        .contains("so *.wild.explain.test. answers", "Caller ada wrote");
+        .contains("so *.wild.explain.test. answers", "Principal ada wrote");
   }
 
   @Test

@@ -98,7 +98,10 @@ class Ipv6IT {
   void zonesAreFollowedAndWrittenAtOtherServers() throws Exception {
     try (NameServer bind =
         NameServer.start(
-            NameServer.Kind.BIND, directory, List.of("from.test.", "to.test."), "api A 192.0.2.1")) {
+            NameServer.Kind.BIND,
+            directory,
+            List.of("from.test.", "to.test."),
+            "api A 192.0.2.1")) {
       String server = "[::1]:" + bind.address().getPort();
       String key = Files.writeString(directory.resolve("key"), NameServer.KEY).toString();
       CompletableFuture<Cli> follower =

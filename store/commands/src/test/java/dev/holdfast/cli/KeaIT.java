@@ -75,7 +75,8 @@ class KeaIT {
             .replace("timeout\": 5000", "timeout\": " + TestTimeouts.WAIT.toMillis()));
     return zone.program("kea-dhcp-ddns", "-c", "kea.conf")
         .withVariables(
-            Map.of("KEA_PIDFILE_DIR", directory.toString(), "KEA_LOCKFILE_DIR", directory.toString()))
+            Map.of(
+                "KEA_PIDFILE_DIR", directory.toString(), "KEA_LOCKFILE_DIR", directory.toString()))
         .logTo(directory.resolve("kea.log"));
   }
 

@@ -135,7 +135,8 @@ class KubernetesRestartIT {
     return Program.of(SCRIPT.toString(), "restart")
         .in(directory)
         .withVariables(
-            Map.of("PATH", directory + ":" + System.getenv("PATH"), "WAIT_SECONDS", "" + waitSeconds))
+            Map.of(
+                "PATH", directory + ":" + System.getenv("PATH"), "WAIT_SECONDS", "" + waitSeconds))
         .run();
   }
 

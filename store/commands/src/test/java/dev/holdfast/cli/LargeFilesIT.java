@@ -50,7 +50,7 @@ class LargeFilesIT {
     assertThat(run.err())
         .contains(
             file
-                + ": it has %d octets; the limit of a YAML file is 67108864"
+                + ": it has %d bytes; the limit of a YAML file is 67108864"
                     .formatted(Files.size(file)))
         .contains("No plan was submitted.");
     assertThat(run.exitCode()).isEqualTo(1);

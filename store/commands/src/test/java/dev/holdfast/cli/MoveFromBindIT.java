@@ -72,7 +72,10 @@ class MoveFromBindIT {
     write(
         "update",
         "server 127.0.0.1 %d\nzone $Z\n%s\nsend\n".formatted(port(), String.join("\n", changes)));
-    return Program.of("nsupdate", "-v", "-t", "300", "-k", key, "update").in(directory).run().output();
+    return Program.of("nsupdate", "-v", "-t", "300", "-k", key, "update")
+        .in(directory)
+        .run()
+        .output();
   }
 
   private String dig(String question) throws Exception {

@@ -61,7 +61,7 @@ class OperatorCommandsIT {
   void aFrozenZoneFreezesAllItsEndpoints() throws InvalidProtocolBufferException {
     SharedNode.done("freeze", "--zone", zone, "--reason", "moving");
     assertThat(SharedNode.run("records", "put", "new." + zone, "60", "A", "192.0.2.9").err())
-        .contains("zone " + zone + " is frozen by ada");
+        .contains("zone " + zone + " was frozen by ada");
     assertThat(SharedNode.done("zone", "list").out()).contains("by ada: moving");
     assertThat(SharedNode.done("status").out())
         .contains("Zone %s is frozen".formatted(zone), "By ada: moving");
@@ -193,7 +193,8 @@ class OperatorCommandsIT {
     SealPlanResponse.Builder sealed = SealPlanResponse.newBuilder();
     JsonFormat.parser()
         .merge(
-            SharedNode.done("plan", "submit", directory.toString(), "--output", "json").out(), sealed);
+            SharedNode.done("plan", "submit", directory.toString(), "--output", "json").out(),
+            sealed);
     String generation = Long.toString(sealed.getPlan().getGeneration());
     String command = SharedNode.done("plan", "diff", generation, "--atomic").lines().getLast();
     assertThat(command).startsWith("To do exactly this: holdfast plan enact " + generation);

@@ -40,7 +40,7 @@ class PlanCommandsIT {
     Cli diff = SharedNode.done("plan", "diff", generation);
     assertThat(diff.lines())
         .containsSubsequence("  - 60 A 192.0.2.1", "  + 60 A 192.0.2.2")
-        .anyMatch(line -> line.contains("would go live at 1 endpoint"))
+        .anyMatch(line -> line.contains("would go live at 1 name"))
         .last()
         .asString()
         .contains("holdfast plan enact " + generation, "--reviewed");
@@ -67,17 +67,19 @@ class PlanCommandsIT {
     for (String compared : List.of(generation, directory.toString())) {
       assertThat(SharedNode.done("plan", "diff", compared, "api." + zone).lines())
           .filteredOn(line -> line.startsWith("  "))
-          .containsExactly("  - 60 A pool b: 127.0.0.2", "  + 60 A pool b: 127.0.0.3");
+          .containsExactly(
+              "  - 60 A pools.b: {values: [{value: 127.0.0.2}]}",
+              "  + 60 A pools.b: {values: [{value: 127.0.0.3}]}");
     }
     assertThat(SharedNode.done("plan", "show", generation, "--contents").out())
-        .contains("pool b: 127.0.0.3", "policy: fail-open below 50%");
+        .contains("pools.b: {values: [{value: 127.0.0.3}]}", "rules[0]: {pool: a}");
 
     SharedNode.done("plan", "enact", generation);
     assertThat(
             SharedNode.done("plan", "rollback", "--plan", generation, "--leave-unfrozen").lines())
         .contains(
-            "  - pool b: 127.0.0.3",
-            "  + pool b: 127.0.0.2",
+            "  - pools.b: {values: [{value: 127.0.0.3}]}",
+            "  + pools.b: {values: [{value: 127.0.0.2}]}",
             "Left as they are, because the plan added them: new." + zone);
     plan(file);
     assertThat(SharedNode.done("plan", "diff", directory.toString()).out())
@@ -128,7 +130,9 @@ class PlanCommandsIT {
               files: {class: octodns.provider.yaml.YamlProvider, directory: ., default_ttl: 600}
             zones: {'*': {lenient: true, sources: [files]}}
             """);
-    String[] diff = {"plan", "diff", configuration.toString(), "--octodns-root", directory.toString()};
+    String[] diff = {
+      "plan", "diff", configuration.toString(), "--octodns-root", directory.toString()
+    };
 
     Cli before = SharedNode.done(diff);
     assertThat(before.lines()).contains("  + 600 CNAME web.example.");
@@ -252,7 +256,7 @@ class PlanCommandsIT {
         .contains("www." + zone)
         .doesNotContain("db." + zone);
     assertThat(SharedNode.run("plan", "rollback", "--plan", wrong).err())
-        .contains("no endpoint has records that this plan changed");
+        .contains("no name has records that this plan changed");
   }
 
   @Test
@@ -277,8 +281,7 @@ class PlanCommandsIT {
 
     assertThat(SharedNode.done(grant).out())
         .contains("Enactors use it by themselves, for at most 1 plan.");
-    assertThat(SharedNode.done("plan", "diff", retiring).out())
-        .contains("would go live at 1 endpoint");
+    assertThat(SharedNode.done("plan", "diff", retiring).out()).contains("would go live at 1 name");
     SharedNode.done("plan", "enact", retiring);
 
     assertThat(SharedNode.done("override", "list").out())
@@ -396,7 +399,8 @@ class PlanCommandsIT {
   }
 
   private Path plan(String yaml) throws IOException {
-    return Files.writeString(directory.resolve(zone.substring(0, zone.length() - 1) + ".yaml"), yaml);
+    return Files.writeString(
+        directory.resolve(zone.substring(0, zone.length() - 1) + ".yaml"), yaml);
   }
 
   private String submit() throws InvalidProtocolBufferException {

@@ -117,7 +117,8 @@ class PlanCompareTest {
   private Cli compare(int holdfast, String... more) {
     List<String> words =
         new ArrayList<>(
-            List.of("plan", "compare", directory.toString(), "--holdfast", "127.0.0.1:" + holdfast));
+            List.of(
+                "plan", "compare", directory.toString(), "--holdfast", "127.0.0.1:" + holdfast));
     words.addAll(List.of(more));
     return Cli.run(words.toArray(String[]::new));
   }

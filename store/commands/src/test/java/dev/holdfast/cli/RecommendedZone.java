@@ -95,13 +95,16 @@ final class RecommendedZone implements AutoCloseable {
             .skip(1)
             .map(word -> word.group(1) == null ? word.group() : word.group(1))
             .map(word ->
-                Files.isRegularFile(directory.resolve(word)) ? directory.resolve(word).toString() : word)
+                Files.isRegularFile(directory.resolve(word))
+                    ? directory.resolve(word).toString()
+                    : word)
             .toArray(String[]::new));
   }
 
   /// The manual's configuration of a program, with this node's port and the secret of `keyFile`.
   String configuration(String heading, String language, String keyFile) throws IOException {
-    String secret = Files.readString(directory.resolve(keyFile)).split("secret \"")[1].split("\"")[0];
+    String secret =
+        Files.readString(directory.resolve(keyFile)).split("secret \"")[1].split("\"")[0];
     return block(PROGRAMS, heading, language)
         .replace(PORT_IN_MANUAL, String.valueOf(port))
         .replaceAll("\\bSECRET\\b", secret);

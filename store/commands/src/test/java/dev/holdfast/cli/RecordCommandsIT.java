@@ -56,7 +56,7 @@ class RecordCommandsIT {
     SharedNode.done("records", "put", name, "60", "A", "192.0.2.1");
 
     assertThat(SharedNode.run("records", "put", name, "60", "CNAME", "lb").err())
-        .startsWith("VALUE: 'lb' is no whole name");
+        .startsWith("VALUE: 'lb' is not a fully qualified name");
     assertThat(SharedNode.run("records", "put", name, "60", "AA", "1").err()).startsWith("TYPE: ");
     assertThat(SharedNode.run("records", "put", "a..b", "60", "A", "192.0.2.1").err())
         .startsWith("NAME: ");
@@ -75,7 +75,7 @@ class RecordCommandsIT {
             """);
 
     assertThat(SharedNode.done("records", "transact", file.toString()).err())
-        .contains("TTL is 0 or missing", "without its spaces", "the whole name 'mail.'");
+        .contains("TTL is 0 or missing", "without its spaces", "the fully qualified name 'mail.'");
     assertThat(SharedNode.done("records", "get", "raw.records.test.").out())
         .contains("\"v=spf1\" \"mx\"", "10 mail.");
     assertThat(

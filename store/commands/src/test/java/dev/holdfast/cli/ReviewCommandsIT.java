@@ -84,8 +84,8 @@ class ReviewCommandsIT {
         .containsSubsequence(
             "`````diff",
             "+ 3600 TXT \"```` @all <b>\"",
-            "- 3600 A pool spare: 127.0.0.2",
-            "+ 3600 A pool spare: 127.0.0.66")
+            "- 3600 A fallback: [127.0.0.2]",
+            "+ 3600 A fallback: [127.0.0.66]")
         .endsWith("`````");
     assertThat(SharedNode.run("plan", "list", "--output", "markdown").exitCode()).isEqualTo(2);
   }

@@ -4,8 +4,8 @@ import static dev.holdfast.cli.PlanRepository.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.directory.FilesCheckout;
 import dev.holdfast.agents.directory.DirectoryContents;
+import dev.holdfast.agents.directory.FilesCheckout;
 import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planner.ClusterSources;

@@ -27,7 +27,8 @@ class TargetZonesIT {
   @BeforeEach
   void start() throws Exception {
     server =
-        NameServer.start(NameServer.Kind.KNOT, directory, List.of(ZONE, GUARDED), "api A 192.0.2.99");
+        NameServer.start(
+            NameServer.Kind.KNOT, directory, List.of(ZONE, GUARDED), "api A 192.0.2.99");
     key = Files.writeString(directory.resolve("edge.key"), NameServer.KEY);
   }
 

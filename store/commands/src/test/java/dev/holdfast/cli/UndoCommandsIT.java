@@ -98,14 +98,14 @@ class UndoCommandsIT {
     assertThat(act("freeze", "--zone", zone, "--reason", "an incident")).doesNotContain("Warning");
     Cli refused = run("records", "put", www, "5", "A", RIGHT, "--dry-run");
     assertThat(refused.exitCode()).isOne();
-    assertThat(refused.err()).contains("is frozen by ada");
+    assertThat(refused.err()).contains("was frozen by ada");
   }
 
   @Test
   void aPutOfALowerTtlKeepsTheFailOver() throws IOException {
     startWithPool();
     assertThat(act("records", "put", www, "2", "A", "127.0.0.2", "127.0.0.3"))
-        .contains("TTL 5 -> 2", "failover goes on");
+        .contains("TTL 5 -> 2", "failover continues");
     backends.get(2).close();
     awaitAnswer(www, "127.0.0.3");
   }
@@ -178,7 +178,9 @@ class UndoCommandsIT {
     backends.get(2).close();
 
     assertThat(done("plan", "rollback", www))
-        .contains("+ pool main: 127.0.0.2, 127.0.0.3", "A freeze keeps all plans");
+        .contains(
+            "+ values: [127.0.0.2]; pools.main: {values: [{value: 127.0.0.2}, {value: 127.0.0.3}]}",
+            "A freeze keeps all plans");
     awaitAnswer(www, "127.0.0.3");
     startBackend(2);
     awaitAnswer(www, "127.0.0.2", "127.0.0.3");

@@ -54,7 +54,7 @@ class ZoneOrNameIT {
     awaitOutput("drift", "2 of 2 zones");
     done("records put db.eu.test. 60 A 192.0.2.2");
     done("records put mail.eu.test. 60 A 192.0.2.2");
-    awaitOutput("status", "Drift at 2 names: changed by hand");
+    awaitOutput("status", "Drift at 2 names: changed manually");
     for (String zone : List.of("eu.test.", "us.test.")) {
       done("freeze old.%s --reason test".formatted(zone));
       done("override grant --rule never-empty --at old.%s --for 1h --reason test".formatted(zone));

@@ -138,8 +138,8 @@ class ZoneTransferIT {
             Executors.newVirtualThreadPerTaskExecutor());
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> Files.readString(directory.resolve("log")).contains("'third.test/AXFR/IN' denied"));
+        .until(() ->
+            Files.readString(directory.resolve("log")).contains("'third.test/AXFR/IN' denied"));
 
     SharedNode.done("zone", "take-over", "third.test.", "--unchecked");
 

@@ -182,7 +182,8 @@ public final class NameServer implements AutoCloseable {
               .formatted(zone, records));
     }
     int port = FreePorts.next();
-    Files.writeString(directory.resolve(kind.fileName()), kind.configuration(directory, port, zones));
+    Files.writeString(
+        directory.resolve(kind.fileName()), kind.configuration(directory, port, zones));
     if (kind == Kind.POWERDNS) {
       new PowerDnsDatabase(directory).create(zones);
     }

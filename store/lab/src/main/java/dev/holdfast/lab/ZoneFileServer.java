@@ -197,7 +197,11 @@ public final class ZoneFileServer implements AutoCloseable {
   }
 
   private static ZoneFileServer start(
-      Kind kind, Path directory, SortedMap<String, String> zones, String more, List<String> launcher)
+      Kind kind,
+      Path directory,
+      SortedMap<String, String> zones,
+      String more,
+      List<String> launcher)
       throws IOException {
     int port = FreePorts.next();
     Files.createDirectories(directory.resolve("zones"));

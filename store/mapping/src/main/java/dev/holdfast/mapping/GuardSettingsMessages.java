@@ -98,10 +98,7 @@ public final class GuardSettingsMessages {
     }
     return Optional.of(
         Times.duration(
-            field,
-            message.getMaxEndpointsChangedWindow(),
-            MIN_WINDOW,
-            VelocityLimit.MAX_WINDOW));
+            field, message.getMaxEndpointsChangedWindow(), MIN_WINDOW, VelocityLimit.MAX_WINDOW));
   }
 
   private static OptionalInt percent(Field field, int unsigned) {
@@ -112,10 +109,7 @@ public final class GuardSettingsMessages {
     return new VelocityLimit(
         field.child("percent").number(message.getPercent(), 0, 100),
         Times.duration(
-            field.child("window"),
-            message.getWindow(),
-            MIN_WINDOW,
-            VelocityLimit.MAX_WINDOW));
+            field.child("window"), message.getWindow(), MIN_WINDOW, VelocityLimit.MAX_WINDOW));
   }
 
   private static TtlRange range(Field field, dev.holdfast.v1.TtlRange message) {

@@ -7,8 +7,8 @@ import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
 import dev.holdfast.record.GeoLocation;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -133,7 +133,9 @@ public final class RecordSetMessages {
   /// The Java of a node may have a country that the Java of its client lacks.
   static List<GeoLocation> places(Field parent, List<String> texts) {
     return conditions(
-        parent.child("places"), texts, parent.isOfRequest() ? ConditionText::place : GeoLocation::new);
+        parent.child("places"),
+        texts,
+        parent.isOfRequest() ? ConditionText::place : GeoLocation::new);
   }
 
   private static <T> List<T> conditions(
@@ -158,7 +160,9 @@ public final class RecordSetMessages {
     }
     if (count != values) {
       throw field.invalid(
-          Plural.format("has %d {weight|weights} for %d {value|values}; give one for each value, or none", count, values));
+          Plural.format(
+              "has %d {weight|weights} for %d {value|values}; give one for each value, or none",
+              count, values));
     }
     for (int i = 0; i < count; i++) {
       field.at(i).number(weights.get(i), 0, RecordSet.MAX_WEIGHT);

@@ -26,7 +26,9 @@ public final class Times {
       return TimeMessages.duration(message);
     }
     if (message.getSeconds() < -MAX_SECONDS || message.getSeconds() > MAX_SECONDS) {
-      throw field.child("seconds").invalid("%d is not a valid duration".formatted(message.getSeconds()));
+      throw field
+          .child("seconds")
+          .invalid("%d is not a valid duration".formatted(message.getSeconds()));
     }
     if (message.getNanos() <= -NANOS_PER_SECOND || message.getNanos() >= NANOS_PER_SECOND) {
       throw field.child("nanos").invalid("%d is a second or more".formatted(message.getNanos()));

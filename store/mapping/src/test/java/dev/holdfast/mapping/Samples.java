@@ -14,8 +14,8 @@ import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
 import dev.holdfast.record.GeoLocation;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -29,8 +29,8 @@ import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.SourceFiles;
-import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Capacity;
 import dev.holdfast.wanted.Definition;
@@ -207,7 +207,8 @@ record Samples(int n) {
   }
 
   HeadStatus head() {
-    var copy = new Head.Copy("planner-1", version(-5), oneOf(VersionComparison.values()), flag(0), TIME);
+    var copy =
+        new Head.Copy("planner-1", version(-5), oneOf(VersionComparison.values()), flag(0), TIME);
     return new HeadStatus(
         ZONE,
         version(-6),

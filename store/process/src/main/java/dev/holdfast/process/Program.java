@@ -13,9 +13,9 @@ import java.util.function.Predicate;
 
 /// A command line, with the directory, the environment and the streams of the process that runs it.
 ///
-/// By default, the process has the directory and the environment of this JVM, and the caller reads its
-/// output and its errors as one stream. The methods that change these defaults change this object
-/// and return it.
+/// By default, the process has the directory and the environment of this JVM, and the caller reads
+/// its output and its errors as one stream. The methods that change these defaults change this
+/// object and return it.
 ///
 /// ```java
 /// String version = Program.of("named", "-v").in(directory).output();

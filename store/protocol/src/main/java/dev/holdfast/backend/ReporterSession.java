@@ -16,10 +16,7 @@ import java.util.Optional;
 ///   result; absent if it has no such votes
 /// @param liveness whether operators should miss it; no verdict depends on this
 public record ReporterSession(
-    Instant heardAt,
-    List<Silence> silences,
-    Optional<Duration> unconfirmedFor,
-    Liveness liveness) {
+    Instant heardAt, List<Silence> silences, Optional<Duration> unconfirmedFor, Liveness liveness) {
 
   /// How long a planner keeps a vote that it does not renew.
   public static final Duration SESSION_TIMEOUT = PlannerReport.VALID_FOR;
@@ -101,8 +98,7 @@ public record ReporterSession(
   }
 
   public ReporterSession lost(String check) {
-    return with(
-        new Liveness(liveness.firstReportAt, Optional.of(check), liveness.isDismissed));
+    return with(new Liveness(liveness.firstReportAt, Optional.of(check), liveness.isDismissed));
   }
 
   public ReporterSession dismissed() {

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /// What the store remembers about backends. Unlike a report, nothing here expires.
 ///
-/// @param byCheck the ballots of each check, by [CheckKey]. A check has several only if its
-///   callers may plan at different names
+/// @param byCheck the ballots of each check, by [CheckKey]. A check has several only if its callers
+///   may plan at different names
 /// @param voters by [Reporter#key]. Each caller of a ballot has at least one
 public record Verdicts(
     SortedTable<String, List<Ballot>> byCheck, SortedTable<String, ReporterSession> voters) {

@@ -12,8 +12,8 @@ import java.util.Optional;
 ///
 /// @param deletions the direct deletions that a return would refund, oldest first
 /// @param hasLateDhcid whether the name existed before it got its DHCID record, and so is no lease
-/// @param wasFree whether the last edit was exempt from the zone's budget, so that its rollback
-///   has nothing to refund there
+/// @param wasFree whether the last edit was exempt from the zone's budget, so that its rollback has
+///   nothing to refund there
 public record BudgetCharges(List<Deletion> deletions, boolean hasLateDhcid, boolean wasFree) {
 
   public static final BudgetCharges NONE = new BudgetCharges(List.of(), false, false);

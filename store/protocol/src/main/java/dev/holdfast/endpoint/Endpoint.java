@@ -146,7 +146,12 @@ public record Endpoint(
 
   public Endpoint with(BudgetCharges changed) {
     return new Endpoint(
-        live, history, removals, provenance, pools, changed.isEmpty() ? BudgetCharges.NONE : changed);
+        live,
+        history,
+        removals,
+        provenance,
+        pools,
+        changed.isEmpty() ? BudgetCharges.NONE : changed);
   }
 
   public boolean isRetired() {

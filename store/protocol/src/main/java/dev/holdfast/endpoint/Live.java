@@ -21,8 +21,8 @@ public record Live(long generation, RecordSets contents, Change change, Basis ba
     this(generation, contents, change, Basis.NONE);
   }
 
-  /// The generation that a plan must exceed. A failover leaves it as it is, and therefore
-  /// overtakes no plan that waits.
+  /// The generation that a plan must exceed. A failover leaves it as it is, and therefore overtakes
+  /// no plan that waits.
   public long fence() {
     return basis.fence() == 0 ? generation : basis.fence();
   }

@@ -55,8 +55,8 @@ public sealed interface Provenance {
   /// The contents are those that a planner asked for.
   record Planned(FilesVersion files) implements Provenance {}
 
-  /// Something other than a planner's plan has changed the endpoint: a put, a deletion, a
-  /// rollback, an import or a person's plan.
+  /// Something other than a planner's plan has changed the endpoint: a put, a deletion, a rollback,
+  /// an import or a person's plan.
   ///
   /// @param planned what planners had last asked for when that happened. As long as they ask for
   ///   the same, the manual change is the later one

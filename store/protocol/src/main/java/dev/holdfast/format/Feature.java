@@ -96,7 +96,8 @@ public enum Feature {
   SIGNER_MIGRATION(6),
   /// The store keeps what each name wants, selects its answer, and undoes edits by record set.
   DEFINITIONS(7),
-  /// A planner reports only where it may plan, and shared limits leave headroom for other principals.
+  /// A planner reports only where it may plan, and shared limits leave headroom for other
+  /// principals.
   FAIR_SHARES(7),
 
   /// Planners report the names that have left their files, and a standing permission deletes names.

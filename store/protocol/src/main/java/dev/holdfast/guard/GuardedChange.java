@@ -52,8 +52,8 @@ public record GuardedChange(
         .findFirst();
   }
 
-  /// What is left of a failover once the addresses in `back` have returned and the spares are
-  /// gone. A return adds capacity, so the guards on removals judge only this rest.
+  /// What is left of a failover once the addresses in `back` have returned and the spares are gone.
+  /// A return adds capacity, so the guards on removals judge only this rest.
   public GuardedChange afterReturn(List<Rdata> back, Set<Rdata> spares) {
     Stream<Rdata> kept =
         reached.addresses().stream()

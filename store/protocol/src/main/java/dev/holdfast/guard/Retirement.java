@@ -30,8 +30,7 @@ public record Retirement(DomainName suffix, Terms terms, Change by, BudgetUsage 
         throw new IllegalArgumentException(
             "the budget is %d; it must be from 1 to %d".formatted(budget, MAX_BUDGET));
       }
-      if (Stream.of(delay, window)
-          .anyMatch(it -> it.compareTo(MIN) < 0 || it.compareTo(MAX) > 0)) {
+      if (Stream.of(delay, window).anyMatch(it -> it.compareTo(MIN) < 0 || it.compareTo(MAX) > 0)) {
         throw new IllegalArgumentException(
             "the delay and the window must be from 1 second to 30 days");
       }

@@ -2,8 +2,8 @@ package dev.holdfast.plan;
 
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
 import dev.holdfast.record.GeoLocation;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -23,9 +23,10 @@ import java.util.List;
 /// not depend on where the chunks were cut.
 ///
 /// In a set with variants, the second bit from the top of the number of values is 1. Its values are
-/// followed by the number of variants (4), and for each variant by its subnets, its locations, and its
-/// values as above. Subnets and locations each follow their number (4). A subnet is the length of its
-/// address (1), the address and the prefix length (1); a location is its length (1) and its text.
+/// followed by the number of variants (4), and for each variant by its subnets, its locations, and
+/// its values as above. Subnets and locations each follow their number (4). A subnet is the length
+/// of its address (1), the address and the prefix length (1); a location is its length (1) and its
+/// text.
 public final class PlanDigest {
 
   /// The digest of a plan that holds nothing.

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 ///
 /// @param planner the name of the planner that made the plan; empty if it is not known
 /// @param files from which the planner made it
-/// @param keepsHandEdits whether it only repeats changes that were overtaken by manual changes,
-///   and leaves those in force
+/// @param keepsHandEdits whether it only repeats changes that were overtaken by manual changes, and
+///   leaves those in force
 /// @param statesDefinitions whether its maker knows definitions, so that a name without one is
 ///   static
 /// @param sourceFiles present if the plan moves the heads of a source

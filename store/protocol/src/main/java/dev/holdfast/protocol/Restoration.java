@@ -163,7 +163,8 @@ public final class Restoration {
     for (ExternalProvider target : saved.targets().all()) {
       unclaimed =
           unclaimed.with(
-              new ExternalProvider(target.name(), TreePMap.empty(), target.holds(), target.heldAt()));
+              new ExternalProvider(
+                  target.name(), TreePMap.empty(), target.holds(), target.heldAt()));
     }
     return unclaimed;
   }

@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 /// one value, drawn by weight; one without weights answers with the whole set.
 ///
 /// Such a set may also have variants, which give some clients other values. A client gets the first
-/// variant that has its subnet, or else the first that has its location, or else the set's own values:
-/// the default rule. No variant is empty, so whether a name has a type never depends on the client.
-/// Variants have the numbers 1, 2, 3 and so on, and the default rule has the number 0.
+/// variant that has its subnet, or else the first that has its location, or else the set's own
+/// values: the default rule. No variant is empty, so whether a name has a type never depends on the
+/// client. Variants have the numbers 1, 2, 3 and so on, and the default rule has the number 0.
 ///
 /// @param ttlSeconds how long a resolver may keep the set, 0 to [#MAX_TTL_SECONDS]
 /// @param weights one weight for each rdata, in the same order, each 0 to [#MAX_WEIGHT]; none at
@@ -38,7 +38,8 @@ public record RecordSet(
 
   public static final int MAX_VARIANTS = 100;
 
-  /// The most subnets and locations of all variants together. A query is compared with each of them.
+  /// The most subnets and locations of all variants together. A query is compared with each of
+  /// them.
   public static final int MAX_CONDITIONS = 1000;
 
   public RecordSet {
@@ -310,8 +311,8 @@ public record RecordSet(
             .toList();
   }
 
-  /// How many of the default rule's values some answer may hold: those of weight 0 are in none, unless
-  /// all are.
+  /// How many of the default rule's values some answer may hold: those of weight 0 are in none,
+  /// unless all are.
   public int answerable() {
     int weighty = 0;
     for (int weight : weights) {

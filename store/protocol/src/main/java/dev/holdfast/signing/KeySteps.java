@@ -54,8 +54,8 @@ public record KeySteps(
     return signing.with(signing.zsk().hurried(recordTtl), signing.ksk());
   }
 
-  /// Whether a shortened rollover has to note the TTLs of the records, because its wait for the
-  /// old key's signatures has not begun.
+  /// Whether a shortened rollover has to note the TTLs of the records, because its wait for the old
+  /// key's signatures has not begun.
   public boolean needsRecordTtl() {
     return signing
         .zsk()

@@ -38,7 +38,11 @@ public record Head(
   /// @param hadHead whether the planner has or had the present head
   /// @param since when the planner first reported this version
   public record Copy(
-      String planner, Version version, VersionComparison standing, boolean hadHead, Instant since) {}
+      String planner,
+      Version version,
+      VersionComparison standing,
+      boolean hadHead,
+      Instant since) {}
 
   public static Head first(Version version, Change by) {
     return new Head(

@@ -65,12 +65,19 @@ public record CheckKey(String probe, String schedule, String capacity) {
     if (schedule.equals(HealthCheck.Schedule.STANDARD)) {
       return "";
     }
-    String interval = schedule.interval().map(it -> EVERY + it.toMillis() + MILLISECONDS).orElse("");
+    String interval =
+        schedule.interval().map(it -> EVERY + it.toMillis() + MILLISECONDS).orElse("");
     return interval + RISE + schedule.rise() + FALL + schedule.fall();
   }
 
   private static String capacityText(Capacity source) {
-    return CAPACITY + source.port() + ", " + source.host() + source.path() + ", " + source.pointer();
+    return CAPACITY
+        + source.port()
+        + ", "
+        + source.host()
+        + source.path()
+        + ", "
+        + source.pointer();
   }
 
   /// Splits a reported key into its parts. Every text is a valid key, because a planner may name
@@ -119,8 +126,8 @@ public record CheckKey(String probe, String schedule, String capacity) {
     return probe.concat(schedule).concat(capacity);
   }
 
-  /// The text for reports. One above [HealthCheck#MAX_KEY] characters is cut, and ends with a digest
-  /// of the whole text, so that different checks keep different keys.
+  /// The text for reports. One above [HealthCheck#MAX_KEY] characters is cut, and ends with a
+  /// digest of the whole text, so that different checks keep different keys.
   public String boundedText() {
     String text = text();
     return text.length() <= HealthCheck.MAX_KEY

@@ -1,8 +1,8 @@
 package dev.holdfast.zone;
 
 import dev.holdfast.endpoint.Basis;
-import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.BudgetCharges;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;

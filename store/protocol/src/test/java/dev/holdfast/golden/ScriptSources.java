@@ -282,8 +282,7 @@ final class ScriptSources {
       lines.addAll(
           ScriptRetirement.fates(
               List.copyOf(stored.marks().keySet()),
-              OrphanScan.of(
-                      state, stored, new Change("", "", state.clock(), state.revision() + 1))
+              OrphanScan.of(state, stored, new Change("", "", state.clock(), state.revision() + 1))
                   .fates()));
     }
     return lines;

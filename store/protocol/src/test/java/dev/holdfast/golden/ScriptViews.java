@@ -2,8 +2,8 @@ package dev.holdfast.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.BudgetCharges;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.FilesPreview;

@@ -10,8 +10,8 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
 import dev.holdfast.record.GeoLocation;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -35,7 +35,8 @@ class PlanContentsTest {
       RecordSets.of(
           RecordSet.joined(
               List.of(WEIGHTED, WEIGHTED.flattened()),
-              List.of(new Clients(List.of(Network.of("10.0.0.0/8")), List.of(new GeoLocation("EU"))))));
+              List.of(
+                  new Clients(List.of(Network.of("10.0.0.0/8")), List.of(new GeoLocation("EU"))))));
 
   private final PlanContents contents =
       PlanContents.NONE.withAll(new TreeMap<>(Map.of(OWNER, VARIED)));

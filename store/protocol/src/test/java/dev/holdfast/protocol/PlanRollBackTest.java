@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The rollback of a plan across the upgrade to format 6. `rollback-plan.txt` has the rule
-/// itself.
+/// The rollback of a plan across the upgrade to format 6. `rollback-plan.txt` has the rule itself.
 class PlanRollBackTest {
 
   private static final DomainName WWW = DomainName.of("www.example.");

@@ -23,8 +23,8 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
 import dev.holdfast.record.GeoLocation;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -53,8 +53,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Goal: guards, stages, drains, undo and failover do not get in each other's way. Each test is
-/// one story; the simulation in the module `chaos` tries the other orders.
+/// Goal: guards, stages, drains, undo and failover do not get in each other's way. Each test is one
+/// story; the simulation in the module `chaos` tries the other orders.
 class ProtectionsTest {
 
   private static final DomainName ZONE = DomainName.of("example.");
@@ -124,7 +124,8 @@ class ProtectionsTest {
   @Test
   void theClientsOfADeadRegionGetAHealthyOne() {
     PooledSet.Rule europe =
-        new PooledSet.Rule(new Clients(List.of(), List.of(new GeoLocation("EU"))), List.of(pool(a(2))));
+        new PooledSet.Rule(
+            new Clients(List.of(), List.of(new GeoLocation("EU"))), List.of(pool(a(2))));
     deploy(
         desired(
             "www",

@@ -305,7 +305,8 @@ class RollOutTest {
   @Test
   void anAbortTakesBackVariantsThatTheRollOutHasAdded() {
     Variant near =
-        new Variant(new Clients(List.of(), List.of(new GeoLocation("EU"))), a(7).rdata(), List.of());
+        new Variant(
+            new Clients(List.of(), List.of(new GeoLocation("EU"))), a(7).rdata(), List.of());
     RecordSets varied =
         only(new RecordSet(RecordType.A, 60, a(1, 2).rdata(), List.of(), List.of(near)));
     assertThat(enact(byPerson(0, 1, varied))).isEqualTo(1);

@@ -4,10 +4,10 @@ import static dev.holdfast.protocol.StoreFixture.a;
 import static dev.holdfast.protocol.StoreFixture.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxEndpointsChanged;
-import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.plan.PlanOrigin;

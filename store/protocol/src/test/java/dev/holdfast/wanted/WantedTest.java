@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;

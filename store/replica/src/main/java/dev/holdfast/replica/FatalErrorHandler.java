@@ -25,8 +25,8 @@ public interface FatalErrorHandler {
     now(reason, Optional.empty());
   }
 
-  /// Replaces the reason of any failure when the data directory is gone: without its directory, a disk
-  /// looks full or broken.
+  /// Replaces the reason of any failure when the data directory is gone: without its directory, a
+  /// disk looks full or broken.
   static FatalErrorHandler of(NodeDirectory directory, Path path, FatalErrorHandler halt) {
     return (reason, cause) ->
         halt.now(

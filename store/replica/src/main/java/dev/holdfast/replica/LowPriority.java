@@ -13,8 +13,8 @@ import java.util.concurrent.ThreadFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lets threads that walk the whole state yield the CPU to calls and DNS questions. A write
-/// passes some 20 threads, and on a busy machine each of them would wait for such a walk.
+/// Lets threads that walk the whole state yield the CPU to calls and DNS questions. A write passes
+/// some 20 threads, and on a busy machine each of them would wait for such a walk.
 ///
 /// This works on Linux only, where each thread has its own nice value and passes it on to the
 /// threads it starts. Java's own priorities have no effect there.

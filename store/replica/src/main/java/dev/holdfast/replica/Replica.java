@@ -4,8 +4,8 @@ import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.replica.consistency.ConsistencyCheck;
 import dev.holdfast.replica.clock.StoreClock;
+import dev.holdfast.replica.consistency.ConsistencyCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,8 @@ public interface Replica extends AutoCloseable {
   /// How many snapshots this node has taken, and how many have failed.
   SnapshotCounts snapshots();
 
-  /// The result of the last check: whether all members' replicas are equal and whether there is headroom.
+  /// The result of the last check: whether all members' replicas are equal and whether there is
+  /// headroom.
   ConsistencyCheck checkup();
 
   /// The reason if this node's heap limits what the cluster accepts.

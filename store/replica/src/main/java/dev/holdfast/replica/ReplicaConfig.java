@@ -24,9 +24,9 @@ import java.util.TreeSet;
 /// @param joining whether this node, if its directory is empty, waits to be added to a cluster that
 ///   the other members belong to, instead of forming one with them
 /// @param dataDirectory where this node keeps its log and its snapshots, alone
-/// @param mayInitialise whether an empty data directory may be made into a new member's. A member that
-///   lost its data must not come back as if it had never voted, so leave this off once a node has
-///   run
+/// @param mayInitialise whether an empty data directory may be made into a new member's. A member
+///   that lost its data must not come back as if it had never voted, so leave this off once a node
+///   has run
 /// @param beyondLoopback whether to listen at an address that is not loopback. Without `tls` anyone
 ///   who reaches the port can change the store
 /// @param trace where to record what is applied; absent where nothing is recorded
@@ -228,8 +228,8 @@ public record ReplicaConfig(
   ///   again,
   /// @param snapshotBytes or after so many bytes of them
   /// @param snapshots how many snapshots are kept
-  /// @param logBytes bytes of the log that are kept for followers that lag, though a snapshot
-  ///   holds them
+  /// @param logBytes bytes of the log that are kept for followers that lag, though a snapshot holds
+  ///   them
   /// @param segmentBytes bytes of one file of the log
   /// @param freeBytes free space below which a node refuses to start
   public record Retention(
@@ -244,7 +244,8 @@ public record ReplicaConfig(
         new Retention(100_000, 256L << 20, 3, 64L << 20, 8L << 20, 1L << 30);
   }
 
-  /// @param compareEvery how often the replicas of all members are compared, and headroom is checked
+  /// @param compareEvery how often the replicas of all members are compared, and headroom is
+  ///   checked
   /// @param recountEvery how often the checksum of the whole state is computed again
   /// @param freeSpaceAlarm bytes free below which changes that add to the store are refused
   /// @param stateQuota bytes of state above which changes that add to it are refused

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// While one member is short of disk or memory, the store refuses requests that add data.
-/// Failover, deletions, rollbacks and cleanup still work.
+/// While one member is short of disk or memory, the store refuses requests that add data. Failover,
+/// deletions, rollbacks and cleanup still work.
 @Tag("thorough")
 class AlarmTest {
 

@@ -35,8 +35,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionFactory;
 
-/// Real replicas in this process, on loopback and with real logs in the test's directory. One unless a
-/// test stops a node or is about replication.
+/// Real replicas in this process, on loopback and with real logs in the test's directory. One
+/// unless a test stops a node or is about replication.
 public final class Cluster implements AutoCloseable {
 
   public static final List<String> NODES = List.of("n1", "n2", "n3");
@@ -87,7 +87,8 @@ public final class Cluster implements AutoCloseable {
     return new Cluster(directory, LARGE, nodes);
   }
 
-  private static Cluster start(Path directory, ReplicaConfig.Retention retention, List<String> nodes) {
+  private static Cluster start(
+      Path directory, ReplicaConfig.Retention retention, List<String> nodes) {
     Cluster cluster = new Cluster(directory, retention, nodes);
     nodes.forEach(cluster::start);
     return cluster;

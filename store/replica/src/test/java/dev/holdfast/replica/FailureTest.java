@@ -181,7 +181,8 @@ class FailureTest {
 
     FileTrees.delete(cluster.directory("n1"));
 
-    String gone = "n1: its data directory %s is gone: it was deleted".formatted(cluster.directory("n1"));
+    String gone =
+        "n1: its data directory %s is gone: it was deleted".formatted(cluster.directory("n1"));
     awaitHalt(gone);
     assertThat(cluster.halts).allMatch(halt -> halt.startsWith(gone));
     assertThat(cluster.node("n1").checkup().alarms()).isEmpty();
@@ -292,7 +293,10 @@ class FailureTest {
     cluster = Cluster.start(directory, Cluster.LARGE);
     ReplicaConfig taken =
         ReplicaConfig.of(
-                "other", "m1", Map.of("m1", cluster.config("n1").address()), directory.resolve("m1"))
+                "other",
+                "m1",
+                Map.of("m1", cluster.config("n1").address()),
+                directory.resolve("m1"))
             .mayInitialise(true)
             .with(Cluster.LARGE);
 

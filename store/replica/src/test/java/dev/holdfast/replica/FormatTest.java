@@ -39,8 +39,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// This version reads the files of every earlier format with the same meaning. `format/N` holds the
-/// directory of a node that ran the last release of format N, and its contents as text. Neither ever
-/// changes.
+/// directory of a node that ran the last release of format N, and its contents as text. Neither
+/// ever changes.
 ///
 /// Only the files of a format that is in no release yet may be rewritten, by [NewestFormatTest].
 @ParameterizedClass(name = "format {0}")
@@ -265,8 +265,8 @@ class FormatTest {
     return state;
   }
 
-  /// The state in the snapshot file: the bytes between the header, which begins at byte 16, and
-  /// the digest.
+  /// The state in the snapshot file: the bytes between the header, which begins at byte 16, and the
+  /// digest.
   private byte[] snapshotStream() throws IOException {
     byte[] file = Files.readAllBytes(kept.snapshot());
     int header = 16;

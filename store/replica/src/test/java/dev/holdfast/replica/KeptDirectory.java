@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
-/// The data directory of a node of an earlier format, among the test resources: its complete log, and
-/// a snapshot taken in between.
+/// The data directory of a node of an earlier format, among the test resources: its complete log,
+/// and a snapshot taken in between.
 ///
 /// @param directory the node's, the only member of its cluster
 record KeptDirectory(Path directory) {
@@ -62,7 +62,8 @@ record KeptDirectory(Path directory) {
 
   /// A copy for a node that listens at `address`, which must be as long as the one in the files.
   /// The checksums are computed anew.
-  KeptDirectory moved(Path to, InetSocketAddress from, InetSocketAddress address) throws IOException {
+  KeptDirectory moved(Path to, InetSocketAddress from, InetSocketAddress address)
+      throws IOException {
     Directories.copy(directory, to);
     KeptDirectory copy = new KeptDirectory(to);
     byte[] before = RaftSettings.text(from).getBytes(StandardCharsets.US_ASCII);

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The manual lists every file of a node's directory. A failed write of one of them may stop the node,
-/// but never prevents its next start.
+/// The manual lists every file of a node's directory. A failed write of one of them may stop the
+/// node, but never prevents its next start.
 @Tag("thorough")
 class NodeFilesTest {
 

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node restored from an earlier copy of its own directory lacks votes and acknowledged entries. It
-/// does not start if another member has seen a later state of the directory.
+/// A node restored from an earlier copy of its own directory lacks votes and acknowledged entries.
+/// It does not start if another member has seen a later state of the directory.
 @Tag("thorough")
 class OldCopyTest {
 

@@ -158,7 +158,8 @@ class RestartTest {
             .filter(file -> !file.toString().endsWith(".part"))
             .max(Comparator.naturalOrder())
             .orElseThrow();
-    Files.copy(fetched, cluster.directory(away).resolve("snapshots").resolve(fetched.getFileName()));
+    Files.copy(
+        fetched, cluster.directory(away).resolve("snapshots").resolve(fetched.getFileName()));
 
     cluster.start(away);
 

@@ -185,8 +185,8 @@ class RestoreTest {
             "belongs to node 'n1' of cluster 'after', not to node 'n1' of cluster 'test'");
   }
 
-  /// A killed restore leaves nothing that a node would start from, and can be repeated. The directory
-  /// may be a disk of its own.
+  /// A killed restore leaves nothing that a node would start from, and can be repeated. The
+  /// directory may be a disk of its own.
   @Test
   void repeatsAnInterruptedRestore() throws IOException {
     Path disk = directory.resolve("n1");

@@ -26,7 +26,8 @@ public final class SeparateNode implements AutoCloseable {
     List<String> options = new ArrayList<>(JavaCommand.ownOptions(it -> it.startsWith("--")));
     options.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     List<String> arguments =
-        new ArrayList<>(List.of(config.cluster(), config.node(), config.dataDirectory().toString()));
+        new ArrayList<>(
+            List.of(config.cluster(), config.node(), config.dataDirectory().toString()));
     config.members().forEach((id, member) -> arguments.add(id + "=" + member.raft()));
     List<String> command = JavaCommand.of(options, SeparateNode.class, arguments);
     return new SeparateNode(Program.of(command).discardOutput().showErrors().start());

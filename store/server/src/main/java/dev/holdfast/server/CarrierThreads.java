@@ -5,10 +5,10 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 
 /// Sets how many virtual threads of a node run at once.
 ///
-/// By default Java has one carrier thread for each CPU, and a virtual thread keeps it until
-/// it blocks. On two CPUs, two calls that stage a plan or send a large change would then hold
-/// up all small calls and Raft's replies. With more carrier threads, the operating system shares
-/// the CPUs among them.
+/// By default Java has one carrier thread for each CPU, and a virtual thread keeps it until it
+/// blocks. On two CPUs, two calls that stage a plan or send a large change would then hold up all
+/// small calls and Raft's replies. With more carrier threads, the operating system shares the CPUs
+/// among them.
 final class CarrierThreads {
 
   static final int MIN = 8;

@@ -8,8 +8,8 @@ import java.util.List;
 
 /// Chooses the directory from which native libraries are loaded.
 ///
-/// Netty writes them to the temporary directory first. Hardened machines mount that with `noexec`, and
-/// Raft over TLS cannot start without them.
+/// Netty writes them to the temporary directory first. Hardened machines mount that with `noexec`,
+/// and Raft over TLS cannot start without them.
 final class NativeLibraries {
 
   /// The settings of Netty, of its copies within gRPC and Ratis, and of the library for ECDSA.

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /// is older than `dns.max_age`. Only a node that has just started holds its answers back, because
 /// the data on its disk may be outdated. It waits until it has caught up, or until it has had no
 /// leader for `dns.start_wait`. If leaders come and go, for example because another node keeps
-/// crashing, it waits until its time without a leader adds up to [#START_WAIT_FACTOR] times that setting.
+/// crashing, it waits until its time without a leader adds up to [#START_WAIT_FACTOR] times that
+/// setting.
 ///
 /// A node without data, such as one that is about to join, would refuse the queries of all zones.
 /// So its wait only begins when it has some.
@@ -100,11 +101,14 @@ public final class NodeReadiness {
     if (!led) {
       proof = Optional.empty();
       found.add(
-          "no leader is known, or there was no contact with it for %d ms".formatted(contactLost.toMillis()));
+          "no leader is known, or there was no contact with it for %d ms"
+              .formatted(contactLost.toMillis()));
     } else if (!proven()) {
       found.add(
-          Plural.format("the node has not caught up with the leader, %s, which has committed %d log"
-              + " {entry|entries}", now.leader().get(), Math.max(0, now.committedIndex() + 1)));
+          Plural.format(
+              "the node has not caught up with the leader, %s, which has committed %d log"
+                  + " {entry|entries}",
+              now.leader().get(), Math.max(0, now.committedIndex() + 1)));
     }
     long at = nanos.getAsLong();
     if (led) {
@@ -147,7 +151,7 @@ public final class NodeReadiness {
     if (dns.maxAge().filter(age -> now.sinceLeader().compareTo(age) > 0).isPresent()) {
       found.add(
           ("DNS answers SERVFAIL: there was no contact with a leader for %d s, and"
-              + " dns.max_age is %d s")
+                  + " dns.max_age is %d s")
               .formatted(now.sinceLeader().toSeconds(), dns.maxAge().get().toSeconds()));
       return false;
     }

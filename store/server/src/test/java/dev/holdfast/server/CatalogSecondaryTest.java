@@ -71,7 +71,10 @@ class CatalogSecondaryTest {
     new Planner(one.node(), "first.example.").importZone();
     try (SecondaryServer server =
         SecondaryServer.start(
-            kind, directory, SECONDARY, configuration.formatted(one.config().self().dns().port()))) {
+            kind,
+            directory,
+            SECONDARY,
+            configuration.formatted(one.config().self().dns().port()))) {
       awaitResponse(server, "first.example.", "NOERROR");
       awaitResponse(server, "second.example.", "REFUSED");
 

@@ -249,7 +249,8 @@ class ExplainTest {
     long plan = one.planner().seal(address(WWW, "192.0.2.3"), address("new.example.", "192.0.2.4"));
     assertThat(text("new.example."))
         .contains(
-            "\nwaits: Plan %d has been waiting since T to give new.example. A 192.0.2.4".formatted(plan),
+            "\nwaits: Plan %d has been waiting since T to give new.example. A 192.0.2.4"
+                .formatted(plan),
             "check that an enactor runs");
 
     TestRequests.setGuards(one.node(), GuardSettings.newBuilder().setMinAddresses(2));
@@ -374,7 +375,8 @@ class ExplainTest {
 
     assertThat(text(WWW))
         .contains(
-            "!check: The planners' lookup of cdn.invalid. has failed since T: timed out.", "outside:");
+            "!check: The planners' lookup of cdn.invalid. has failed since T: timed out.",
+            "outside:");
   }
 
   private void reportLookup(String problem, Optional<List<Rdata>> found) {

@@ -167,7 +167,9 @@ class ForwardingTest {
                     .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(passedOn))
                     .openPlan(OpenPlanRequest.getDefaultInstance()));
 
-    assertThat(unavailable.message()).contains("n9 forwarded this call").contains("is not the leader");
+    assertThat(unavailable.message())
+        .contains("n9 forwarded this call")
+        .contains("is not the leader");
     assertThat(unavailable.retryAfter()).isPositive();
   }
 

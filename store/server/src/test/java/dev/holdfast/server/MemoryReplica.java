@@ -4,15 +4,15 @@ import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
-import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.AppliedFormats;
+import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.Members;
-import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.SnapshotCounts;
-import dev.holdfast.replica.consistency.ConsistencyCheck;
 import dev.holdfast.replica.clock.StoreClock;
 import dev.holdfast.replica.codec.StateSum;
+import dev.holdfast.replica.consistency.ConsistencyCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +37,8 @@ final class MemoryReplica implements Replica {
   private volatile Optional<RuntimeException> unconfirmed = Optional.empty();
   private volatile ReplicaStatus standing;
   private volatile ConsistencyCheck checkup =
-      new ConsistencyCheck(0, Optional.of(StateSum.ZERO), 0, new TreeSet<>(), 0, 1L << 40, List.of());
+      new ConsistencyCheck(
+          0, Optional.of(StateSum.ZERO), 0, new TreeSet<>(), 0, 1L << 40, List.of());
 
   private final StoreClock clock;
   private volatile Duration skipped = Duration.ZERO;

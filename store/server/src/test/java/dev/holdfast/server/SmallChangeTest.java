@@ -108,8 +108,7 @@ class SmallChangeTest {
       measure("transfers", () -> transfers.add(state.zones()));
       measure("watches", () -> watches.add(new Replica.Step(before, state, last.events())));
       measure("plan", () -> enact(seal(1, next + 10), new Command.Scope.All()));
-      measure(
-          "cleanup", () -> apply(new Command.CleanUp(1, Duration.ofDays(1), Optional.empty())));
+      measure("cleanup", () -> apply(new Command.CleanUp(1, Duration.ofDays(1), Optional.empty())));
       measure(
           "role",
           () ->

@@ -34,7 +34,9 @@ record TestCertificates(Path directory) {
 
   private TlsFiles files(String name) {
     return TlsFiles.of(
-        directory.resolve("ca.crt"), directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
+        directory.resolve("ca.crt"),
+        directory.resolve(name + ".crt"),
+        directory.resolve(name + ".key"));
   }
 
   private interface Making {
@@ -98,7 +100,8 @@ record TestCertificates(Path directory) {
     try {
       for (String ending : List.of(".crt", ".key")) {
         Files.copy(
-            other.directory().resolve(othersName + ending), directory.resolve(name + ending + ".new"));
+            other.directory().resolve(othersName + ending),
+            directory.resolve(name + ending + ".new"));
         Files.move(
             directory.resolve(name + ending + ".new"),
             directory.resolve(name + ending),

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionFactory;
 
-/// Real nodes in the test's JVM, with Raft, ports and data directories. Other modules get this class
-/// from the server's test jar.
+/// Real nodes in the test's JVM, with Raft, ports and data directories. Other modules get this
+/// class from the server's test jar.
 ///
 /// A cluster has one node. Three nodes are only for tests that stop a node or are about
 /// replication, which includes the calls that a follower passes to its leader.

@@ -29,7 +29,8 @@ public record LatePlanner(GitPlanners.Delay delay) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
+      throws Exception {
     return Optional.of(faultContext.planners().delay(delay, random));
   }
 }

@@ -22,6 +22,7 @@ public record RepeatRequests() implements Fault {
   @Override
   public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) {
     faultContext.agents().repeatRequests(true);
-    return Optional.of(new ActiveFault("writers", () -> faultContext.agents().repeatRequests(false)));
+    return Optional.of(
+        new ActiveFault("writers", () -> faultContext.agents().repeatRequests(false)));
   }
 }

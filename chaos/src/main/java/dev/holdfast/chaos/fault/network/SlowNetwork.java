@@ -28,8 +28,7 @@ public record SlowNetwork() implements Fault {
 
   @Override
   public String words() {
-    return "messages between nodes delayed by up to %d to %d ms"
-        .formatted(MIN_MILLIS, MAX_MILLIS);
+    return "messages between nodes delayed by up to %d to %d ms".formatted(MIN_MILLIS, MAX_MILLIS);
   }
 
   @Override
@@ -38,7 +37,8 @@ public record SlowNetwork() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
+      throws Exception {
     int most = random.nextInt(MIN_MILLIS, MAX_MILLIS + 1);
     Map<String, Integer> ports = new HashMap<>();
     for (NodeProcess node : faultContext.cluster().nodes()) {

@@ -69,7 +69,8 @@ public record BrokenDisk(Kind kind) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
+      throws Exception {
     return NodeFaults.one(faultContext, random, this::breakUnder);
   }
 

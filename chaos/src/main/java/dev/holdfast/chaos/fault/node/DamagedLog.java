@@ -31,7 +31,8 @@ public record DamagedLog() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
+      throws Exception {
     return NodeFaults.one(faultContext, random, DamagedLog::damage);
   }
 

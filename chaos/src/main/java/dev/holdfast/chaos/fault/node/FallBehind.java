@@ -35,7 +35,8 @@ public record FallBehind() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
+      throws Exception {
     return NodeFaults.one(faultContext, random, node -> keepAway(faultContext, node));
   }
 

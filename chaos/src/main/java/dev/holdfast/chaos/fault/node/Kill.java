@@ -23,7 +23,8 @@ public record Kill(NodeSelection victims) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
+      throws Exception {
     return NodeFaults.each(faultContext, victims, random, NodeProcess::kill, NodeProcess::start);
   }
 }

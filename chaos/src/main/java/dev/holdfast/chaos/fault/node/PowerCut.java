@@ -35,7 +35,8 @@ public record PowerCut(NodeSelection victims) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
+      throws Exception {
     List<NodeProcess> nodes = faultContext.reserve(victims, random);
     if (nodes.isEmpty()) {
       return Optional.empty();

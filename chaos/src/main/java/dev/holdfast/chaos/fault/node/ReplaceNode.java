@@ -38,7 +38,8 @@ public record ReplaceNode() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
+      throws Exception {
     return NodeFaults.one(faultContext, random, lost -> begin(faultContext, lost));
   }
 

@@ -34,7 +34,8 @@ public record SlowDisk() implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
+      throws Exception {
     return NodeFaults.one(faultContext, random, SlowDisk::slowDown);
   }
 

@@ -17,7 +17,8 @@ public record ProviderFault(Kind kind) implements Fault {
 
   /// What happens.
   public enum Kind {
-    KILLED_ENACTOR("kill-target-enactor", "an enactor killed before it writes to an external DNS server"),
+    KILLED_ENACTOR(
+        "kill-target-enactor", "an enactor killed before it writes to an external DNS server"),
     DOWN("target-down", "an external DNS server that is down"),
     SLOW("target-slow", "an external DNS server that is paused repeatedly"),
     EDITED("target-edited", "records and markers of an external DNS server changed manually"),
@@ -51,7 +52,8 @@ public record ProviderFault(Kind kind) implements Fault {
   }
 
   @Override
-  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random) throws Exception {
+  public Optional<ActiveFault> inject(FaultContext faultContext, RandomGenerator random)
+      throws Exception {
     ProviderDns provider = faultContext.provider();
     if (!provider.reserve()) {
       return Optional.empty();

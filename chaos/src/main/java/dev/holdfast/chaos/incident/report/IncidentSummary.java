@@ -55,13 +55,16 @@ public final class IncidentSummary {
 
   private void print(Criterion criterion) {
     Line.Style style = criterion.passed() ? Line.Style.GOOD : Line.Style.BAD;
-    out.println(paint.paint(criterion.passed() ? "  ok   " : "  FAIL ", style) + criterion.sentence());
+    out.println(
+        paint.paint(criterion.passed() ? "  ok   " : "  FAIL ", style) + criterion.sentence());
   }
 
   private void printConclusion(IncidentReport report) {
     if (report.passed()) {
       out.println(
-          paint.paint("The old protocol left the name without addresses, and could not recover.", Line.Style.BAD));
+          paint.paint(
+              "The old protocol left the name without addresses, and could not recover.",
+              Line.Style.BAD));
       out.println(
           paint.paint(
               "Holdfast refused the same late writes, and its answers only moved forward.",

@@ -18,7 +18,8 @@ import java.util.TreeMap;
 /// Raft would remove; a node that holds a later entry of the same log may not.
 ///
 /// @param entries with and without commands, by index, from the beginning of the log
-public record CommittedLog(NavigableMap<Long, LogEntry> entries, List<RuleViolation> disagreements) {
+public record CommittedLog(
+    NavigableMap<Long, LogEntry> entries, List<RuleViolation> disagreements) {
 
   private static final String AGREE = "logs agree";
 

@@ -35,7 +35,8 @@ public record NodeLog(String node, NavigableMap<Long, RaftEntry> entries, boolea
   ///   written
   /// @throws IOException if a complete file is damaged
   static NodeLog of(String node, Path dataDirectory, List<Path> earlier) throws IOException {
-    return of(node, Stream.concat(earlier.stream(), segments(dataDirectory).stream()).toList(), false);
+    return of(
+        node, Stream.concat(earlier.stream(), segments(dataDirectory).stream()).toList(), false);
   }
 
   /// The log of a removed node, as far as it was archived.
@@ -85,8 +86,7 @@ public record NodeLog(String node, NavigableMap<Long, RaftEntry> entries, boolea
     byte[] bytes = Files.readAllBytes(segment);
     int at = HEADER_BYTES;
     while (at < bytes.length && bytes[at] != 0) {
-      CodedInputStream in =
-          CodedInputStream.newInstance(bytes, at, Math.min(5, bytes.length - at));
+      CodedInputStream in = CodedInputStream.newInstance(bytes, at, Math.min(5, bytes.length - at));
       int length = in.readRawVarint32();
       int body = at + in.getTotalBytesRead();
       int end = body + length;
@@ -97,8 +97,7 @@ public record NodeLog(String node, NavigableMap<Long, RaftEntry> entries, boolea
         }
         throw new IOException("%s is damaged at octet %d".formatted(segment, at));
       }
-      RaftEntry entry =
-          entry(CodedInputStream.newInstance(bytes, body, length), crcAt(bytes, end));
+      RaftEntry entry = entry(CodedInputStream.newInstance(bytes, body, length), crcAt(bytes, end));
       entries.put(entry.index(), entry);
       at = end + Integer.BYTES;
     }

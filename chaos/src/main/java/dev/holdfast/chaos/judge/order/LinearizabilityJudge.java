@@ -43,7 +43,10 @@ public final class LinearizabilityJudge {
   }
 
   private static void judge(
-      String name, List<NameOperation> operations, long deadlineNanos, JudgeResultBuilder resultBuilder) {
+      String name,
+      List<NameOperation> operations,
+      long deadlineNanos,
+      JudgeResultBuilder resultBuilder) {
     resultBuilder.count("names");
     resultBuilder.count(OPERATIONS, operations.size());
     resultBuilder.count(
@@ -60,7 +63,8 @@ public final class LinearizabilityJudge {
                   .formatted(name, done, register),
               stuck.stream().limit(SHOWN).map(NameOperation::text).toArray());
       case LinearizabilitySearch.Result.OutOfTime(long nodes) ->
-          resultBuilder.found(IN_TIME, "at %s it was given up after %d steps".formatted(name, nodes), name);
+          resultBuilder.found(
+              IN_TIME, "at %s it was given up after %d steps".formatted(name, nodes), name);
     }
   }
 }

@@ -96,8 +96,10 @@ final class LinearizabilitySearch {
         .from(node.searchState().register())
         .map(register ->
             operation.must()
-                ? new Node(new SearchState(with(node.searchState().done(), taken), register), node.used())
-                : new Node(new SearchState(node.searchState().done(), register), with(node.used(), taken)))
+                ? new Node(
+                    new SearchState(with(node.searchState().done(), taken), register), node.used())
+                : new Node(
+                    new SearchState(node.searchState().done(), register), with(node.used(), taken)))
         .filter(this::isNew);
   }
 

@@ -29,7 +29,9 @@ import java.util.TreeMap;
 /// @param passedOver names with a change that its request does not show in full
 /// @param withoutNames changes whose names are unknown
 record NameOperations(
-    SortedMap<String, List<NameOperation>> byName, Set<String> passedOver, List<Change> withoutNames) {
+    SortedMap<String, List<NameOperation>> byName,
+    Set<String> passedOver,
+    List<Change> withoutNames) {
 
   private static final Set<String> OF_WHOLE_ZONES = Set.of("DeleteZone", "ImportZone");
 
@@ -148,11 +150,13 @@ record NameOperations(
     }
   }
 
-  private void wrote(Change attempt, Duration invoked, String name, List<RequestedChange> requestedChanges) {
+  private void wrote(
+      Change attempt, Duration invoked, String name, List<RequestedChange> requestedChanges) {
     boolean changes =
         requestedChanges.stream()
             .anyMatch(requestedChange ->
-                requestedChange instanceof RequestedChange.Put || requestedChange instanceof RequestedChange.Delete);
+                requestedChange instanceof RequestedChange.Put
+                    || requestedChange instanceof RequestedChange.Delete);
     switch (attempt.outcome()) {
       case Outcome.Acknowledged outcome ->
           add(
@@ -160,7 +164,8 @@ record NameOperations(
               attempt,
               invoked,
               new NameStep.Wrote(
-                  requestedChanges, OptionalLong.of(outcome.figures().getOrDefault("generation", 0L))));
+                  requestedChanges,
+                  OptionalLong.of(outcome.figures().getOrDefault("generation", 0L))));
       case Outcome.Refused outcome -> {
         if (isRefused(outcome.refusals(), Rule.PRECONDITION, name)) {
           add(name, attempt, invoked, new NameStep.WasUnmet(requestedChanges));
@@ -168,7 +173,8 @@ record NameOperations(
       }
       case Outcome.Unknown _ -> {
         if (changes) {
-          addUnknown(name, attempt, invoked, new NameStep.Wrote(requestedChanges, OptionalLong.empty()));
+          addUnknown(
+              name, attempt, invoked, new NameStep.Wrote(requestedChanges, OptionalLong.empty()));
         }
       }
       case Outcome.TurnedAway _ -> {}

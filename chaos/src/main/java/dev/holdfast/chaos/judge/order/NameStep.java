@@ -29,7 +29,8 @@ sealed interface NameStep {
   ///
   /// @param requestedChanges for this name, preconditions included
   /// @param generation it received; empty if no response arrived, 0 if it changed nothing
-  record Wrote(List<RequestedChange> requestedChanges, OptionalLong generation) implements NameStep {
+  record Wrote(List<RequestedChange> requestedChanges, OptionalLong generation)
+      implements NameStep {
 
     @Override
     public Optional<Register> from(Register before) {

@@ -57,7 +57,8 @@ public final class WatchJudge {
   }
 
   /// Messages of an ended stream may be recorded after the next one has begun.
-  private static void judge(List<Entry> session, ChangesByRevision changeIndex, JudgeResultBuilder resultBuilder) {
+  private static void judge(
+      List<Entry> session, ChangesByRevision changeIndex, JudgeResultBuilder resultBuilder) {
     WatchedStream before = null;
     for (WatchOpened opened : kind(session, WatchOpened.class)) {
       WatchedStream stream = new WatchedStream(opened, changeIndex, resultBuilder);

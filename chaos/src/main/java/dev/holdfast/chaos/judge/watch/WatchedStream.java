@@ -33,7 +33,8 @@ public final class WatchedStream {
   private final List<Endpoint> current = new ArrayList<>();
   private long partlyOf = -1;
 
-  WatchedStream(WatchOpened opened, ChangesByRevision changeIndex, JudgeResultBuilder resultBuilder) {
+  WatchedStream(
+      WatchOpened opened, ChangesByRevision changeIndex, JudgeResultBuilder resultBuilder) {
     this.opened = opened;
     this.changeIndex = changeIndex;
     this.resultBuilder = resultBuilder;
@@ -119,7 +120,10 @@ public final class WatchedStream {
       List<Endpoint> expectedChanges = selected(left.getValue());
       if (!expectedChanges.isEmpty()) {
         resultBuilder.found(
-            rule, "revision %d was left out: %s".formatted(left.getKey(), expectedChanges), seen, opened);
+            rule,
+            "revision %d was left out: %s".formatted(left.getKey(), expectedChanges),
+            seen,
+            opened);
         return;
       }
     }
@@ -148,7 +152,9 @@ public final class WatchedStream {
     expectedChanges.removeIf(endpoint -> names.contains(endpoint.name()));
     if (!expectedChanges.isEmpty()) {
       resultBuilder.found(
-          rule, "of revision %d is missing %s".formatted(message.revision(), expectedChanges), message);
+          rule,
+          "of revision %d is missing %s".formatted(message.revision(), expectedChanges),
+          message);
     }
   }
 

@@ -4,9 +4,9 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
-/// Slows clients down while the machine's CPUs are fully used. On such a machine a node needs
-/// a minute to start, so the faults fall behind their schedule, and the checks of time limits
-/// measure the machine instead of the cluster.
+/// Slows clients down while the machine's CPUs are fully used. On such a machine a node needs a
+/// minute to start, so the faults fall behind their schedule, and the checks of time limits measure
+/// the machine instead of the cluster.
 final class Backpressure {
   private static final Duration MEASURE_EVERY = Duration.ofSeconds(1);
   private static final double BUSY = 0.9;

@@ -7,8 +7,8 @@ import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;
 
-/// An enactor of an external provider: claims the newest plan, writes it there, and reports. If it is
-/// killed between claim and write, its claim expires.
+/// An enactor of an external provider: claims the newest plan, writes it there, and reports. If it
+/// is killed between claim and write, its claim expires.
 final class ClaimantProgram implements Process.Program {
 
   private static final String TARGET = "elsewhere";

@@ -104,7 +104,9 @@ final class OperatorProgram implements Process.Program {
 
   private static void setGuards(Process me, Client client) {
     GuardSettings guards =
-        me.environment().behaviour().guardsOnlyShare() ? onlyShare(me.random()) : guards(me.random());
+        me.environment().behaviour().guardsOnlyShare()
+            ? onlyShare(me.random())
+            : guards(me.random());
     client.call(new Command.SetGuards(SimulatedNames.PLANNED, Optional.empty(), guards), "");
   }
 

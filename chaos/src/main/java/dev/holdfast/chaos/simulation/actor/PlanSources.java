@@ -114,7 +114,8 @@ public final class PlanSources {
   private Set<Integer> drained = Set.of();
   private boolean isFinal;
 
-  public PlanSources(Timeline timeline, ProcessBehaviour behaviour, SeededRandom random, Tally tally) {
+  public PlanSources(
+      Timeline timeline, ProcessBehaviour behaviour, SeededRandom random, Tally tally) {
     this.timeline = timeline;
     this.random = random;
     this.planners = PLANNERS.subList(0, random.happens(0.6) ? 2 : 1);

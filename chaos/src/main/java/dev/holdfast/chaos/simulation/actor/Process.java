@@ -31,7 +31,8 @@ public final class Process {
   private long heldThereMicros;
 
   /// @param networkId its number in the network
-  Process(Environment environment, String name, int networkId, SeededRandom random, Program program) {
+  Process(
+      Environment environment, String name, int networkId, SeededRandom random, Program program) {
     this.environment = environment;
     this.name = name;
     this.networkId = networkId;

@@ -75,7 +75,11 @@ public final class SimulatedProcesses {
   public static Process recoveryProcess(
       Environment environment, SeededRandom random, RecoveryCheck recoveryCheck) {
     return new Process(
-        environment, "rescuer", FIRST_NETWORK_ID + ROLES.size(), random.fork("rescuer"), recoveryCheck);
+        environment,
+        "rescuer",
+        FIRST_NETWORK_ID + ROLES.size(),
+        random.fork("rescuer"),
+        recoveryCheck);
   }
 
   /// The process that plays the gate and the operator of rollouts.
@@ -98,6 +102,10 @@ public final class SimulatedProcesses {
   /// The process that lifts what holds the planners back at the end.
   public static Process clearer(Environment environment, SeededRandom random, Clearance clearance) {
     return new Process(
-        environment, "clearer", FIRST_NETWORK_ID + ROLES.size() + 1, random.fork("clearer"), clearance);
+        environment,
+        "clearer",
+        FIRST_NETWORK_ID + ROLES.size() + 1,
+        random.fork("clearer"),
+        clearance);
   }
 }

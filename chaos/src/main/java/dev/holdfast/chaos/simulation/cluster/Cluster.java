@@ -122,7 +122,8 @@ public final class Cluster {
             member(node)
                 .take(
                     call,
-                    answer -> network.send(node, networkId, "answer", () -> caller.accept(answer))));
+                    answer ->
+                        network.send(node, networkId, "answer", () -> caller.accept(answer))));
   }
 
   Timeline timeline() {

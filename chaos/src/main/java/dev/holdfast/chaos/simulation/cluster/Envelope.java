@@ -10,4 +10,9 @@ import dev.holdfast.replica.storage.DirectoryState;
 /// @param clock the sender's clock
 /// @param directory the sender's directory state
 record Envelope(
-    int from, int epoch, WallTime clock, long sentNanos, DirectoryState directory, Message message) {}
+    int from,
+    int epoch,
+    WallTime clock,
+    long sentNanos,
+    DirectoryState directory,
+    Message message) {}

@@ -122,9 +122,9 @@ public final class Member {
     wiped = true;
   }
 
-  /// Replaces the node's directory with an earlier copy and starts the node, which has to refuse and
-  /// then continues with an empty disk. The copy cannot be recognised as old just after it was made
-  /// and while the other nodes are away; then nothing is done.
+  /// Replaces the node's directory with an earlier copy and starts the node, which has to refuse
+  /// and then continues with an empty disk. The copy cannot be recognised as old just after it was
+  /// made and while the other nodes are away; then nothing is done.
   public void restore(DirectoryCopy copy) {
     if (isUp() && cluster.allHaveVotes() && copy.isSeenToBeOld()) {
       tally(CoverageGoal.COPY_RESTORED);
@@ -237,7 +237,8 @@ public final class Member {
 
   void send(int to, Message message) {
     DirectoryState directory = disk.directory(consensus.committed());
-    Envelope letter = new Envelope(id, cluster.voteEpoch(id), time.own(), nanos(), directory, message);
+    Envelope letter =
+        new Envelope(id, cluster.voteEpoch(id), time.own(), nanos(), directory, message);
     Member receiver = cluster.member(to);
     cluster
         .network()

@@ -107,8 +107,7 @@ final class StateReplica {
 
   void load(SnapshotRecord snapshot) {
     state =
-        StateReader.read(new ByteArrayInputStream(snapshot.bytes()))
-            .with(member.cluster().rules());
+        StateReader.read(new ByteArrayInputStream(snapshot.bytes())).with(member.cluster().rules());
     index = snapshot.index();
     member.time().reached(state.clock());
     sinceSnapshot = 0;

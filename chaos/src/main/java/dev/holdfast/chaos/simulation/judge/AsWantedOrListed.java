@@ -346,7 +346,8 @@ public final class AsWantedOrListed implements CommandListener {
             .toList();
     return !edited.isEmpty()
         && TYPES.stream()
-            .allMatch(type -> edited.contains(type) || next.find(type).equals(desiredState.find(type)));
+            .allMatch(
+                type -> edited.contains(type) || next.find(type).equals(desiredState.find(type)));
   }
 
   /// Whether a pool answers with its good addresses and no others. Each run ends without freezes

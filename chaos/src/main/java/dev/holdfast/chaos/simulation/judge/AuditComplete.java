@@ -70,7 +70,8 @@ final class AuditComplete implements Promise {
             && offered.marked() == 0
         || outcome.refusals().stream()
             .anyMatch(it ->
-                it instanceof Refusal.NotNewer late && late.standing() == VersionComparison.HEAD_MOVED);
+                it instanceof Refusal.NotNewer late
+                    && late.standing() == VersionComparison.HEAD_MOVED);
   }
 
   /// An enactor is kept waiting by a stage or by a first health check, or reports a result that

@@ -148,7 +148,8 @@ final class ReplicasAgree {
     long generation = Answers.generation(zones, name);
     boolean address = Answers.hasAddress(zones, name);
     long revision = node.durable().revision();
-    Map<DomainName, LastAnswer> ofNode = lastAnswers.computeIfAbsent(node.id(), _ -> new HashMap<>());
+    Map<DomainName, LastAnswer> ofNode =
+        lastAnswers.computeIfAbsent(node.id(), _ -> new HashMap<>());
     LastAnswer before = ofNode.getOrDefault(name, LastAnswer.NOTHING);
     // A name without a zone has no generation; its last one counts again when the zone returns.
     ofNode.put(name, new LastAnswer(Math.max(generation, before.generation()), address, revision));

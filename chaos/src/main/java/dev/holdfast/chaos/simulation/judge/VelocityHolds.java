@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /// With `velocity` set, no window of stamped time removes more addresses of a name than permitted,
-/// except where an only address is replaced. A rollback takes back as many removals as it
-/// restores, and adds none. Counting begins when guards were last set, so the count is never higher
-/// than the guard's own. No override is used here.
+/// except where an only address is replaced. A rollback takes back as many removals as it restores,
+/// and adds none. Counting begins when guards were last set, so the count is never higher than the
+/// guard's own. No override is used here.
 final class VelocityHolds implements Promise {
 
   /// The time of each removed address, by name.

@@ -90,8 +90,7 @@ final class FailOverJudge {
     lately.removeIf(at -> !at.plus(limit.window()).isAfter(world.now()));
     if (100 * lost > guards.maxRemovalPercent().orElseThrow() * (left + lost)
         || 100 * lately.size() > limit.percent() * (left + lately.size())) {
-      throw Property.CONTAINMENT.broken(
-          "a failover removes more than the guards allow", was, name);
+      throw Property.CONTAINMENT.broken("a failover removes more than the guards allow", was, name);
     }
   }
 
@@ -140,7 +139,8 @@ final class FailOverJudge {
     if (verdict.equals(Optional.of(truth))) {
       return;
     }
-    Map<Reporter, BackendResult> votes = new HashMap<>(count.map(Ballots.Count::votes).orElse(Map.of()));
+    Map<Reporter, BackendResult> votes =
+        new HashMap<>(count.map(Ballots.Count::votes).orElse(Map.of()));
     // The store counts a silence from the witness's next report.
     Duration longest = Reports.MINUTE.plus(Reports.MAX_GAP);
     votes
@@ -346,7 +346,9 @@ final class FailOverJudge {
                 && (mayBeLowered
                     ? weight <= was.weight(value, client)
                     : weight == was.weight(value, client)))) {
-          throw broken(Property.CONTAINMENT, "a write gives a value a weight that is not in the desired state");
+          throw broken(
+              Property.CONTAINMENT,
+              "a write gives a value a weight that is not in the desired state");
         }
         if (isDead(value)
             && weight > lightest
@@ -386,7 +388,8 @@ final class FailOverJudge {
     void judgeWrite(Act act, Set<String> earlier) {
       if (answer.stream()
           .anyMatch(value -> !members.contains(value) && !value.equals(record.own()))) {
-        throw broken(Property.CONTAINMENT, "an answer has a value that is not in the desired state");
+        throw broken(
+            Property.CONTAINMENT, "an answer has a value that is not in the desired state");
       }
       if (act.isEnactment()
           && !act.plan().orElseThrow().isManual()

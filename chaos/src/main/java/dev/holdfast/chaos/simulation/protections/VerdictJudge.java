@@ -25,7 +25,8 @@ final class VerdictJudge {
   /// What has happened in a step.
   ///
   /// @param report the one that the store has accepted in this step
-  record StepEvents(Optional<Reports.Part> report, boolean changesRoles, View view, long revision) {}
+  record StepEvents(
+      Optional<Reports.Part> report, boolean changesRoles, View view, long revision) {}
 
   private final World world;
   private final Map<Reporter, Duration> spanAtInheritance = new HashMap<>();
@@ -130,7 +131,8 @@ final class VerdictJudge {
   private static BackendResult finding(boolean isDown, Optional<List<Rdata>> found) {
     return found
         .map(all ->
-            new BackendResult(isDown, new TreeSet<>(all.stream().map(Network::addressText).toList())))
+            new BackendResult(
+                isDown, new TreeSet<>(all.stream().map(Network::addressText).toList())))
         .orElse(isDown ? BackendResult.DOWN : BackendResult.UP);
   }
 
@@ -142,7 +144,8 @@ final class VerdictJudge {
     private final Optional<Ballots.Count> before;
     private final Map<Reporter, BackendResult> votes = new LinkedHashMap<>();
 
-    Difference(DomainName zone, Probe probe, StepEvents stepEvents, Optional<Ballots.Count> before) {
+    Difference(
+        DomainName zone, Probe probe, StepEvents stepEvents, Optional<Ballots.Count> before) {
       this.zone = zone;
       this.probe = probe;
       this.stepEvents = stepEvents;

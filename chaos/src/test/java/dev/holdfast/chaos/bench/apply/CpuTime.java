@@ -11,8 +11,8 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
-/// CPU time per operation of the whole JVM: it includes garbage collection and excludes the
-/// time in which other programs ran.
+/// CPU time per operation of the whole JVM: it includes garbage collection and excludes the time in
+/// which other programs ran.
 public final class CpuTime implements InternalProfiler {
 
   static final String LABEL = "cpu.time";

@@ -44,9 +44,7 @@ public final class Deletions {
     for (Row row : measure(args.length > 0 ? Integer.parseInt(args[0]) : 1_000_000)) {
       System.out.print(
           Table.row(
-              "" + row.deletions(),
-              row.bytes() / 1024 + " KiB",
-              row.queryNanos() / 1_000 + " µs"));
+              "" + row.deletions(), row.bytes() / 1024 + " KiB", row.queryNanos() / 1_000 + " µs"));
     }
   }
 

@@ -43,7 +43,9 @@ final class EmptyCluster implements AutoCloseable {
       List<String> arguments =
           new ArrayList<>(
               List.of(
-                  "" + node, directory.path().resolve("n" + node).toString(), "" + ports.get(node)));
+                  "" + node,
+                  directory.path().resolve("n" + node).toString(),
+                  "" + ports.get(node)));
       arguments.addAll(raftPorts);
       List<String> command = JavaCommand.of(List.of(JVM.split("\\s+")), EmptyNode.class, arguments);
       nodes.add(Program.of(command).logTo(directory.path().resolve(node + ".log")).start());

@@ -54,7 +54,8 @@ public final class EmptyNode extends KVGrpc.KVImplBase {
     this.server = server;
   }
 
-  /// @param arguments its number from 0, its directory, its port for puts, and the Raft ports of all
+  /// @param arguments its number from 0, its directory, its port for puts, and the Raft ports of
+  ///   all
   public static void main(String... arguments) throws IOException, InterruptedException {
     List<Integer> ports =
         List.of(arguments).subList(3, arguments.length).stream().map(Integer::valueOf).toList();

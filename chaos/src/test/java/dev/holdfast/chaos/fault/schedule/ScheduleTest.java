@@ -67,8 +67,7 @@ class ScheduleTest {
     Schedule schedule = Schedule.of(3, LONG, Faults.all());
 
     assertThat(schedule.faults())
-        .allSatisfy(
-            planned -> assertThat(planned.time()).isGreaterThanOrEqualTo(Schedule.MIN));
+        .allSatisfy(planned -> assertThat(planned.time()).isGreaterThanOrEqualTo(Schedule.MIN));
     assertThat(schedule.faults()).extracting(ScheduledFault::number).first().isEqualTo(1);
   }
 

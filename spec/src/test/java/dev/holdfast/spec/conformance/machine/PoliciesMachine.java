@@ -152,8 +152,8 @@ final class PoliciesMachine implements Counterpart<PoliciesMachine.World> {
   private static Map<Integer, String> versions(Endpoint endpoint) {
     Map<Integer, String> versions = new HashMap<>();
     Stream.concat(Stream.of(endpoint.live()), endpoint.history().stream())
-        .forEach(it ->
-            versions.put(versions.size() + 1, it.change().isRefresh() ? "failover" : "edit"));
+        .forEach(
+            it -> versions.put(versions.size() + 1, it.change().isRefresh() ? "failover" : "edit"));
     return versions;
   }
 

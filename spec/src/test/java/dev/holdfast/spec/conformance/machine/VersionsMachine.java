@@ -8,8 +8,8 @@ import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.Source;
-import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.spec.conformance.Counterpart;
 import java.util.HashMap;
 import java.util.List;
@@ -227,8 +227,9 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
         "standing", copy.map(it -> text(it.standing())).orElse("none"),
         "hadHead", copy.filter(Head.Copy::hadHead).isPresent(),
         "isOld",
-            copy.filter(
-                    it -> it.standing() != VersionComparison.AT_HEAD && it.since().isBefore(state.clock()))
+            copy.filter(it ->
+                    it.standing() != VersionComparison.AT_HEAD
+                        && it.since().isBefore(state.clock()))
                 .isPresent());
   }
 

@@ -122,12 +122,15 @@ final class CheckoutFinder implements AutoCloseable {
             case Numbered numbered -> byNumber(numbered, snapshots, links);
             case Cloned cloned -> byCommit(cloned, snapshots, links);
           };
-      return origin.equals(origin(new Links())) ? found : undecided(new CheckoutResult.Changing(), all);
+      return origin.equals(origin(new Links()))
+          ? found
+          : undecided(new CheckoutResult.Changing(), all);
     } catch (UnreadableRepositoryException e) {
       close();
       return undecided(new CheckoutResult.Unreadable(e.getMessage()), all);
     } catch (IOException e) {
-      return undecided(new CheckoutResult.Unfinished(source.path() + ": " + FileStamp.reason(e)), all);
+      return undecided(
+          new CheckoutResult.Unfinished(source.path() + ": " + FileStamp.reason(e)), all);
     }
   }
 
@@ -135,7 +138,8 @@ final class CheckoutFinder implements AutoCloseable {
     return new Found(new Undecided(checkoutResult), false, each(snapshots, checkoutResult));
   }
 
-  private static Map<DomainName, CheckoutResult> each(Map<DomainName, ZoneSnapshot> snapshots, CheckoutResult checkoutResult) {
+  private static Map<DomainName, CheckoutResult> each(
+      Map<DomainName, ZoneSnapshot> snapshots, CheckoutResult checkoutResult) {
     Map<DomainName, CheckoutResult> checkoutResults = new HashMap<>();
     snapshots.keySet().forEach(zone -> checkoutResults.put(zone, checkoutResult));
     return checkoutResults;
@@ -219,7 +223,8 @@ final class CheckoutFinder implements AutoCloseable {
     if (unfinished.isPresent()) {
       return undecided(new CheckoutResult.Unfinished(unfinished.get()), snapshots);
     }
-    Map<DomainName, CheckoutResult> checkoutResults = each(snapshots, new CheckoutResult.Changing());
+    Map<DomainName, CheckoutResult> checkoutResults =
+        each(snapshots, new CheckoutResult.Changing());
     CheckoutResult known = new CheckoutResult.Known(Checkout.of(origin.number()), false);
     for (DomainName zone : unchanged(snapshots, links).keySet()) {
       if (hashed.get(zone).values().stream().noneMatch(this::mayPrecedeItsNumber)) {
@@ -260,7 +265,8 @@ final class CheckoutFinder implements AutoCloseable {
       withTrackedFiles = origin;
       location = origin.repository().location(origin.planPath());
       Map<Path, DiskFile> shared = commit.tracks(source.path()) ? configuration : Map.of();
-      Map<DomainName, CheckoutResult> checkoutResults = each(snapshots, new CheckoutResult.Changing());
+      Map<DomainName, CheckoutResult> checkoutResults =
+          each(snapshots, new CheckoutResult.Changing());
       for (DomainName zone : unchanged.keySet()) {
         Map<Path, DiskFile> files = new HashMap<>(hashed.get(zone));
         files.putAll(shared);
@@ -273,8 +279,8 @@ final class CheckoutFinder implements AutoCloseable {
   }
 
   /// The zones that a new reading would find as they were read, with their plan files.
-  private Map<DomainName, List<Path>> unchanged(Map<DomainName, ZoneSnapshot> snapshots, Links links)
-      throws IOException {
+  private Map<DomainName, List<Path>> unchanged(
+      Map<DomainName, ZoneSnapshot> snapshots, Links links) throws IOException {
     if (zonePaths.layout().isConfigured() && !hasSameConfiguration(links)) {
       return Map.of();
     }

@@ -98,7 +98,9 @@ final class CommitComparison implements AutoCloseable {
     if (!different.isEmpty() && !files.values().stream().allMatch(DiskFile::isUnchanged)) {
       return new CheckoutResult.Changing();
     }
-    return isTracked ? new CheckoutResult.Known(checkout, !different.isEmpty()) : CheckoutResult.UNORDERED;
+    return isTracked
+        ? new CheckoutResult.Known(checkout, !different.isEmpty())
+        : CheckoutResult.UNORDERED;
   }
 
   private boolean isPlainDirectory(Path real) {

@@ -40,7 +40,9 @@ final class DirectoryLog {
   }
 
   static void checkout(String problem) {
-    log.warn("No plan is proposed while the commit or version number of the plan files is unknown. {}", problem);
+    log.warn(
+        "No plan is proposed while the commit or version number of the plan files is unknown. {}",
+        problem);
   }
 
   static void waiting(List<Path> files) {

@@ -78,7 +78,8 @@ final class FileEvents implements AutoCloseable {
       return Optional.of(FileSystems.getDefault().newWatchService());
     } catch (IOException | UnsupportedOperationException e) {
       log.warn(
-          "File system events are unavailable, so changes are found only by polling: {}", e.getMessage());
+          "File system events are unavailable, so changes are found only by polling: {}",
+          e.getMessage());
       return Optional.empty();
     }
   }
@@ -95,7 +96,8 @@ final class FileEvents implements AutoCloseable {
     }
   }
 
-  /// Asks for the events of the directory that has this path at the moment. Accesses the file system.
+  /// Asks for the events of the directory that has this path at the moment. Accesses the file
+  /// system.
   void watch(Path directory) {
     try {
       if (service.isPresent()) {

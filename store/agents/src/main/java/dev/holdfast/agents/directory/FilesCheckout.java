@@ -21,7 +21,8 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
   private final CheckoutFinder finder;
   private final SortedTable<DomainName, DirectoryContents.Zone> zones;
 
-  private FilesCheckout(CheckoutFinder finder, SortedTable<DomainName, DirectoryContents.Zone> zones) {
+  private FilesCheckout(
+      CheckoutFinder finder, SortedTable<DomainName, DirectoryContents.Zone> zones) {
     this.finder = finder;
     this.zones = zones;
   }
@@ -31,19 +32,24 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
     Map<DomainName, ZoneSnapshot> snapshots = new HashMap<>();
     directory
         .inputs()
-        .forEach((zone, files) -> snapshots.put(zone, ZoneSnapshot.ofPresent(directory.layout(), files)));
+        .forEach((zone, files) ->
+            snapshots.put(zone, ZoneSnapshot.ofPresent(directory.layout(), files)));
     // This comes after the stamps, and shows that they belong to the bytes that were read.
     boolean isUnchanged = directory.hasSameBytes();
     CheckoutFinder finder =
         new CheckoutFinder(directory.source(), Duration.ZERO, InstantSource.system());
-    CheckoutFinder.Found found = finder.find(directory.layout(), snapshots, Set.of(), Optional.empty());
+    CheckoutFinder.Found found =
+        finder.find(directory.layout(), snapshots, Set.of(), Optional.empty());
     SortedTable<DomainName, DirectoryContents.Zone> zones = SortedTable.empty();
     for (DomainName zone : snapshots.keySet()) {
-      CheckoutResult checkoutResult = isUnchanged ? found.zones().get(zone) : new CheckoutResult.Changing();
+      CheckoutResult checkoutResult =
+          isUnchanged ? found.zones().get(zone) : new CheckoutResult.Changing();
       zones =
           zones.plus(
               zone,
-              describe(found.isUnordered() ? CheckoutResult.UNORDERED : checkoutResult, directory.source().path()));
+              describe(
+                  found.isUnordered() ? CheckoutResult.UNORDERED : checkoutResult,
+                  directory.source().path()));
     }
     return new FilesCheckout(finder, zones);
   }

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
-/// The entries of one directory. Events keep them current, so that one changed entry does not cost a
-/// listing of all.
+/// The entries of one directory. Events keep them current, so that one changed entry does not cost
+/// a listing of all.
 final class Listing implements AutoCloseable {
 
   private final Path directory;
@@ -88,7 +88,8 @@ final class Listing implements AutoCloseable {
     if (isAllStale || isScan) {
       // If the listing fails, the next update treats all entries as stale.
       stamp = FileStamp.MISSING;
-      Set<Path> listed = now.kind() == FileStamp.Kind.DIRECTORY ? list(isAllStale) : new HashSet<>();
+      Set<Path> listed =
+          now.kind() == FileStamp.Kind.DIRECTORY ? list(isAllStale) : new HashSet<>();
       for (Path entry : listed) {
         if (!entries.remove(entry) || isAllStale) {
           touched.add(entry);

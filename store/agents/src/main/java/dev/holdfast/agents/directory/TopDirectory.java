@@ -133,7 +133,8 @@ final class TopDirectory implements AutoCloseable {
         known.remove(entry).forEach(changed::add);
       }
     }
-    List<ZonePath> all = isScan ? known.values().stream().flatMap(List::stream).toList() : List.of();
+    List<ZonePath> all =
+        isScan ? known.values().stream().flatMap(List::stream).toList() : List.of();
     return new Found(
         Optional.empty(), changed, listing.replaced(), all, others, misnamed, known.size());
   }

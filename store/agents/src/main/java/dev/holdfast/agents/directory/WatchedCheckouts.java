@@ -131,7 +131,10 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
     }
     Search started =
         new Search(
-            thread.find(layout, snapshots, due), zones, context.clock().instant(), System.nanoTime());
+            thread.find(layout, snapshots, due),
+            zones,
+            context.clock().instant(),
+            System.nanoTime());
     search = Optional.of(started);
     try {
       take(started, started.result().get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
@@ -186,8 +189,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
     problems.forEach(DirectoryLog::checkout);
     if (!found.zones().isEmpty()) {
       long now = System.nanoTime();
-      retryNanos =
-          now + Math.min((now - ended.startNanos()) * RETRY_FACTOR, MAX_RETRY.toNanos());
+      retryNanos = now + Math.min((now - ended.startNanos()) * RETRY_FACTOR, MAX_RETRY.toNanos());
     }
   }
 

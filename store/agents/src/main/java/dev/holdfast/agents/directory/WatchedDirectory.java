@@ -273,7 +273,8 @@ public final class WatchedDirectory implements AutoCloseable {
     if (!others.isEmpty() && loggingOthers.isDone()) {
       List<Path> logged = List.copyOf(others);
       others.clear();
-      loggingOthers = CompletableFuture.runAsync(() -> DirectoryLog.ignored(logged), readers::execute);
+      loggingOthers =
+          CompletableFuture.runAsync(() -> DirectoryLog.ignored(logged), readers::execute);
     }
   }
 

@@ -148,12 +148,14 @@ final class WatchedSource {
     }
     if (isNewLayout) {
       isNewLayout = false;
-      DirectoryLog.warn(layout.missing(changed.stream().map(ZonePath::zone).collect(Collectors.toSet())));
+      DirectoryLog.warn(
+          layout.missing(changed.stream().map(ZonePath::zone).collect(Collectors.toSet())));
     }
     List<ZonePath> zonePaths = List.copyOf(changed);
     changed.clear();
     int entries = found.stream().mapToInt(Found::entries).sum();
     return new Listed(
-        layout, new Found(Optional.empty(), zonePaths, replaced, all, List.of(), List.of(), entries));
+        layout,
+        new Found(Optional.empty(), zonePaths, replaced, all, List.of(), List.of(), entries));
   }
 }

@@ -222,7 +222,8 @@ final class WatchedZone implements AutoCloseable {
   }
 
   private boolean isPlanFile(Path file) {
-    return zonePaths.contains(file) || directories.containsKey(file.getParent()) && SplitZone.isRead(file);
+    return zonePaths.contains(file)
+        || directories.containsKey(file.getParent()) && SplitZone.isRead(file);
   }
 
   /// Records the current stamp of a file.

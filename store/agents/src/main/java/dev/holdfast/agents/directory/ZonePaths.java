@@ -26,8 +26,8 @@ final class ZonePaths {
 
   private final PlanLayout layout;
 
-  /// The entries of each top directory at its last listing, because parsing their names takes longer
-  /// than listing them.
+  /// The entries of each top directory at its last listing, because parsing their names takes
+  /// longer than listing them.
   private final Map<Path, Map<String, TopEntry>> known = new HashMap<>();
 
   ZonePaths(PlanLayout layout) {
@@ -39,12 +39,15 @@ final class ZonePaths {
   }
 
   /// The plan files of the wanted zones. A split zone without files is given as its directory.
-  Map<DomainName, List<Path>> files(Directories directories, Set<DomainName> wanted) throws IOException {
+  Map<DomainName, List<Path>> files(Directories directories, Set<DomainName> wanted)
+      throws IOException {
     Map<DomainName, List<Path>> files = new HashMap<>();
     for (TopEntry topEntry : topEntries(directories)) {
       for (DomainName zone : topEntry.zones()) {
         if (wanted.contains(zone)) {
-          files.computeIfAbsent(zone, _ -> new ArrayList<>(1)).addAll(filesAt(topEntry, directories));
+          files
+              .computeIfAbsent(zone, _ -> new ArrayList<>(1))
+              .addAll(filesAt(topEntry, directories));
         }
       }
     }

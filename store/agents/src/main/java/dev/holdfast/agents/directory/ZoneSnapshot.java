@@ -24,7 +24,8 @@ final class ZoneSnapshot {
   }
 
   static ZoneSnapshot ofPresent(PlanLayout layout, Set<Path> files) {
-    return new ZoneSnapshot(layout, files.stream().collect(Collectors.toMap(it -> it, FileStamp::of)));
+    return new ZoneSnapshot(
+        layout, files.stream().collect(Collectors.toMap(it -> it, FileStamp::of)));
   }
 
   PlanLayout layout() {

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /// Makes sealed plans live. A pass begins with the newest plan, and continues with older plans at
 /// the endpoints that no newer plan names. Afterwards, every endpoint has the newest sealed plan
-/// that names it, or a refusal has been logged. Finally the pass requests a cleanup if there may
-/// be plans to delete.
+/// that names it, or a refusal has been logged. Finally the pass requests a cleanup if there may be
+/// plans to delete.
 ///
 /// An atomic enactor writes the remaining endpoints of each plan in one step. The failover of an
 /// earlier release is the exception: it is always written endpoint by endpoint, so that one refused

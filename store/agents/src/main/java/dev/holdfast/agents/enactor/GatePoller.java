@@ -252,7 +252,9 @@ final class GatePoller implements AutoCloseable {
           answer.getText());
     } else if (result.getPhase() == RollOutPhase.ROLL_OUT_PHASE_DONE) {
       log.info(
-          "{} is done, and has changed {}.", name, Plural.format("%d {name|names}", result.getEndpointCount()));
+          "{} is done, and has changed {}.",
+          name,
+          Plural.format("%d {name|names}", result.getEndpointCount()));
     } else if (result.getPassed()) {
       log.info("{} has passed stage {}.", name, stage);
     } else if (answer.getVerdict() == GateVerdict.GATE_VERDICT_UNCLEAR) {

@@ -37,7 +37,8 @@ public final class CommittedFiles implements AutoCloseable {
     return new CommittedFiles(repository, commit, true);
   }
 
-  /// A partial clone may lack the directories of a commit that is not checked out. They count as empty.
+  /// A partial clone may lack the directories of a commit that is not checked out. They count as
+  /// empty.
   public static CommittedFiles ofOther(GitRepository repository, String commit) {
     return new CommittedFiles(repository, commit, false);
   }

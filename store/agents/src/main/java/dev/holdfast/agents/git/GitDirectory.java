@@ -37,8 +37,8 @@ public record GitDirectory(Path root) {
         : Files.exists(git, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /// The directory with `HEAD` and the index. In a worktree or submodule, `.git` is a file that names
-  /// it.
+  /// The directory with `HEAD` and the index. In a worktree or submodule, `.git` is a file that
+  /// names it.
   Path metadata() throws IOException {
     Path git = root.resolve(".git");
     if (!Files.isRegularFile(git)) {
@@ -85,7 +85,8 @@ public record GitDirectory(Path root) {
     try {
       return Stream.of(names).map(metadata()::resolve).filter(Files::exists).findFirst();
     } catch (IOException | InvalidPathException _) {
-      // Git cannot work in this directory either. GitRepository reports the damage where it matters.
+      // Git cannot work in this directory either. GitRepository reports the damage where it
+      // matters.
       return Optional.empty();
     }
   }

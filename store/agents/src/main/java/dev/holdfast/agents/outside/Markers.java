@@ -236,7 +236,8 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     SortedMap<String, SortedMap<DomainName, Long>> parts = new TreeMap<>();
     generations.forEach((owner, generation) ->
         parts
-            .computeIfAbsent(hash(owner).substring(0, markerPrefix.length() + 1), _ -> new TreeMap<>())
+            .computeIfAbsent(
+                hash(owner).substring(0, markerPrefix.length() + 1), _ -> new TreeMap<>())
             .put(owner, generation));
     parts.forEach((part, some) -> write(part, some, changes));
   }
@@ -249,7 +250,9 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
 
   private MarkerChange change(String markerPrefix, Group after) {
     return new MarkerChange(
-        name(markerPrefix), Optional.ofNullable(groups.get(markerPrefix)).map(Group::held), Optional.of(after));
+        name(markerPrefix),
+        Optional.ofNullable(groups.get(markerPrefix)).map(Group::held),
+        Optional.of(after));
   }
 
   /// Notes changes that the target has carried out.

@@ -74,10 +74,7 @@ final class RefusedChanges {
         byOwner.put(
             change.owner(),
             new Refused(
-                change,
-                cause,
-                pause.compareTo(MAX) < 0 ? pause : MAX,
-                nanoTime.getAsLong()));
+                change, cause, pause.compareTo(MAX) < 0 ? pause : MAX, nanoTime.getAsLong()));
       }
     }
   }

@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Claims plans for a target and reports which ones it holds, so that cleanup keeps those plans
-/// and `holdfast target show` lists them. The generations of direct changes and rollbacks are not
+/// Claims plans for a target and reports which ones it holds, so that cleanup keeps those plans and
+/// `holdfast target show` lists them. The generations of direct changes and rollbacks are not
 /// reported, because they are not sealed plans.
 final class TargetReports {
 

@@ -10,8 +10,8 @@ import dev.holdfast.agents.planfile.layout.SplitZone;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.agents.planfile.problem.PlanProblems;
-import dev.holdfast.dns.zonefile.OutOfHeapException;
 import dev.holdfast.dns.zonefile.FilePosition;
+import dev.holdfast.dns.zonefile.OutOfHeapException;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import java.io.IOException;
@@ -64,7 +64,8 @@ public final class PlanDirectory {
     this.source = source;
     this.positions = positions;
     this.isConfigured = PlanLayout.isConfiguration(source.path());
-    this.layout = isConfigured ? PlanLayout.ofConfiguration(source) : PlanLayout.ofDirectory(source);
+    this.layout =
+        isConfigured ? PlanLayout.ofConfiguration(source) : PlanLayout.ofDirectory(source);
   }
 
   /// The same as [#read(PlanSource)], without any flags.
@@ -167,7 +168,8 @@ public final class PlanDirectory {
     listAll();
     files
         .values()
-        .forEach(own -> own.forEach(file -> checksums.computeIfAbsent(file, PlanDirectory::checksum)));
+        .forEach(
+            own -> own.forEach(file -> checksums.computeIfAbsent(file, PlanDirectory::checksum)));
     layout.missing(files.keySet()).forEach(problems::add);
     for (Map.Entry<DomainName, SortedSet<Path>> zone : files.entrySet()) {
       readZone(zone.getKey(), zone.getValue())

@@ -1,8 +1,8 @@
 /// Plan files: the desired contents of endpoints, written by people.
 ///
 /// [dev.holdfast.agents.planfile.PlanDirectory] reads the files of all zones once. A planner that
-/// watches the directory uses one [dev.holdfast.agents.planfile.ZoneReader] for each zone, so that it
-/// only reads what has changed. Both take these steps:
+/// watches the directory uses one [dev.holdfast.agents.planfile.ZoneReader] for each zone, so that
+/// it only reads what has changed. Both take these steps:
 ///
 /// 1. [dev.holdfast.agents.planfile.layout] finds the files of a zone: YAML in the record layout of
 ///    octoDNS, or a zone file.

@@ -65,7 +65,8 @@ final class CheckList {
       part = store.definitions(planner, position);
     } catch (PlannerStore.NotAcceptedException refusal) {
       String text =
-          "This planner cannot read from the store which backends to check. " + refusal.getMessage();
+          "This planner cannot read from the store which backends to check. "
+              + refusal.getMessage();
       if (trouble.isEmpty()) {
         log.warn("{}", text);
       }

@@ -73,7 +73,8 @@ final class DriftReport {
     zones.differences(
         present,
         (zone, was, is) -> {
-          if (!was.map(DirectoryContents.Zone::problem).equals(is.map(DirectoryContents.Zone::problem))) {
+          if (!was.map(DirectoryContents.Zone::problem)
+              .equals(is.map(DirectoryContents.Zone::problem))) {
             unsentZones.add(zone);
           }
         });
@@ -140,8 +141,7 @@ final class DriftReport {
   }
 
   private void listWhatFits() {
-    List<DomainName> fitting =
-        unlisted.keySet().stream().limit(MAX_NAMES - listed.size()).toList();
+    List<DomainName> fitting = unlisted.keySet().stream().limit(MAX_NAMES - listed.size()).toList();
     fitting.forEach(owner -> put(owner, Optional.of(unlisted.get(owner))));
   }
 

@@ -87,7 +87,8 @@ final class DriftingNames {
   synchronized void put(DomainName owner, ReconcileResult decision) {
 
     Optional<Long> awaited =
-        decision.action() instanceof ReconcileResult.Action.Await(long plan, _) && decision.drift().isEmpty()
+        decision.action() instanceof ReconcileResult.Action.Await(long plan, _)
+                && decision.drift().isEmpty()
             ? Optional.of(plan)
             : Optional.empty();
     Unsettled before = unsettled.remove(owner);
@@ -103,7 +104,8 @@ final class DriftingNames {
       Duration pause = awaited.map(plan -> addWaiter(plan, owner)).orElseGet(() -> pause(decision));
       Due due = new Due(clock.instant().plus(pause), owner);
       Optional<Long> ownPlan =
-          decision.action() instanceof ReconcileResult.Action.Await(long plan, boolean isOwn) && isOwn
+          decision.action() instanceof ReconcileResult.Action.Await(long plan, boolean isOwn)
+                  && isOwn
               ? Optional.of(plan)
               : Optional.empty();
       ownPlan.ifPresent(plan -> ownPlans.merge(plan, 1, Integer::sum));
@@ -187,8 +189,7 @@ final class DriftingNames {
     if (++lines <= LINES_PER_MINUTE) {
       log.warn("{}", line);
     } else if (lines == LINES_PER_MINUTE + 1) {
-      log.warn(
-          "Further drift warnings are suppressed for a minute. 'holdfast drift' lists them.");
+      log.warn("Further drift warnings are suppressed for a minute. 'holdfast drift' lists them.");
     }
   }
 

@@ -14,7 +14,10 @@ import java.util.Optional;
 ///   their cuts
 /// @param version by which planners of earlier releases order their files
 public record FilesInForce(
-    DirectoryContents directory, PlannedContents contents, FilesVersion version, FilesDigest digest) {
+    DirectoryContents directory,
+    PlannedContents contents,
+    FilesVersion version,
+    FilesDigest digest) {
 
   static final FilesInForce NONE =
       new FilesInForce(

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.directory.DirectoryContents;
+import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.protocol.sources.PlannerHeads;
 import dev.holdfast.record.DomainName;
@@ -13,8 +13,8 @@ import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.SourceFiles;
-import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
+import dev.holdfast.source.VersionComparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -132,7 +132,10 @@ public final class FollowedHeads {
   void takeFiles(FilesInForce next) {
     FilesInForce before = files;
     files = next;
-    before.directory().zones().differences(next.directory().zones(), (zone, _, _) -> takeFilesOf(zone));
+    before
+        .directory()
+        .zones()
+        .differences(next.directory().zones(), (zone, _, _) -> takeFilesOf(zone));
     before.digest().byZone().differences(next.digest().byZone(), (zone, _, _) -> takeFilesOf(zone));
   }
 
@@ -208,8 +211,7 @@ public final class FollowedHeads {
     if (isSubmission()) {
       throw failure;
     }
-    String text =
-        "The store refuses the version of this planner's files. " + failure.getMessage();
+    String text = "The store refuses the version of this planner's files. " + failure.getMessage();
     if (!refusal.equals(Optional.of(text))) {
       log.warn("{}", text);
     }
@@ -283,7 +285,8 @@ public final class FollowedHeads {
     unjudged.removeIf(zone -> zone.version().isEmpty());
     int lines = 0;
     for (List<FollowedZone> group : byCheckout(unjudged, Offer.MAX_ZONES)) {
-      Iterator<VersionComparison> comparisons = store.judge(offer(group, _ -> Optional.empty())).iterator();
+      Iterator<VersionComparison> comparisons =
+          store.judge(offer(group, _ -> Optional.empty())).iterator();
       for (FollowedZone zone : group) {
         VersionComparison judged = comparisons.next();
         VersionComparison comparison =
@@ -316,7 +319,8 @@ public final class FollowedHeads {
   private boolean isWithinRefusedZone(FollowedZone zone) {
     return zone.head().filter(it -> it.extent() != HeadProgress.Extent.NO_FILES).isEmpty()
         && zonesOver(zone.name()).stream()
-            .anyMatch(outer -> refused.contains(outer) && outer.comparison() != VersionComparison.FORBIDDEN);
+            .anyMatch(outer ->
+                refused.contains(outer) && outer.comparison() != VersionComparison.FORBIDDEN);
   }
 
   private void admit(FollowedZone zone) {
@@ -553,8 +557,8 @@ public final class FollowedHeads {
     }
     if (decision.leavesUnplanned()) {
       zoneOf(owner)
-          .ifPresent(
-              zone -> zone.unsettle(owner, decision.action() instanceof ReconcileResult.Action.Defer));
+          .ifPresent(zone ->
+              zone.unsettle(owner, decision.action() instanceof ReconcileResult.Action.Defer));
     }
   }
 

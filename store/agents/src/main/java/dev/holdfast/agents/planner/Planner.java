@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.directory.DirectoryContents;
+import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.Delegations;
@@ -347,9 +347,11 @@ public final class Planner {
   }
 
   private void takeInChanges() {
-    PlannerStore.Changes storeChanges = store.changes(files.contents(), files.directory().zones().keySet());
+    PlannerStore.Changes storeChanges =
+        store.changes(files.contents(), files.directory().zones().keySet());
     isWatching = storeChanges.isWatching();
-    changed.add(storeChanges.isComplete() ? storeChanges.names() : files.contents().endpoints().keySet());
+    changed.add(
+        storeChanges.isComplete() ? storeChanges.names() : files.contents().endpoints().keySet());
     if (!hasFoundOwnPlans) {
       // Plans from before a restart may name what has left the files meanwhile.
       changed.add(store.waitingFor(known.planner()));

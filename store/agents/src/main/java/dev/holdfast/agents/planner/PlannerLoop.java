@@ -125,7 +125,9 @@ public final class PlannerLoop implements AutoCloseable {
             clock);
     this.files =
         new Step(
-            "Following the plan files", planner::followFiles, () -> directory.awaitChange(interval));
+            "Following the plan files",
+            planner::followFiles,
+            () -> directory.awaitChange(interval));
     this.failOver =
         new Step(
             "Following the health checks",

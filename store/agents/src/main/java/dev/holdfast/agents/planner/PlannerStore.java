@@ -36,8 +36,7 @@ public interface PlannerStore extends AutoCloseable {
   SourceStore sources();
 
   /// @param zone of the store that the name is in; the root if there is none
-  /// @param definitions that the name has, waits for or may get back; none if it needs no
-  ///   checks
+  /// @param definitions that the name has, waits for or may get back; none if it needs no checks
   record Defined(DomainName owner, DomainName zone, List<Definition> definitions) {}
 
   /// @param reportedZones with `isFromStart`, the zones in the planner's last report

@@ -87,7 +87,8 @@ final class Proposer {
   /// The decisions on at most [#BATCH] names.
   ///
   /// @param revision see [PlannerStore#inspect]
-  Map<DomainName, ReconcileResult> compare(List<DomainName> owners, FilesInForce files, long revision) {
+  Map<DomainName, ReconcileResult> compare(
+      List<DomainName> owners, FilesInForce files, long revision) {
     return compare(owners, new Reconciler(files, known, Set.of()), revision);
   }
 
@@ -114,8 +115,9 @@ final class Proposer {
             new ReconcileResult(
                 new Action.Defer(),
                 refused
-                    .filter(
-                        it -> it.comparison() == VersionComparison.FORBIDDEN && reconciler.files().has(owner))
+                    .filter(it ->
+                        it.comparison() == VersionComparison.FORBIDDEN
+                            && reconciler.files().has(owner))
                     .map(_ -> ZONE_FORBIDDEN)));
       }
     }
@@ -143,7 +145,8 @@ final class Proposer {
 
   private static ReconcileResult forbidden(DomainName owner, FilesInForce files) {
     return files.has(owner)
-        ? ReconcileResult.leave(Drift.Cause.NOT_PROPOSED, "The planner lacks the role planner at this name")
+        ? ReconcileResult.leave(
+            Drift.Cause.NOT_PROPOSED, "The planner lacks the role planner at this name")
         : ReconcileResult.AS_WANTED;
   }
 
@@ -202,14 +205,16 @@ final class Proposer {
         // No plan was opened, so it is not known yet which of the names need one.
         collect(owners, files, source, 0, proposed);
       }
-      ReconcileResult refused = ReconcileResult.leave(Drift.Cause.NOT_PROPOSED, refusal.getMessage());
+      ReconcileResult refused =
+          ReconcileResult.leave(Drift.Cause.NOT_PROPOSED, refusal.getMessage());
       proposed.keySet().forEach(owner -> listener.decided(owner, refused));
     }
     return halvings;
   }
 
   /// The names of a zone that counts plans stay together, because halves could pass its guard.
-  private static List<List<DomainName>> inseparableParts(Map<DomainName, ReconcileResult> proposed) {
+  private static List<List<DomainName>> inseparableParts(
+      Map<DomainName, ReconcileResult> proposed) {
     Map<DomainName, List<DomainName>> parts = new LinkedHashMap<>();
     proposed.forEach((owner, decision) ->
         parts
@@ -271,7 +276,8 @@ final class Proposer {
     }
     proposed.forEach((owner, decision) ->
         listener.decided(
-            owner, new ReconcileResult(new Action.Await(plan.generation(), true), decision.drift())));
+            owner,
+            new ReconcileResult(new Action.Await(plan.generation(), true), decision.drift())));
     listener.sealed(plan.generation(), contents, files);
     known.heads().follow();
   }

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.directory.DirectoryContents;
+import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.ReconcileResult.Action;
@@ -14,8 +14,8 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Offer;
-import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
+import dev.holdfast.source.VersionComparison;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,7 +68,8 @@ public final class SourceSubmission {
   /// A zone whose files may not become its head.
   ///
   /// @param head empty if the zone has none, or the caller may not read it
-  public record Refused(DomainName zone, VersionComparison standing, Version own, Optional<Version> head) {}
+  public record Refused(
+      DomainName zone, VersionComparison standing, Version own, Optional<Version> head) {}
 
   /// @param hasChanged whether the submission has written to the store. Beside refused zones, it
   ///   means that a newer version came while it ran
@@ -208,7 +209,8 @@ public final class SourceSubmission {
     innerZones.addAll(Planner.apexes(store, Delegation.toOtherZones(directory.contents())));
     PlannedContents contents = Delegation.besideZones(directory.contents(), innerZones);
     FilesDigest digest = files.digest().next(contents);
-    files = new FilesInForce(directory, contents, new FilesVersion(digest.whole(), revision), digest);
+    files =
+        new FilesInForce(directory, contents, new FilesVersion(digest.whole(), revision), digest);
     resolved = request.resolving().apply(contents);
     heads.takeFiles(files);
   }
@@ -257,7 +259,8 @@ public final class SourceSubmission {
     for (long generation : outdated) {
       // Nobody would repeat what the plan has for other zones, so a part of the files only
       // overtakes it.
-      if (request.isWhole() && abandons(generation, "it changes names that were removed from the plan files")) {
+      if (request.isWhole()
+          && abandons(generation, "it changes names that were removed from the plan files")) {
         withdrawn.add(generation);
         hasChanged = true;
         toPropose.add(waiting.keySet());
@@ -331,7 +334,8 @@ public final class SourceSubmission {
                   .formatted(owner),
               true);
         }
-        ReconcileResult decision = name == null ? ReconcileResult.AS_WANTED : decide(name, repeatsAll);
+        ReconcileResult decision =
+            name == null ? ReconcileResult.AS_WANTED : decide(name, repeatsAll);
         heads.decided(owner, decision);
         waiting.remove(owner);
         drifts.remove(owner);
@@ -369,7 +373,8 @@ public final class SourceSubmission {
             .decide(name);
     if (decision.isSettled() && waitsFromBeforeSource(name)) {
       decision =
-          ReconcileResult.of(new Action.Propose(files.contents().desired(name.owner()), Optional.empty()));
+          ReconcileResult.of(
+              new Action.Propose(files.contents().desired(name.owner()), Optional.empty()));
     }
     if (!(decision.action() instanceof Action.Propose(Command.Desired desired, var zone))) {
       return decision;

@@ -145,7 +145,8 @@ class CheckoutCostIT {
       Map<DomainName, ZoneSnapshot> all = new HashMap<>();
       directory
           .inputs()
-          .forEach((zone, files) -> all.put(zone, ZoneSnapshot.ofPresent(directory.layout(), files)));
+          .forEach(
+              (zone, files) -> all.put(zone, ZoneSnapshot.ofPresent(directory.layout(), files)));
       DomainName zone = DomainName.of("z0.example");
       SortedSet<Path> files = new TreeSet<>(directory.inputs().get(zone));
       try (CheckoutFinder finder =
@@ -164,7 +165,8 @@ class CheckoutCostIT {
                   "finding the next commit for all zones",
                   () -> finder.find(directory.layout(), all, Set.of(), Optional.empty()));
           assertThat(found.zones().values())
-              .containsOnly(new CheckoutResult.Known(Checkout.of(finder.repository().commit(id)), false));
+              .containsOnly(
+                  new CheckoutResult.Known(Checkout.of(finder.repository().commit(id)), false));
           timed(
               "its ancestry and nearest ancestors",
               () ->

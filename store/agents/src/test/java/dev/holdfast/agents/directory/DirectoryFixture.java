@@ -25,8 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/// A watched directory with real files and real events. Its clock stands still unless a test advances
-/// it.
+/// A watched directory with real files and real events. Its clock stands still unless a test
+/// advances it.
 abstract class DirectoryFixture {
 
   static final Duration WAIT_LIMIT = Duration.ofSeconds(60);

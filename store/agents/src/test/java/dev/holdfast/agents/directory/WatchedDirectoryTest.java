@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 /// Which files are read, and that trouble with the files of one zone stays in that zone.
 class WatchedDirectoryTest extends DirectoryFixture {
 
-  private static final DirectoryContents.Zone GOOD = new DirectoryContents.Zone(true, Optional.empty());
+  private static final DirectoryContents.Zone GOOD =
+      new DirectoryContents.Zone(true, Optional.empty());
   private static final String BAD = "api: {type: A, value: 192.0.2.1}\nwww: {type: A, value: x}\n";
   private static final String DELEGATION =
       "eu: {type: NS, value: ns.eu.example.}\n" + entry("ns.eu", 53) + entry("www", 1);
@@ -145,7 +146,8 @@ class WatchedDirectoryTest extends DirectoryFixture {
     DirectoryContents read = poll();
     assertThat(zone(read, "example.")).isEqualTo(GOOD);
     assertThat(zone(read, "eu.example.").problem().orElseThrow())
-        .contains("eu.example.yaml: www.eu.example. is also in " + directory.resolve("example.yaml"));
+        .contains(
+            "eu.example.yaml: www.eu.example. is also in " + directory.resolve("example.yaml"));
     assertThat(addresses(read, "www.eu.example.@example.")).containsExactly(3);
     assertThat(addresses(read, "api.eu.example.")).containsExactly(1);
 

@@ -107,7 +107,8 @@ class TrustedAuthoritiesTest {
   @Test
   void refusesAFileWithoutCertificates() throws IOException {
     Path empty = Files.createFile(directory.resolve("empty.pem"));
-    Path text = Files.writeString(directory.resolve("text.pem"), "a text", StandardCharsets.US_ASCII);
+    Path text =
+        Files.writeString(directory.resolve("text.pem"), "a text", StandardCharsets.US_ASCII);
 
     assertThatThrownBy(() -> TrustedAuthorities.with(empty))
         .hasMessageContaining("empty.pem has no");

@@ -34,7 +34,8 @@ class ReadBackTest {
   private static final String PLAIN = "dnsupdate=yes";
 
   @Test
-  void aRecordThatTheServerDropsIsReportedAndWrittenAgain(@TempDir Path directory) throws Exception {
+  void aRecordThatTheServerDropsIsReportedAndWrittenAgain(@TempDir Path directory)
+      throws Exception {
     try (HoldfastClient client = TestCluster.shared().client("target")) {
       LiveZone live = LiveZone.create(client);
       DomainName zone = DomainName.of(live.name());

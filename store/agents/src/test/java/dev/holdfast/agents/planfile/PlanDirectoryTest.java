@@ -44,7 +44,8 @@ class PlanDirectoryTest {
   @Test
   void leavesOutTheSoaOfAZoneFile() throws IOException {
     write("asia.example.zone", ZONE_FILE);
-    assertThat(PlanDirectory.read(directory).endpoints().get(DomainName.of("asia.example."))).hasSize(1);
+    assertThat(PlanDirectory.read(directory).endpoints().get(DomainName.of("asia.example.")))
+        .hasSize(1);
   }
 
   @Test

@@ -49,8 +49,8 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
-/// Goal: validating resolvers, secondaries and external providers follow a failover, and none of them
-/// answers from a wildcard for a name that has failed closed.
+/// Goal: validating resolvers, secondaries and external providers follow a failover, and none of
+/// them answers from a wildcard for a name that has failed closed.
 @Tag("thorough")
 class FailOverAtOtherServersTest {
 

@@ -75,7 +75,8 @@ class PlannerLoopTest {
 
   @Test
   void failsOverAndBackWhileItsOwnFileAndThatOfAnotherZoneHaveErrors() throws IOException {
-    Files.writeString(directory.resolve(otherZone.name() + "yaml"), "www: {type: A, value: nowhere}");
+    Files.writeString(
+        directory.resolve(otherZone.name() + "yaml"), "www: {type: A, value: nowhere}");
     writePool("");
     start("one", WAIT_LIMIT);
     awaitAddresses("127.0.0.1", "127.0.0.2");

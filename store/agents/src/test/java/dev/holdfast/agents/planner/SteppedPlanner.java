@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.directory.DirectoryContents;
+import dev.holdfast.agents.directory.FilesHistory;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planfile.PlanDirectory;
@@ -89,7 +89,8 @@ final class SteppedPlanner implements AutoCloseable {
     this(name, zone, directory, TestCluster.shared());
   }
 
-  SteppedPlanner(String name, LiveZone zone, Path directory, TestCluster cluster) throws IOException {
+  SteppedPlanner(String name, LiveZone zone, Path directory, TestCluster cluster)
+      throws IOException {
     this.name = name + "@" + zone.name();
     this.zone = zone;
     this.directory = Files.createDirectory(directory.resolve(name));

@@ -65,8 +65,9 @@ public final class PlayIncident implements Callable<Integer> {
   @Option(
       names = "--names",
       paramLabel = "N",
-      description = "The number of names in the region for --wrong-plan, from 100 to 200000."
-          + " Default: 10000.")
+      description =
+          "The number of names in the region for --wrong-plan, from 100 to 200000."
+              + " Default: 10000.")
   private Optional<Integer> names = Optional.empty();
 
   /// The constants are in lower case, because users type them as the value of `--target`.

@@ -69,7 +69,9 @@ public final class AuditText {
     List<String> lines = new ArrayList<>();
     lines.add(
         few(change.getNamesList())
-            + (change.getReason().isEmpty() ? "" : ": " + Times.inWholeSeconds(change.getReason())));
+            + (change.getReason().isEmpty()
+                ? ""
+                : ": " + Times.inWholeSeconds(change.getReason())));
     Set<String> before = lines(change.getBefore());
     Set<String> after = lines(change.getAfter());
     before.stream().filter(it -> !after.contains(it)).forEach(it -> lines.add("  - " + it));

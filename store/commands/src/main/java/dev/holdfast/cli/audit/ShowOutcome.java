@@ -74,6 +74,6 @@ public final class ShowOutcome extends ClusterCommand {
             : "Unknown: the change was not made up to revision %d.".formatted(revision);
     return never
         + " It may still arrive. To be sure, send it again with the same --request-id, which is"
-            + " idempotent.";
+        + " idempotent.";
   }
 }

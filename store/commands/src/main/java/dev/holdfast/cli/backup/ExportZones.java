@@ -56,7 +56,8 @@ final class ExportZones extends ClusterCommand {
     ZoneDirectory.write(directory, zones);
     console.note(
         "Wrote %s at revision %d to %s."
-            .formatted(Texts.counted(zones.size(), "zone"), backup.manifest().revision(), directory));
+            .formatted(
+                Texts.counted(zones.size(), "zone"), backup.manifest().revision(), directory));
     for (Zone zone : zones) {
       LostWeights.in(ZoneFile.of(zone)).ifPresent(lost -> console.note(zone.name() + ": " + lost));
     }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
       "Creates the configuration files and certificates of a new cluster.",
       "The command writes one directory for each node, which you copy to /etc/holdfast on"
           + " that node's machine, and one directory with your own certificate. 'A cluster on"
-          + " three machines' in docs/tasks/operating.md shows the next steps."
+          + " three machines' in docs/tasks/installing.md shows the next steps."
     },
     footer = {
       "  holdfast config create --cluster main n1=192.0.2.1 n2=192.0.2.2 n3=192.0.2.3",

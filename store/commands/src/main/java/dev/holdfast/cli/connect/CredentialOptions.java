@@ -62,8 +62,7 @@ public final class CredentialOptions {
     }
     Optional<String> token = token(given(tokenFile, "HOLDFAST_TOKEN_FILE", environment));
     if (authority.isEmpty() && shown.isPresent() && local.isEmpty()) {
-      throw CommandException.usage(
-          "--cert needs --ca, the certificate of the cluster's CA.");
+      throw CommandException.usage("--cert needs --ca, the certificate of the cluster's CA.");
     }
     Optional<Path> trusted = authority.or(() -> local.map(LocalCertificates::ca));
     Optional<TlsFiles.Own> own =

@@ -39,7 +39,9 @@ record Servers(List<String> addresses, String origin, Optional<LocalCertificates
                 home(cluster.servers(), running, directory)))
         .orElse(
             new Servers(
-                List.of(DEFAULT_ADDRESS), "the default, because no address was given", Optional.empty()));
+                List.of(DEFAULT_ADDRESS),
+                "the default, because no address was given",
+                Optional.empty()));
   }
 
   /// Those of the directory's cluster have its certificates, however they were named.

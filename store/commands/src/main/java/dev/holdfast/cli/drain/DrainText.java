@@ -196,8 +196,8 @@ public final class DrainText {
           "Remove the address with 'holdfast records put', or run 'holdfast records give-back NAME'.";
       case DRAIN_CAUSE_NO_PLANNER ->
           "Start a planner with the zone's plan files. 'holdfast drift' lists the planners.";
-      case DRAIN_CAUSE_NOT_PLANNED -> "'holdfast drift' shows why the planner has not planned the"
-          + " change.";
+      case DRAIN_CAUSE_NOT_PLANNED ->
+          "'holdfast drift' shows why the planner has not planned the" + " change.";
       case DRAIN_CAUSE_UNSPECIFIED, UNRECOGNIZED -> "A newer release of this command can show it.";
     };
   }

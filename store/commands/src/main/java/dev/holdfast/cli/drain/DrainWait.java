@@ -51,8 +51,7 @@ public final class DrainWait {
   /// Sleeps between two calls, the first of which began at `beganNanos` and has just returned.
   public static void pause(long beganNanos) throws InterruptedException {
     long nanos = PAUSE_FACTOR * (System.nanoTime() - beganNanos);
-    Thread.sleep(
-        Duration.ofNanos(Math.clamp(nanos, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos())));
+    Thread.sleep(Duration.ofNanos(Math.clamp(nanos, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos())));
   }
 
   /// Waits until every node answers DNS from `revision` or a later one, or until no node that is

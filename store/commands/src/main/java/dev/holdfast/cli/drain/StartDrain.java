@@ -174,7 +174,8 @@ public final class StartDrain extends ClusterCommand {
 
   /// The effect is absent for a caller who may only read, and at a node of an older release. Both
   /// still get the survey.
-  private static Optional<Effect> previewEffect(HoldfastClient client, DrainRequest.Builder request) {
+  private static Optional<Effect> previewEffect(
+      HoldfastClient client, DrainRequest.Builder request) {
     try {
       return Optional.of(
               client

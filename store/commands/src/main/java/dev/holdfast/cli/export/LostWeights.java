@@ -36,6 +36,7 @@ public final class LostWeights {
     int leftOut = weighted.stream().mapToInt(set -> set.rdata().size() - set.answerable()).sum();
     return Optional.of(
         "Zone files have no weights: %s without weights; %s of weight 0 omitted."
-            .formatted(Texts.counted(weighted.size(), "record set"), Texts.counted(leftOut, "address")));
+            .formatted(
+                Texts.counted(weighted.size(), "record set"), Texts.counted(leftOut, "address")));
   }
 }

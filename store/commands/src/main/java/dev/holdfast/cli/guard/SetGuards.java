@@ -41,8 +41,7 @@ final class SetGuards extends ClusterCommand {
   @Option(
       names = {"--name", "--endpoint"},
       paramLabel = "NAME",
-      description =
-          "Set the guards of this name of the zone. Default: those of the whole zone.")
+      description = "Set the guards of this name of the zone. Default: those of the whole zone.")
   private String endpoint = "";
 
   @Mixin private GuardOptions guards = new GuardOptions();

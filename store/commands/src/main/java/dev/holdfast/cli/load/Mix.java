@@ -17,8 +17,8 @@ public record Mix(Map<Work, Integer> shares) {
   public Mix {
     shares = Collections.unmodifiableMap(new EnumMap<>(shares));
     if (shares.isEmpty() || shares.values().stream().anyMatch(share -> share < 1)) {
-      throw new IllegalArgumentException("a mix needs at least one operation, each with a share"
-          + " of 1 or more");
+      throw new IllegalArgumentException(
+          "a mix needs at least one operation, each with a share" + " of 1 or more");
     }
   }
 

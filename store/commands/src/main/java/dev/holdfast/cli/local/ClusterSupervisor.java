@@ -26,7 +26,8 @@ final class ClusterSupervisor {
   private final Thread hook = new Thread(this::endQuietly, "end");
   private boolean ended;
 
-  ClusterSupervisor(DataDirectory directory, LocalCluster cluster, Duration grace, PrintWriter out) {
+  ClusterSupervisor(
+      DataDirectory directory, LocalCluster cluster, Duration grace, PrintWriter out) {
     this.directory = directory;
     this.cluster = cluster;
     this.stateFile = directory.stateFile();

@@ -120,8 +120,8 @@ final class DataDirectorySetup {
     }
   }
 
-  /// Nodes may initialise empty directories only until the first start is complete. A node that loses
-  /// its data later must not start as a new member, since it could vote twice.
+  /// Nodes may initialise empty directories only until the first start is complete. A node that
+  /// loses its data later must not start as a new member, since it could vote twice.
   void writeConfigs(Marker marker) throws IOException {
     Path secret = directory.path().resolve("secret");
     if (!Files.exists(secret)) {

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The directory of the web servers behind the example pool. It has a file for each address that a web
-/// server listens on.
+/// The directory of the web servers behind the example pool. It has a file for each address that a
+/// web server listens on.
 final class ExampleBackends {
 
   /// The only loopback address that every machine has.
@@ -28,8 +28,8 @@ final class ExampleBackends {
     return Files.isDirectory(directory(directory));
   }
 
-  /// Creates the directory, and writes the port of the web servers into the example plan. An address
-  /// that the machine lacks gets no server, and counts as healthy without a check.
+  /// Creates the directory, and writes the port of the web servers into the example plan. An
+  /// address that the machine lacks gets no server, and counts as healthy without a check.
   static void create(DataDirectory directory, Ports ports, Path plan) throws IOException {
     Files.createDirectories(directory(directory));
     Files.createFile(directory(directory).resolve(FIRST));

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /// A sample of what a process is doing.
 ///
 /// @param work the CPU time that it has used
-/// @param isRunnable whether one of its threads runs, or waits for a CPU or the disk. Only
-///   Linux reports this.
+/// @param isRunnable whether one of its threads runs, or waits for a CPU or the disk. Only Linux
+///   reports this.
 record ProcessActivity(long pid, Duration work, boolean isRunnable) {
 
   static ProcessActivity of(ProcessHandle process) {

@@ -65,7 +65,11 @@ final class Readiness {
 
   /// @param toleratedFailures how many nodes may end while they start, and the others go on
   Readiness(
-      DataDirectory directory, Ports ports, LocalCluster cluster, int toleratedFailures, PrintWriter err) {
+      DataDirectory directory,
+      Ports ports,
+      LocalCluster cluster,
+      int toleratedFailures,
+      PrintWriter err) {
     this.progress = new Progress(err);
     this.directory = directory;
     this.agents = new AgentStatus(directory);

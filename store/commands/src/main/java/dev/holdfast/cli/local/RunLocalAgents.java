@@ -68,7 +68,8 @@ public final class RunLocalAgents implements Callable<Integer> {
     return Marker.read(directory)
         .map(marker -> new Ports(marker.basePort()))
         .orElseThrow(() ->
-            CommandException.usage("%s is not a data directory of 'holdfast up'.".formatted(directory)));
+            CommandException.usage(
+                "%s is not a data directory of 'holdfast up'.".formatted(directory)));
   }
 
   /// The planner starts after the import, because its plan needs the zone.

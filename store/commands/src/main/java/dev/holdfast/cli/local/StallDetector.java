@@ -10,8 +10,8 @@ import java.util.Set;
 /// Decides whether a start still makes progress, however slow the machine is.
 ///
 /// Progress is a state that has not been seen before, or a minute in which a process was busy. A
-/// busy process uses a quarter of a CPU, or nearly always waits for a CPU or the disk.
-/// A process that only idles or retries does neither.
+/// busy process uses a quarter of a CPU, or nearly always waits for a CPU or the disk. A process
+/// that only idles or retries does neither.
 final class StallDetector {
 
   static final Duration WINDOW = Duration.ofSeconds(60);

@@ -23,7 +23,8 @@ record Start(
   /// @throws dev.holdfast.cli.console.CommandException if something ended or took too long
   Optional<String> run(Marker marker) throws IOException, InterruptedException {
     Readiness readiness =
-        new Readiness(directory, ports, cluster, marker.initialised() ? TOLERATED_FAILURES : 0, err);
+        new Readiness(
+            directory, ports, cluster, marker.initialised() ? TOLERATED_FAILURES : 0, err);
     cluster.startNodes();
     cluster.startAgents(!marker.initialised());
     readiness.awaitNodes();

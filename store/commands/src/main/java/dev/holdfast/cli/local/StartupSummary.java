@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// The summary that `up` prints when all processes are ready: addresses, directories and commands to
-/// try.
+/// The summary that `up` prints when all processes are ready: addresses, directories and commands
+/// to try.
 ///
 /// @param invoked how the command was called, for the commands to try
 /// @param isProtected whether nodes are called by certificates
@@ -119,7 +119,9 @@ record StartupSummary(DataDirectory directory, Ports ports, String invoked, bool
     return isProtected
         ? "certs  %s: commands started here use operator.crt; '%s certs client NAME --directory %s' creates others, 'holdfast access grant' gives them roles"
             .formatted(
-                directory.certificates().directory(), invoked, shown(directory.certificates().directory()))
+                directory.certificates().directory(),
+                invoked,
+                shown(directory.certificates().directory()))
         : "INSECURE: nothing is encrypted, and anyone who can reach these ports may do anything";
   }
 

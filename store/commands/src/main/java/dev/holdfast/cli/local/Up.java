@@ -47,7 +47,8 @@ public final class Up implements Callable<Integer> {
       names = {"--data", "--data-dir"},
       paramLabel = "DIR",
       description =
-          "The directory for the cluster's data, logs and certificates. " + DataDirectory.DEFAULT_HELP)
+          "The directory for the cluster's data, logs and certificates. "
+              + DataDirectory.DEFAULT_HELP)
   private Path data = DataDirectory.standard().path();
 
   @Option(
@@ -133,10 +134,12 @@ public final class Up implements Callable<Integer> {
   private int run(Start start, Marker marker) throws Exception {
     PrintWriter out = spec.commandLine().getOut();
     long began = System.nanoTime();
-    ClusterSupervisor supervisor = new ClusterSupervisor(start.directory(), start.cluster(), GRACE, out);
+    ClusterSupervisor supervisor =
+        new ClusterSupervisor(start.directory(), start.cluster(), GRACE, out);
     supervisor.begin();
     try {
-      out.println("Starting three nodes; their logs are in %s.".formatted(start.directory().logs()));
+      out.println(
+          "Starting three nodes; their logs are in %s.".formatted(start.directory().logs()));
       out.flush();
       start.run(marker).ifPresent(out::print);
     } catch (Exception failed) {
@@ -159,7 +162,8 @@ public final class Up implements Callable<Integer> {
 
   /// Prints the addresses of a cluster that has finished its start, has all its processes, and has
   /// the requested options. Returns whether there is such a cluster.
-  private boolean showIfRunning(DataDirectory directory, DataDirectorySetup setup) throws IOException {
+  private boolean showIfRunning(DataDirectory directory, DataDirectorySetup setup)
+      throws IOException {
     Optional<RunningCluster> running =
         directory.stateFile().read().filter(cluster -> cluster.dead().isEmpty());
     if (running.isEmpty()

@@ -78,12 +78,15 @@ public final class WarmUpRun {
     List<Integer> ports = freePorts(PORTS * (load.isPresent() ? Ports.NODES : 1));
     try (RecordedNodes nodes =
         new RecordedNodes(
-            writeConfigs(directory, ports), RECORDS.resolve("node.aot.seen"), directory.resolve("log"))) {
+            writeConfigs(directory, ports),
+            RECORDS.resolve("node.aot.seen"),
+            directory.resolve("log"))) {
       nodes.awaitStart(ports.getFirst());
       String server = "127.0.0.1:" + ports.getFirst();
       play(directory, server);
       if (load.isPresent()) {
-        putUnderLoad(List.of(server), credentials(directory, LocalCertificates.OPERATOR), load.get());
+        putUnderLoad(
+            List.of(server), credentials(directory, LocalCertificates.OPERATOR), load.get());
       }
       nodes.finish();
     }

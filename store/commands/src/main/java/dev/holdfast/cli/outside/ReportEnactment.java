@@ -57,9 +57,7 @@ final class ReportEnactment extends ClusterCommand {
         description = "The names at which the target holds the plan, separated by commas.")
     private List<String> names = new ArrayList<>();
 
-    @Option(
-        names = "--all",
-        description = "The target holds the plan at all names of the plan.")
+    @Option(names = "--all", description = "The target holds the plan at all names of the plan.")
     private boolean all;
   }
 

@@ -5,8 +5,8 @@ import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.connect.ConsistencyOptions;
+import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -113,8 +113,7 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
     return diffPlan(client, console);
   }
 
-  private ExitCode diffFiles(HoldfastClient client, Console console, Path path)
-      throws IOException {
+  private ExitCode diffFiles(HoldfastClient client, Console console, Path path) throws IOException {
     if (!Files.exists(path)) {
       throw CommandException.usage(
           "'%s' is neither the number of a plan nor a file or directory.".formatted(plan));

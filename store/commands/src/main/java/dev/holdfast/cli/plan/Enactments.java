@@ -66,8 +66,7 @@ final class Enactments {
         "Plan %d is live at %s"
             .formatted(
                 generation,
-                Texts.counted(
-                    response.getEnactedCount() + response.getAlreadyLiveCount(), "name"));
+                Texts.counted(response.getEnactedCount() + response.getAlreadyLiveCount(), "name"));
     if (response.getAlreadyLiveCount() > 0) {
       text += ", of which %d had it already".formatted(response.getAlreadyLiveCount());
     }

@@ -81,8 +81,7 @@ final class ListPlans extends ClusterCommand {
       return "No plan matches.";
     }
     Table table =
-        Table.of(
-            "GENERATION", "STATE", "NAMES", "RECORD SETS", "OPENED", "SOURCE", "BY", "REASON");
+        Table.of("GENERATION", "STATE", "NAMES", "RECORD SETS", "OPENED", "SOURCE", "BY", "REASON");
     plans
         .entries()
         .forEach(plan ->

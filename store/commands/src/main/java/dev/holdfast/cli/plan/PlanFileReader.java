@@ -1,8 +1,8 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.directory.FilesCheckout;
 import dev.holdfast.agents.directory.FilesHistory;
-import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.git.UnreadableRepositoryException;
 import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.Delegation;

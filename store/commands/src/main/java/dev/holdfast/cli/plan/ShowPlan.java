@@ -28,8 +28,7 @@ import picocli.CommandLine.Parameters;
 /// Shows one plan.
 @Command(
     name = "show",
-    description =
-        "Shows the state, author and reason of a plan, and at how many names it is live.",
+    description = "Shows the state, author and reason of a plan, and at how many names it is live.",
     footer = {"  holdfast plan show 17", "  holdfast plan show 17 --contents --output json"})
 final class ShowPlan extends ClusterCommand {
 

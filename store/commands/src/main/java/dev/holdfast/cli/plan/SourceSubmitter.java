@@ -1,8 +1,8 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.directory.FilesCheckout;
 import dev.holdfast.agents.directory.FilesHistory;
-import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.git.UnreadableRepositoryException;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planner.ClusterStore;
@@ -71,7 +71,8 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
   }
 
   private static boolean canGoBack(List<SourceSubmission.Refused> zones) {
-    return !zones.isEmpty() && zones.stream().noneMatch(it -> it.standing() == VersionComparison.FORBIDDEN);
+    return !zones.isEmpty()
+        && zones.stream().noneMatch(it -> it.standing() == VersionComparison.FORBIDDEN);
   }
 
   private void accept(List<SourceSubmission.Refused> zones) {
@@ -115,7 +116,8 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
         .withdrawn()
         .forEach(plan ->
             console.note(
-                "Plan %d is abandoned, because it contains names that have left the files.".formatted(plan)));
+                "Plan %d is abandoned, because it contains names that have left the files."
+                    .formatted(plan)));
     if (result.left() > 0) {
       console.note(
           "%s left the files. 'holdfast drift' shows what becomes of each."
@@ -138,7 +140,9 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
   private <T> void noteSome(List<T> all, Function<T, String> text) {
     all.stream().limit(NAMES_SHOWN).map(text).forEach(console::note);
     if (all.size() > NAMES_SHOWN) {
-      console.note("The list omits %s.".formatted(Texts.counted(all.size() - NAMES_SHOWN, "more such line")));
+      console.note(
+          "The list omits %s."
+              .formatted(Texts.counted(all.size() - NAMES_SHOWN, "more such line")));
     }
   }
 

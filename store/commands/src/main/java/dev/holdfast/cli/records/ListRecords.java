@@ -37,8 +37,7 @@ final class ListRecords extends ClusterCommand {
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description =
-          "List at most this many names. A note reports if there are more. Default: all.")
+      description = "List at most this many names. A note reports if there are more. Default: all.")
   private long limit = Long.MAX_VALUE;
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();

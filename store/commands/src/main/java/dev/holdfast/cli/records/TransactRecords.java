@@ -85,6 +85,9 @@ final class TransactRecords extends ClusterCommand {
     return response.getGeneration() == 0
         ? branch + " and changed nothing."
         : "%s and changed %s, by generation %d."
-            .formatted(branch, Texts.counted(response.getEnactedCount(), "name"), response.getGeneration());
+            .formatted(
+                branch,
+                Texts.counted(response.getEnactedCount(), "name"),
+                response.getGeneration());
   }
 }

@@ -16,8 +16,9 @@ import picocli.CommandLine.Parameters;
 /// Takes a permission back.
 @Command(
     name = "revoke",
-    description = "Revokes a permission to retire names. Names that still wait for their delay"
-        + " stay live.",
+    description =
+        "Revokes a permission to retire names. Names that still wait for their delay"
+            + " stay live.",
     footer = "  holdfast retire revoke eu.example.")
 final class RevokeRetiring extends ClusterCommand {
 

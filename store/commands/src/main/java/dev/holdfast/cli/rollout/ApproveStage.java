@@ -70,8 +70,7 @@ final class ApproveStage extends ClusterCommand {
             result.getPhase() == RollOutPhase.ROLL_OUT_PHASE_DONE
                 ? "Rollout %d is done, and has changed %s."
                     .formatted(result.getId(), RollOutText.names(result.getEndpointCount()))
-                : "Rollout %d goes on with stage %d."
-                    .formatted(result.getId(), result.getStage()));
+                : "Rollout %d goes on with stage %d.".formatted(result.getId(), result.getStage()));
     return ExitCode.DONE;
   }
 }

@@ -81,15 +81,13 @@ final class RollOutText {
 
   static String of(ZoneRollOut zone) {
     if (!zone.hasPolicy()) {
-      return "Zone %s has no rollout policy, so plans change it at once."
-          .formatted(zone.getZone());
+      return "Zone %s has no rollout policy, so plans change it at once.".formatted(zone.getZone());
     }
     RollOut rollOut = zone.getRollout();
     List<String> lines = new ArrayList<>();
     lines.add(
         zone.hasRollout()
-            ? "Rollout %d of zone %s is %s."
-                .formatted(rollOut.getId(), zone.getZone(), state(zone))
+            ? "Rollout %d of zone %s is %s.".formatted(rollOut.getId(), zone.getZone(), state(zone))
             : "Zone %s has had no rollout yet.".formatted(zone.getZone()));
     lines.add(line("Policy", policy(zone.getPolicy())));
     if (isRunning(zone)) {

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The file in a data directory that lists the running processes, one per line with tabs between the
-/// fields. It is replaced atomically.
+/// The file in a data directory that lists the running processes, one per line with tabs between
+/// the fields. It is replaced atomically.
 public record StateFile(Path file) {
 
   private static final String NAME = "running";

@@ -131,7 +131,11 @@ public final class AnswerCache {
   /// Adds the answer for one variant to `all`, unless that has left the cache or the zones have
   /// changed since `version`.
   synchronized void addVariant(
-      Version version, FastPathQuery query, CompiledAnswer all, int variant, CompiledAnswer answer) {
+      Version version,
+      FastPathQuery query,
+      CompiledAnswer all,
+      int variant,
+      CompiledAnswer answer) {
     AnswerTable answers = current.answers;
     CompiledVariants variants = all.variants().orElseThrow();
     if (version != current

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// Compiles the response to a [FastPathQuery], and adds it to the cache if it is likely to be needed
-/// again.
+/// Compiles the response to a [FastPathQuery], and adds it to the cache if it is likely to be
+/// needed again.
 record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) {
 
   private static final Header HEADER = new Header(0, 0);

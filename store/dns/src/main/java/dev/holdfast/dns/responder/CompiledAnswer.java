@@ -68,7 +68,11 @@ record CompiledAnswer(
     response[1] = request[1];
     response[2] |= (byte) (request[2] & 1);
     System.arraycopy(
-        request, FastPathQuery.HEADER_OCTETS, response, FastPathQuery.HEADER_OCTETS, query.nameOctets());
+        request,
+        FastPathQuery.HEADER_OCTETS,
+        response,
+        FastPathQuery.HEADER_OCTETS,
+        query.nameOctets());
     rotation.apply(template, draw.random(), response);
     if (weighted.isPresent() && !hasSignedDraws) {
       var address = draw.one(weighted.get());

@@ -123,8 +123,7 @@ final class FastPathQuery {
         || at + OptRecord.OCTETS + u16(request, at + 9) != length) {
       return false;
     }
-    limit =
-        Math.clamp(u16(request, at + 3), Edns.MIN_PAYLOAD_OCTETS, Transport.UDP_PAYLOAD_OCTETS);
+    limit = Math.clamp(u16(request, at + 3), Edns.MIN_PAYLOAD_OCTETS, Transport.UDP_PAYLOAD_OCTETS);
     flags = (byte) (request[at + 7] < 0 ? request[at + 7] & DO_AND_CO : 0);
     hash = dnssecOk() ? withDnssec(hash) : hash;
     return readOptions(request, at + OptRecord.OCTETS, length);

@@ -64,8 +64,8 @@ public final class DatagramBatch {
   private static final int IPV4_ADDRESS = 4;
   private static final int IPV6_ADDRESS = 8;
 
-  /// The third 32-bit word of an IPv4-mapped IPv6 address (`::ffff:0:0/96`), as a little-endian
-  /// CPU reads it.
+  /// The third 32-bit word of an IPv4-mapped IPv6 address (`::ffff:0:0/96`), as a little-endian CPU
+  /// reads it.
   private static final int MAPPED = 0xffff_0000;
 
   /// The distance between two datagrams in memory is an odd number of cache lines. Otherwise the

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// A node is two links, one for each half of its network. The lowest bits of a link are its level:
 /// 1 if the network lies in one continent, 2 if in one country, 3 if in one province, and otherwise
 /// 0. A link of level 3 is a leaf, and its other bits are the index of its location. In other links
-///    they are the index of a node.
+/// they are the index of a node.
 ///
 /// A location is packed into a long, with an octet for each character: two for the continent, two
 /// for the country and three for the province. Unknown parts are 0.
@@ -245,7 +245,8 @@ public final class GeoIpTable {
       }
       int level = Math.min(level(lower), level(upper));
       if (level > 0) {
-        long differing = codes.get(firstLocation(words, lower)) ^ codes.get(firstLocation(words, upper));
+        long differing =
+            codes.get(firstLocation(words, lower)) ^ codes.get(firstLocation(words, upper));
         while (level > 0 && (differing & DETAILS.get(level - 1).kept) != 0) {
           level--;
         }

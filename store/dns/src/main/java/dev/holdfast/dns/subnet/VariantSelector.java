@@ -1,7 +1,7 @@
 package dev.holdfast.dns.subnet;
 
-import dev.holdfast.record.Network;
 import dev.holdfast.record.GeoLocation;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +123,8 @@ public final class VariantSelector {
 
   /// An unroutable client has the location of its resolver (RFC 7871, section 11.3). Any other
   /// client gets the default rule, with a scope that excludes the unroutable networks.
-  private Choice withoutLocation(ClientSubnet client, byte[] resolver, GeoIpTable table, int leastScope) {
+  private Choice withoutLocation(
+      ClientSubnet client, byte[] resolver, GeoIpTable table, int leastScope) {
     int scope = leastScope;
     for (ClientSubnet network : UNROUTABLE) {
       if (network.isV6() == client.isV6()) {

@@ -1,9 +1,9 @@
 package dev.holdfast.dns.text;
 
 import dev.holdfast.drain.NetworkText;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.GeoLocation;
 import java.util.Locale;
 import java.util.Set;
 

@@ -40,7 +40,8 @@ public final class ValueReview {
     for (String name : relativeNames(type, meant)) {
       if (!name.contains(".")) {
         throw new InvalidRecordException(
-            "'%s' is not a fully qualified name; write it with its zone and its final dot".formatted(name));
+            "'%s' is not a fully qualified name; write it with its zone and its final dot"
+                .formatted(name));
       }
     }
     return meant;

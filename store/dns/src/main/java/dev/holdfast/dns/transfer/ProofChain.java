@@ -117,7 +117,8 @@ record ProofChain(Zone zone, TreePMap<DomainName, DomainName> names) {
     return !name.equals(zone.name()) && zone.contents(name).has(RecordType.NS);
   }
 
-  /// The owner of the record that precedes `proofOwner` in the chain, whether or not `proofOwner` is in it.
+  /// The owner of the record that precedes `proofOwner` in the chain, whether or not `proofOwner`
+  /// is in it.
   DomainName before(DomainName proofOwner) {
     return Optional.ofNullable(names.lowerKey(proofOwner)).orElse(names.lastKey());
   }

@@ -98,17 +98,23 @@ final class SignedTransfers {
           SortedSet<DomainName> proofOwners = new TreeSet<>();
           for (DomainName name : names) {
             DomainName proofOwner = ProofChain.proofOwner(zone, name);
-            proofOwners.addAll(List.of(proofOwner, then.chain().before(proofOwner), now.chain().before(proofOwner)));
+            proofOwners.addAll(
+                List.of(
+                    proofOwner, then.chain().before(proofOwner), now.chain().before(proofOwner)));
           }
           addRenewed(earlier, zone, zone.endpoints().keySet(), names);
           addRenewed(earlier, zone, now.chain().names().keySet(), proofOwners);
           return List.of(
               List.of(SignedCopy.soa(then.signer())).iterator(),
               each(names, name -> missing(then.data(name), now.data(name))),
-              each(proofOwners, proofOwner -> missing(then.proof(proofOwner), now.proof(proofOwner))),
+              each(
+                  proofOwners,
+                  proofOwner -> missing(then.proof(proofOwner), now.proof(proofOwner))),
               List.of(SignedCopy.soa(now.signer())).iterator(),
               each(names, name -> missing(now.data(name), then.data(name))),
-              each(proofOwners, proofOwner -> missing(now.proof(proofOwner), then.proof(proofOwner))));
+              each(
+                  proofOwners,
+                  proofOwner -> missing(now.proof(proofOwner), then.proof(proofOwner))));
         });
   }
 

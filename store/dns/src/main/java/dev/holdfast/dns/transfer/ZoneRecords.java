@@ -39,8 +39,8 @@ final class ZoneRecords implements Iterator<OwnedSet> {
     this.endpoints = zone.endpoints().entrySet().iterator();
   }
 
-  /// Reads the next names in several passes, so that the CPU fetches the objects of all of
-  /// them from memory in parallel. Reading one name after the other takes a third longer in a large
+  /// Reads the next names in several passes, so that the CPU fetches the objects of all of them
+  /// from memory in parallel. Reading one name after the other takes a third longer in a large
   /// zone.
   ///
   /// @return 0 at the end of the zone. Otherwise a number that depends on every object, so that the

@@ -73,7 +73,8 @@ final class CollectedSet {
     boolean known = contains(next);
     if (!known && (type.equals(RecordType.CNAME) || type.equals(RecordType.DNAME))) {
       throw new InvalidRecordException(
-          "a second %s; the first is at %s, and a name may have only one".formatted(type, position));
+          "a second %s; the first is at %s, and a name may have only one"
+              .formatted(type, position));
     }
     int chosen = chooseTtl(where, ttlSeconds, apart, remarks);
     if (known) {

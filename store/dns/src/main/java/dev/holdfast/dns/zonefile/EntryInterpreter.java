@@ -114,7 +114,8 @@ final class EntryInterpreter {
   private Optional<DomainName> zoneName(FilePosition position, String text) {
     Optional<DomainName> name = origin.wholeName(text);
     name.ifPresent(whole ->
-        remarks.add(position, "'%s' has no final dot and is taken for '%s'", Excerpt.of(text), whole));
+        remarks.add(
+            position, "'%s' has no final dot and is taken for '%s'", Excerpt.of(text), whole));
     return name;
   }
 
@@ -170,9 +171,11 @@ final class EntryInterpreter {
     if (apexIsDotless && !originIsStated && Origin.isDotless(new Words(line.rdata()).peek())) {
       origin = new Origin.Dotless(new Origin.Known(name));
       remarks.add(
-          position, "the file has no final dots, so names with several labels are read as absolute");
+          position,
+          "the file has no final dots, so names with several labels are read as absolute");
     }
-    SoaText soa = SoaText.parse(line.rdata(), origin, remark -> remarks.add(position, "%s", remark));
+    SoaText soa =
+        SoaText.parse(line.rdata(), origin, remark -> remarks.add(position, "%s", remark));
     int ttlSeconds = reading.ttls().ofSoa(line.ttlSeconds(), soa.minimumSeconds());
     reading.zone().addSoa(position, name, soa, ttlSeconds);
   }

@@ -151,7 +151,8 @@ final class ZoneCollector {
   }
 
   /// Like [#add], for a record of `$GENERATE`. Such a record does not interrupt a run.
-  void addGenerated(FilePosition position, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
+  void addGenerated(
+      FilePosition position, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
     if (isOutside(position, name)) {
       return;
     }
@@ -214,7 +215,8 @@ final class ZoneCollector {
   private void checkNameServers(Apex apex) {
     OwnerRecords atApex = owners.get(apex.name());
     if (atApex == null || !atApex.has(RecordType.NS)) {
-      problems.add(apex.position(), "the zone %s has no NS record at its apex".formatted(apex.name()));
+      problems.add(
+          apex.position(), "the zone %s has no NS record at its apex".formatted(apex.name()));
     }
   }
 

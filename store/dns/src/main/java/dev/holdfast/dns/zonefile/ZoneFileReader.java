@@ -52,7 +52,10 @@ public final class ZoneFileReader {
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
   public static ZoneFile readPlan(
-      Path file, DomainName zone, Consumer<Path> included, BiConsumer<DomainName, FilePosition> positions)
+      Path file,
+      DomainName zone,
+      Consumer<Path> included,
+      BiConsumer<DomainName, FilePosition> positions)
       throws IOException {
     return read(file, new Origin.Known(zone), Optional.of(new Planned(zone, positions)), included);
   }

@@ -103,7 +103,8 @@ final class ZoneReview implements DelegationReview.Subject<OwnerRecords> {
 
   @Override
   public void report(DelegationReview.Finding finding) {
-    FilePosition position = owners.get(finding.owner()).find(finding.type()).orElseThrow().position();
+    FilePosition position =
+        owners.get(finding.owner()).find(finding.type()).orElseThrow().position();
     remarks.add(position, finding.format(), finding.values().toArray());
   }
 }

@@ -49,9 +49,12 @@ class ResponseWriterTest {
         Message read =
             Messages.read(ResponseWriter.write(query, answer, List.of(), WHOLE, 1232).octets());
 
-        String position = "-Dholdfast.seed=%d, round %d, %s".formatted(seed, round, query.question());
+        String position =
+            "-Dholdfast.seed=%d, round %d, %s".formatted(seed, round, query.question());
         assertThat(texts(read, Section.ANSWER)).as(position).isEqualTo(texts(answer.answer()));
-        assertThat(texts(read, Section.AUTHORITY)).as(position).isEqualTo(texts(answer.authority()));
+        assertThat(texts(read, Section.AUTHORITY))
+            .as(position)
+            .isEqualTo(texts(answer.authority()));
         List<OwnedSet> additional = new ArrayList<>(answer.glue());
         additional.addAll(answer.additional());
         assertThat(texts(read, Section.ADDITIONAL)).as(position).isEqualTo(texts(additional));

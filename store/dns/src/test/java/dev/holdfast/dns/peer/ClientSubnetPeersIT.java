@@ -147,9 +147,7 @@ class ClientSubnetPeersIT {
             DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .responses(
                     new ResponseOptions(
-                        Optional.empty(),
-                        ServerCookies.random(),
-                        GeoIpFile.of(Optional.of(geoIp))))
+                        Optional.empty(), ServerCookies.random(), GeoIpFile.of(Optional.of(geoIp))))
                 .build(),
             () -> zones,
             () -> queries.incrementAndGet() > 0,
@@ -262,7 +260,9 @@ class ClientSubnetPeersIT {
             UNBOUND.formatted(
                 resolver.getPort(), directory, holdfast.addresses().getFirst().getPort()));
     try (ChildProcess unbound =
-        Program.of("unbound", "-d", "-c", file.toString()).logTo(directory.resolve("log")).start()) {
+        Program.of("unbound", "-d", "-c", file.toString())
+            .logTo(directory.resolve("log"))
+            .start()) {
       awaitAnswer(resolver);
       int cached = 0;
       for (int i = 0; i < 10_000; i++) {

@@ -74,7 +74,8 @@ class PeerDifferenceIT {
     StringWriter text = new StringWriter();
     ZoneFileWriter.write(zone, text);
     try (ZoneFileServer peer =
-            ZoneFileServer.start(kind, directory, zone.apex().toString(), text.toString(), List.of());
+            ZoneFileServer.start(
+                kind, directory, zone.apex().toString(), text.toString(), List.of());
         DnsServer front =
             DnsServer.start(
                 DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0)),

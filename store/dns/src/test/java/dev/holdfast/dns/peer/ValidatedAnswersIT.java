@@ -155,7 +155,8 @@ class ValidatedAnswersIT {
       Path anchor = directory.resolve("anchor");
       try (Unbound beforeNsd = Unbound.before(nsd.address(), ZONE, anchor, directory.resolve("1"));
           Unbound beforeHoldfast =
-              Unbound.before(holdfast.addresses().getFirst(), ZONE, anchor, directory.resolve("2"))) {
+              Unbound.before(
+                  holdfast.addresses().getFirst(), ZONE, anchor, directory.resolve("2"))) {
         awaitAnswer(beforeNsd.address());
         awaitAnswer(beforeHoldfast.address());
         compare(beforeHoldfast, beforeNsd, options.contains("-A"));

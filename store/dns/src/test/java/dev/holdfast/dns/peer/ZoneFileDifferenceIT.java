@@ -77,7 +77,8 @@ class ZoneFileDifferenceIT {
                     + " zone")
             .flatMap(line -> Stream.of(line.split(" ")))
             .toList();
-    int exitCode = Program.of(command).in(directory).logTo(directory.resolve("log")).run().exitCode();
+    int exitCode =
+        Program.of(command).in(directory).logTo(directory.resolve("log")).run().exitCode();
     return exitCode == 0 ? Optional.of(ZoneFileReader.read(out, APEX)) : Optional.empty();
   }
 }

@@ -134,7 +134,9 @@ class SignedHereIT {
           server.axfr(SampleZone.APEX).reversed().stream().map(Record::toString).toList());
 
       assertThat(
-              Program.of("dnssec-verify", "-z", "-o", SampleZone.APEX, "zone").in(directory).output())
+              Program.of("dnssec-verify", "-z", "-o", SampleZone.APEX, "zone")
+                  .in(directory)
+                  .output())
           .contains("Zone fully signed");
       if (round == 0) {
         // Knot refuses the names below a DNAME that later rounds have.

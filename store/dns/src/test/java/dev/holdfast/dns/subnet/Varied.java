@@ -3,8 +3,8 @@ package dev.holdfast.dns.subnet;
 import dev.holdfast.dns.responder.Messages;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.record.Clients;
-import dev.holdfast.record.Network;
 import dev.holdfast.record.GeoLocation;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -25,7 +25,8 @@ public final class Varied {
   /// @param rules such as `10.0.0.0/8 EU -> 192.0.2.1`
   public static RecordSets set(RecordType type, String defaultVariant, String... rules) {
     List<RecordSet> parts =
-        Stream.concat(Stream.of(defaultVariant), Stream.of(rules).map(rule -> rule.split(" -> ")[1]))
+        Stream.concat(
+                Stream.of(defaultVariant), Stream.of(rules).map(rule -> rule.split(" -> ")[1]))
             .map(values -> plain(type, List.of(values.split(" "))))
             .toList();
     List<Clients> conditions =

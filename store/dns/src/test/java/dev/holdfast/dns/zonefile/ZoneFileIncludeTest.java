@@ -140,7 +140,8 @@ class ZoneFileIncludeTest {
 
     assertThat(zone.soa().primary()).isEqualTo(DomainName.of("ns1.example.com."));
     assertThat(zone.endpoints()).containsKey(DomainName.of("www.example.com."));
-    assertThat(ZoneFileReader.readWithFallback(directory.resolve("plain.zone"), DomainName.of("old.")))
+    assertThat(
+            ZoneFileReader.readWithFallback(directory.resolve("plain.zone"), DomainName.of("old.")))
         .isEqualTo(zone);
   }
 
@@ -159,7 +160,8 @@ class ZoneFileIncludeTest {
   void anOriginInTheFileWinsOverTheFallback() throws IOException {
     write("own.zone", "$ORIGIN example.com.\n" + HEAD);
 
-    assertThat(ZoneFileReader.readWithFallback(directory.resolve("own.zone"), DomainName.of("old.")))
+    assertThat(
+            ZoneFileReader.readWithFallback(directory.resolve("own.zone"), DomainName.of("old.")))
         .isEqualTo(ZoneFileReader.read(directory.resolve("own.zone")));
   }
 

@@ -142,7 +142,8 @@ class ZoneFileProblemsTest {
     assertThat(problemsOf("@ 60 SOA a b 1 2 3 4 5\n"))
         .containsExactly(
             new Problem(
-                new FilePosition("test.zone", 1), "the zone example.com. has no NS record at its apex"));
+                new FilePosition("test.zone", 1),
+                "the zone example.com. has no NS record at its apex"));
   }
 
   @Test
@@ -184,7 +185,9 @@ class ZoneFileProblemsTest {
                 d 60 A 7.8.9
                 """);
 
-    assertThat(problems).extracting(problem -> problem.position().line()).containsExactly(3, 4, 5, 9);
+    assertThat(problems)
+        .extracting(problem -> problem.position().line())
+        .containsExactly(3, 4, 5, 9);
   }
 
   @Test

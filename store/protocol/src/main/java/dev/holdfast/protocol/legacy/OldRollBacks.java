@@ -216,8 +216,8 @@ public final class OldRollBacks {
     }
   }
 
-  /// Before `ROLL_BACK_OF_CHANGES`, the rollback of a plan restores all endpoints at which the
-  /// plan is live, whether it changed them or not.
+  /// Before `ROLL_BACK_OF_CHANGES`, the rollback of a plan restores all endpoints at which the plan
+  /// is live, whether it changed them or not.
   public static List<DomainName> liveFrom(State state, long generation) {
     if (PlanChanges.isKnownCleaned(state, generation)) {
       return liveInZones(state, generation);

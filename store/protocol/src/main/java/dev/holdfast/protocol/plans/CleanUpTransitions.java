@@ -126,8 +126,8 @@ public final class CleanUpTransitions {
         .toList();
   }
 
-  /// Only the plan's own endpoints and external providers are checked, so the cost does not grow with
-  /// the store.
+  /// Only the plan's own endpoints and external providers are checked, so the cost does not grow
+  /// with the store.
   static Optional<Outcome.Spared> neededFor(
       State state, NameLookup names, Coverage coverage, Plan.Sealed plan) {
     Optional<Outcome.Spared> need = neededOutside(state, plan);

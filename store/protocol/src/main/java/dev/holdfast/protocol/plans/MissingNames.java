@@ -33,9 +33,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What would become of the live names that previewed files lack. [OrphanScan] has the rules.
-/// This class chooses the names that it would be asked about, and the state in which it would be
-/// asked.
+/// What would become of the live names that previewed files lack. [OrphanScan] has the rules. This
+/// class chooses the names that it would be asked about, and the state in which it would be asked.
 public final class MissingNames {
 
   /// The live names of one zone that the files lack.

@@ -20,8 +20,7 @@ import java.util.Optional;
 /// The endpoints that a plan has changed, as far as their histories show it. A plan does not change
 /// an endpoint that it only restates, although the endpoint takes its generation.
 ///
-/// @param current those with a record set that no edit has changed since. A rollback restores
-///   these
+/// @param current those with a record set that no edit has changed since. A rollback restores these
 /// @param replaced those that something else has changed since
 /// @param unknown those that the plan may have changed before format version 6, and that a later
 ///   plan has restated

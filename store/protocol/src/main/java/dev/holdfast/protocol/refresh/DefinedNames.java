@@ -29,7 +29,8 @@ final class DefinedNames {
 
   private final Map<Definition, Group> byDefinition = new LinkedHashMap<>();
 
-  /// The keys of checks are long, so only their hashes are kept. A collision costs a needless check.
+  /// The keys of checks are long, so only their hashes are kept. A collision costs a needless
+  /// check.
   private final Map<Integer, Set<Group>> byCheck = new HashMap<>();
 
   void add(DomainName owner, Definition definition) {

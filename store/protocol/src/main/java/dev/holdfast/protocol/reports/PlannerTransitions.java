@@ -126,7 +126,9 @@ public final class PlannerTransitions {
     String key = command.planner();
     // A peer that has the same zones removes the report of a lost planner.
     boolean isLost =
-        Optional.ofNullable(state.verdicts().voters().get(key)).filter(ReporterSession::isLost).isPresent();
+        Optional.ofNullable(state.verdicts().voters().get(key))
+            .filter(ReporterSession::isLost)
+            .isPresent();
     if (!isLost && !state.planners().byKey().containsKey(key)) {
       return unknown(state, key);
     }

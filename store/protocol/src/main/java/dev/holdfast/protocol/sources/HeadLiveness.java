@@ -140,8 +140,8 @@ public final class HeadLiveness {
   private void zoneChanged(DomainName apex, Optional<Zone> was, Optional<Zone> is) {
     if (was.isEmpty() || is.isEmpty()) {
       sources =
-          sources.revised(
-              it -> it.zone().isWithin(apex) || apex.isWithin(it.zone()) ? it.markedDirty(change) : it);
+          sources.revised(it ->
+              it.zone().isWithin(apex) || apex.isWithin(it.zone()) ? it.markedDirty(change) : it);
       return;
     }
     List<SourceZone> heads =

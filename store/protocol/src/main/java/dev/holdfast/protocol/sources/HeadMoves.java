@@ -26,8 +26,8 @@ import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Sources;
-import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
@@ -293,7 +293,8 @@ public final class HeadMoves {
     }
     Head head = stored.head();
     if (comparison != VersionComparison.AT_HEAD) {
-      replaced.merge(head.version().checkout(), comparison == VersionComparison.CHOSEN, Boolean::logicalOr);
+      replaced.merge(
+          head.version().checkout(), comparison == VersionComparison.CHOSEN, Boolean::logicalOr);
       if (head.accepted().filter(version::isSameAs).isPresent()) {
         // The operator prefers this version to what planners of an earlier release have written.
         head = head.with(head.progress().mixed(false));

@@ -60,8 +60,7 @@ final class MarkedNames {
   }
 
   static boolean isOrphan(SourceZone stored, NameState name) {
-    return OrphanScan.canBeOrphan(name)
-        && stored.zone().isWithin(name.zone().orElseThrow().name());
+    return OrphanScan.canBeOrphan(name) && stored.zone().isWithin(name.zone().orElseThrow().name());
   }
 
   SortedMap<DomainName, Fate> fates() {

@@ -56,8 +56,8 @@ public final class SourceTransitions {
                 .membershipOf(command.planner())
                 .filter(Membership::isCertain)
                 .or(() -> find(state, command.files(), mayJoin))
-                .orElseGet(
-                    () -> new Membership(freeName(state.sources(), command.files().directory()), true))
+                .orElseGet(() ->
+                    new Membership(freeName(state.sources(), command.files().directory()), true))
             : new Membership(command.source(), true);
     if (!mayJoin.test(membership.source())) {
       return Transition.refused(state, new Refusal.SourceOfOthers(membership.source()));
@@ -136,10 +136,12 @@ public final class SourceTransitions {
   }
 
   /// @param shared how many names of the sample the source has or had
-  private record Similarity(String source, boolean isSameLocation, boolean isMostOfBoth, int shared) {}
+  private record Similarity(
+      String source, boolean isSameLocation, boolean isMostOfBoth, int shared) {}
 
   /// @param heads for each name of the sample, those that could have it
-  private static Similarity similarity(Source source, FilesSample files, List<List<SourceZone>> heads) {
+  private static Similarity similarity(
+      Source source, FilesSample files, List<List<SourceZone>> heads) {
     Set<DomainName> former = new HashSet<>(source.files().names());
     former.addAll(source.retired());
     SortedMap<DomainName, Integer> sizes = new TreeMap<>();

@@ -12,8 +12,8 @@ import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceZone;
-import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
+import dev.holdfast.source.VersionComparison;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +88,8 @@ public final class VersionOrder {
     this.reported = head.copyOf(offer.planner()).filter(it -> it.version().isSameAs(version));
   }
 
-  public static VersionComparison judge(State state, String caller, Offer offer, Offer.OfZone offered) {
+  public static VersionComparison judge(
+      State state, String caller, Offer offer, Offer.OfZone offered) {
     Optional<SourceZone> stored = state.sources().find(offer.source(), offered.zone());
     if (!PlannerScope.ofCaller(state, caller).reachesFilesOf(offered.zone())
         || stored.filter(it -> !plansAll(state, caller, it)).isPresent()) {

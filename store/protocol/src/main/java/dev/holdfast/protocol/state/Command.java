@@ -204,8 +204,8 @@ public sealed interface Command {
 
   /// Keeps a plan from cleanup while an enactor pushes it to an external provider.
   ///
-  /// @param validFor how long the claim lasts, from 1 second to [Limits#MAX_CLAIM]. A second
-  ///   claim of the same plan renews it
+  /// @param validFor how long the claim lasts, from 1 second to [Limits#MAX_CLAIM]. A second claim
+  ///   of the same plan renews it
   @Stored(14)
   record ClaimEnactment(String target, long generation, Duration validFor) implements Command {
     public ClaimEnactment {
@@ -404,8 +404,8 @@ public sealed interface Command {
     }
   }
 
-  /// Ends the manual changes and the rejections at names. Their planner then plans them as it
-  /// would any edit.
+  /// Ends the manual changes and the rejections at names. Their planner then plans them as it would
+  /// any edit.
   ///
   /// @param plan whose rollback ends at all names, with its freezes; 0 for none
   @Stored(41)

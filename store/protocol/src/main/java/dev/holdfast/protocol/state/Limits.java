@@ -74,7 +74,8 @@ public final class Limits {
   static void checkDuration(String what, Duration duration) {
     if (duration.isNegative() || duration.compareTo(MAX_DURATION) > 0) {
       throw new IllegalArgumentException(
-          "%s is %s; it must be from 0 to %d days".formatted(what, duration, MAX_DURATION.toDays()));
+          "%s is %s; it must be from 0 to %d days"
+              .formatted(what, duration, MAX_DURATION.toDays()));
     }
   }
 

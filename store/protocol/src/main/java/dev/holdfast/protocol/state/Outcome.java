@@ -91,8 +91,7 @@ public sealed interface Outcome {
                   reported.alreadyReported(),
                   reported.refused().size());
       case TargetForgotten _ -> "forgotten";
-      case BackendsReported reported ->
-          counted(reported.changed(), "backend") + " went up or down";
+      case BackendsReported reported -> counted(reported.changed(), "backend") + " went up or down";
       case PlannerReported _ -> "reported";
       case OrphansReported it ->
           counted(it.retired().size(), "name") + " retired as generation " + it.generation();

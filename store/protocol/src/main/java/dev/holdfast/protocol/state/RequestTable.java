@@ -70,7 +70,8 @@ public record RequestTable(
     if (bySequence.size() == nextSequence) {
       return true;
     }
-    int soonForgotten = Math.max(0, bySequence.size() + IN_FLIGHT_MARGIN - Limits.REMEMBERED_REQUESTS);
+    int soonForgotten =
+        Math.max(0, bySequence.size() + IN_FLIGHT_MARGIN - Limits.REMEMBERED_REQUESTS);
     return !bySequence.isEmpty()
         && bySequence.get(bySequence.firstPlace() + soonForgotten).at().isBefore(then)
         && then.isAfter(now.minus(Limits.REQUEST_MEMORY));

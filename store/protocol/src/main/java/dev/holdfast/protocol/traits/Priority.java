@@ -1,8 +1,8 @@
 package dev.holdfast.protocol.traits;
 
-/// The priority of a request for the log. Repairs go first, because an operator's rollback must
-/// not wait behind the plan that made it necessary. A small change does not wait behind all parts
-/// of a large plan either.
+/// The priority of a request for the log. Repairs go first, because an operator's rollback must not
+/// wait behind the plan that made it necessary. A small change does not wait behind all parts of a
+/// large plan either.
 public enum Priority {
   /// A request with which an operator stops or repairs damage goes before all others.
   FAST,

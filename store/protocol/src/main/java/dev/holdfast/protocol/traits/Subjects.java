@@ -40,7 +40,8 @@ final class Subjects {
 
   static List<String> of(Command.EnactPlan enact) {
     return about(
-        plan(enact.generation()), enact.wantedOnly() ? "its remaining names" : scope(enact.scope()));
+        plan(enact.generation()),
+        enact.wantedOnly() ? "its remaining names" : scope(enact.scope()));
   }
 
   static List<String> of(Command.DeleteRecordSets delete) {
@@ -56,9 +57,7 @@ final class Subjects {
 
   static List<String> of(Command.ReportEnactment report) {
     return about(
-        "target " + report.target(),
-        plan(report.generation()),
-        names(report.endpoints().size()));
+        "target " + report.target(), plan(report.generation()), names(report.endpoints().size()));
   }
 
   static List<String> of(Offer offer) {

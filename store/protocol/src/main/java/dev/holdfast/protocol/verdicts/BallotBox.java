@@ -107,8 +107,8 @@ final class BallotBox {
         });
   }
 
-  /// The ballots that differ from `group` only by moved callers, or all if there is none.
-  /// Otherwise a planner that gains a role in a zone could bring along the verdict of its own zone.
+  /// The ballots that differ from `group` only by moved callers, or all if there is none. Otherwise
+  /// a planner that gains a role in a zone could bring along the verdict of its own zone.
   private static List<Ballot> ofSameNames(
       List<Ballot> before, List<String> group, List<String> moved) {
     UnaryOperator<List<String>> unmoved =
@@ -119,8 +119,8 @@ final class BallotBox {
     return same.isEmpty() ? before : same;
   }
 
-  /// The ballot of `group`. A new one goes on from the ballot that has most of its callers and
-  /// the fewest others.
+  /// The ballot of `group`. A new one goes on from the ballot that has most of its callers and the
+  /// fewest others.
   private Optional<Ballot> continued(List<Ballot> before, List<String> group) {
     return before.stream()
         .filter(it -> !Collections.disjoint(it.callers(), group))
@@ -133,10 +133,7 @@ final class BallotBox {
                 ? it
                 : new Ballot(group, it.votes(), it.verdict(), it.revision())
                     .recounted(
-                        Optional.empty(),
-                        vote -> !group.contains(vote.caller()),
-                        now,
-                        revision));
+                        Optional.empty(), vote -> !group.contains(vote.caller()), now, revision));
   }
 
   /// How many verdicts have gone up or down by [#remove].

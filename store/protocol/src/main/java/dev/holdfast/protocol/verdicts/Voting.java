@@ -3,9 +3,9 @@ package dev.holdfast.protocol.verdicts;
 import dev.holdfast.backend.Ballot;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.backend.ReporterSession;
 import dev.holdfast.backend.Verdicts;
 import dev.holdfast.backend.Vote;
-import dev.holdfast.backend.ReporterSession;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Backend;
@@ -138,7 +138,10 @@ public final class Voting {
                 : session);
     List<String> expiredPeers = session.expiredPeers();
     report.backends().forEach(backend -> cast(planner, backend, expiredPeers));
-    if (sessions.get(planner).unconfirmedFor().equals(Optional.of(ReporterSession.SESSION_TIMEOUT))) {
+    if (sessions
+        .get(planner)
+        .unconfirmedFor()
+        .equals(Optional.of(ReporterSession.SESSION_TIMEOUT))) {
       removeUnconfirmedVotes(planner);
     }
     if (!known.map(ReporterSession::expiredPeers).orElse(List.of()).containsAll(expiredPeers)) {
@@ -293,7 +296,8 @@ public final class Voting {
 
   private List<String> silentReporters() {
     return sessions.keySet().stream()
-        .filter(it -> state.backends().find(it).isEmpty() || sessions.get(it).isSilent(state.clock()))
+        .filter(
+            it -> state.backends().find(it).isEmpty() || sessions.get(it).isSilent(state.clock()))
         .toList();
   }
 

@@ -1,8 +1,8 @@
 package dev.holdfast.protocol.write;
 
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.MaxEndpointsChanged;
-import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.protocol.state.Refusal;

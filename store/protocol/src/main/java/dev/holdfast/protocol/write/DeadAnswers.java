@@ -100,8 +100,8 @@ final class DeadAnswers {
         .anyMatch(this::works);
   }
 
-  /// The parts of `set` whose clients get the default rule after the edit. They include the clients of
-  /// a rule that the edit removes.
+  /// The parts of `set` whose clients get the default rule after the edit. They include the clients
+  /// of a rule that the edit removes.
   private static Stream<RecordSet> outside(List<Clients> conditions, RecordSet set) {
     return IntStream.rangeClosed(0, set.variants().size())
         .filter(number -> number == 0 || !conditions.contains(set.conditions().get(number - 1)))

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Updates the [BudgetCharges] of the names that an accepted command changes, and refunds the deletions
-/// whose record sets are all back. This is `Settled` in `Routine.tla`.
+/// Updates the [BudgetCharges] of the names that an accepted command changes, and refunds the
+/// deletions whose record sets are all back. This is `Settled` in `Routine.tla`.
 ///
 /// Terraform changes a TTL by a deletion and an addition. The store cannot know at the deletion
 /// whether the addition will follow, so it charges the deletion and refunds it afterwards.

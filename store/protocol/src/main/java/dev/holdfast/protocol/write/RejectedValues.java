@@ -16,8 +16,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps plans from bringing a value that a rollback has rejected, and ends the rejections that
-/// the writes of one command settle.
+/// Keeps plans from bringing a value that a rollback has rejected, and ends the rejections that the
+/// writes of one command settle.
 ///
 /// A plan that follows files leaves a rejected record set alone, so that the name's other record
 /// sets go on. Any other plan is refused at that name.

@@ -15,8 +15,8 @@ final class VariantRules {
   /// Returns the reason why the name may not get `next`, if there is one.
   ///
   /// A client that is older than variants, a zone file and a DNS update all describe a record set
-  /// by its default rule alone. Writing that back would send every client to the default rule, so it
-  /// needs an override.
+  /// by its default rule alone. Writing that back would send every client to the default rule, so
+  /// it needs an override.
   static Optional<Refusal> refusal(
       State state, Writer writer, NameState name, RecordSets next, OverrideUse overrides) {
     if (next.hasVariants() && next.has(RecordType.RRSIG)) {

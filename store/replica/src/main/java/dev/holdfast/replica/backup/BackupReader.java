@@ -126,7 +126,8 @@ public final class BackupReader {
     try (InputStream in = open()) {
       if (!Arrays.equals(in.readNBytes(BackupFileFormat.MAGIC.length), BackupFileFormat.MAGIC)) {
         throw InvalidBackupException.of(
-            file, "is no backup: it has no backup header; use a file that 'holdfast backup save' has written");
+            file,
+            "is no backup: it has no backup header; use a file that 'holdfast backup save' has written");
       }
     }
   }

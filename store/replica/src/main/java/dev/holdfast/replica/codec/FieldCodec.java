@@ -4,7 +4,8 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.util.function.Function;
 
-/// How values of one type are stored: as the value of one Protobuf field. [FieldCodecs] has them all.
+/// How values of one type are stored: as the value of one Protobuf field. [FieldCodecs] has them
+/// all.
 interface FieldCodec {
 
   /// Protobuf's wire type.

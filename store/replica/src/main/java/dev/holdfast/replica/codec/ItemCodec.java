@@ -158,7 +158,8 @@ final class ItemCodec {
     }
   }
 
-  static void charges(ItemEncoder encoder, DomainName zone, DomainName owner, BudgetCharges charges) {
+  static void charges(
+      ItemEncoder encoder, DomainName zone, DomainName owner, BudgetCharges charges) {
     of(encoder, Item.CHARGES).name(zone).name(owner).stored(charges);
   }
 

@@ -143,7 +143,10 @@ final class StateItems {
         was.map(it -> it.settings().guardsAt()),
         is.map(it -> it.settings().guardsAt()),
         (owner, set, reset) ->
-            pair(set, reset, (encoder, settings) -> ItemCodec.guardsAt(encoder, name, owner, settings)));
+            pair(
+                set,
+                reset,
+                (encoder, settings) -> ItemCodec.guardsAt(encoder, name, owner, settings)));
     endpoints(was)
         .differences(endpoints(is), (owner, before, after) -> endpoint(name, owner, before, after));
   }
@@ -171,7 +174,10 @@ final class StateItems {
     Optional<Provenance> then = provenance(was);
     Optional<Provenance> now = provenance(is);
     if (!then.equals(now)) {
-      pair(then, now, (encoder, provenance) -> ItemCodec.provenance(encoder, zone, owner, provenance));
+      pair(
+          then,
+          now,
+          (encoder, provenance) -> ItemCodec.provenance(encoder, zone, owner, provenance));
     }
     Optional<Pools> had = was.map(Endpoint::pools).filter(it -> !it.isEmpty());
     Optional<Pools> has = is.map(Endpoint::pools).filter(it -> !it.isEmpty());
@@ -245,8 +251,8 @@ final class StateItems {
     sink.item(sign, encoder);
   }
 
-  /// Reports the definitions that `endpoint` has and `other` lacks. An edit and the failovers
-  /// after it have the same fence, and share one item.
+  /// Reports the definitions that `endpoint` has and `other` lacks. An edit and the failovers after
+  /// it have the same fence, and share one item.
   private void definitions(
       int sign,
       DomainName zone,
@@ -303,7 +309,9 @@ final class StateItems {
             contents(is).intents(),
             (owner, had, has) ->
                 pair(
-                    had, has, (encoder, intent) -> ItemCodec.intent(encoder, generation, owner, intent)));
+                    had,
+                    has,
+                    (encoder, intent) -> ItemCodec.intent(encoder, generation, owner, intent)));
     contents(was)
         .pools()
         .differences(

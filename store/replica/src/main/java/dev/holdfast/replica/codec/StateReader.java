@@ -31,8 +31,8 @@ public final class StateReader {
 
   /// The same.
   ///
-  /// @param heap called repeatedly with the bytes of heap that the state takes so far; an
-  ///   exception from it ends the reading
+  /// @param heap called repeatedly with the bytes of heap that the state takes so far; an exception
+  ///   from it ends the reading
   public static State read(InputStream in, LongConsumer heap) {
     return Decoding.of("a state", () -> new StateReader(heap).readAll(in));
   }

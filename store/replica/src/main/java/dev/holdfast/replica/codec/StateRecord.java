@@ -10,18 +10,18 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Basis;
-import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.BudgetCharges;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import dev.holdfast.freeze.ZoneFreeze;
+import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Retirement;
-import dev.holdfast.guard.BudgetUsage;
 import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.plan.Plan;
@@ -65,9 +65,9 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A state is stored as a stream of these, in the form that [FieldCodecs] gives them. Equal states give
-/// equal streams, byte for byte: maps are written in the order of their keys, and what is shared
-/// is found by value.
+/// A state is stored as a stream of these, in the form that [FieldCodecs] gives them. Equal states
+/// give equal streams, byte for byte: maps are written in the order of their keys, and what is
+/// shared is found by value.
 ///
 /// The order is: one [Totals], the zones by name, the deleted zones by name, the guards of
 /// endpoints by zone and name, the plans by generation, the owners by name, the [StateParts], the

@@ -1,7 +1,7 @@
 package dev.holdfast.replica.consistency;
 
-/// A reason to refuse changes that need more disk space or memory. Failover, deletions, rollback, freezes, reads
-/// and DNS go on: see [AlarmGate].
+/// A reason to refuse changes that need more disk space or memory. Failover, deletions, rollback,
+/// freezes, reads and DNS go on: see [AlarmGate].
 ///
 /// @param node whose alarm it is; one voter's alarm counts for the whole cluster, because each must
 ///   hold what is in the log

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The bytes of heap that are set aside for the failovers of a name. The edit that brings a
-/// definition, or that enlarges the target of an ALIAS, needs this reservation, so a refresh needs none.
+/// definition, or that enlarges the target of an ALIAS, needs this reservation, so a refresh needs
+/// none.
 ///
 /// Names mostly share their answers, but each is charged for its own, because a drain, a guard or a
 /// static record can make any of them differ. For one thread.

@@ -65,7 +65,8 @@ record HeapNeed(long now, long later, int endpoints) {
     };
   }
 
-  /// This need with a larger failover reservation, which a sealed plan takes only when it goes live.
+  /// This need with a larger failover reservation, which a sealed plan takes only when it goes
+  /// live.
   HeapNeed plus(Command command, long reservation) {
     return command instanceof Command.SealPlan
         ? new HeapNeed(now, later + reservation, endpoints)

@@ -164,8 +164,7 @@ public final class StateHeap {
                           excessOfHeads += (gone.isPresent() ? 1 : 0) - (added.isPresent() ? 1 : 0);
                           // Adding first keeps the objects that both have from being measured
                           // again.
-                          added.ifPresent(
-                              it -> count.bytes += endpoint(owner, it, 1, sharedAfter));
+                          added.ifPresent(it -> count.bytes += endpoint(owner, it, 1, sharedAfter));
                           gone.ifPresent(
                               it -> count.bytes -= endpoint(owner, it, -1, sharedBefore));
                           if (hasSameZones
@@ -176,7 +175,8 @@ public final class StateHeap {
                         }));
     reservedForAnswers =
         hasSameZones
-            ? reservedForAnswers + FailoverReservation.difference(before.zones(), after.zones(), edited)
+            ? reservedForAnswers
+                + FailoverReservation.difference(before.zones(), after.zones(), edited)
             : FailoverReservation.of(after.zones());
   }
 
@@ -328,8 +328,8 @@ public final class StateHeap {
   }
 
   private long ballots(String check, List<Ballot> ballots, int sign) {
-    ballots.forEach(
-        it -> reservedForProblems += sign * HeapSizes.reservationForProblem(it.verdict().problem()));
+    ballots.forEach(it ->
+        reservedForProblems += sign * HeapSizes.reservationForProblem(it.verdict().problem()));
     return HeapSizes.of(check, ballots);
   }
 

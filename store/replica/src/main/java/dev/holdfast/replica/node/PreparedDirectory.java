@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
 /// The data directory of a node, after it has been repaired from a crash and compared with what the
 /// other members have seen of it.
 ///
-/// @param halt stops the node, and gives a missing data directory as the reason if that is the cause
+/// @param halt stops the node, and gives a missing data directory as the reason if that is the
+///   cause
 /// @param knownPeers the other members that have ever run
 /// @param seen what this node knows of the directories of other members
 /// @param statusClient asks the other members for their status
@@ -157,6 +158,9 @@ record PreparedDirectory(
 
   ConsensusRecorder.Found found() throws IOException {
     return new ConsensusRecorder.Found(
-        directory().votes().read(), recovered.terms(), attempts.unfinished().or(mark::before), known);
+        directory().votes().read(),
+        recovered.terms(),
+        attempts.unfinished().or(mark::before),
+        known);
   }
 }

@@ -26,8 +26,8 @@ import org.apache.ratis.server.leader.LogAppender;
 /// A heartbeat can commit an entry only at a follower that has acknowledged everything that was
 /// sent to it. The slower of two followers acknowledges after the commit, so a thread polls for
 /// that moment for a limited time. Each follower gets one heartbeat for an entry, and another one
-/// only if the first seems lost. More heartbeats would take the CPU time that a busy machine
-/// needs to answer them.
+/// only if the first seems lost. More heartbeats would take the CPU time that a busy machine needs
+/// to answer them.
 ///
 /// When entries follow each other closely, the next entry carries the commit index, and a heartbeat
 /// would only compete with it. The thread then waits a moment before it sends heartbeats.

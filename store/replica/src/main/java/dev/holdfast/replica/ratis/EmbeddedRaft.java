@@ -85,7 +85,8 @@ public final class EmbeddedRaft implements AutoCloseable {
     requireSpace();
     ProcessExits.keepToOurselves();
     machine.report(observer);
-    LogSync sync = new LogSync(directory, () -> division.map(RaftServer.Division::getRaftLog), halt);
+    LogSync sync =
+        new LogSync(directory, () -> division.map(RaftServer.Division::getRaftLog), halt);
     logSync = Optional.of(sync);
     machine.useLogHooks(sync);
     ConfirmedRemoval removal =

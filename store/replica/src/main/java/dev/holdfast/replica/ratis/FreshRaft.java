@@ -3,8 +3,8 @@ package dev.holdfast.replica.ratis;
 import dev.holdfast.file.FileTrees;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.ReplicaConfig;
-import dev.holdfast.replica.storage.FileSync;
 import dev.holdfast.replica.storage.DirectoryOwner;
+import dev.holdfast.replica.storage.FileSync;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.NodeDirectory;
 import dev.holdfast.replica.storage.SnapshotHeader;
@@ -24,9 +24,10 @@ import java.util.stream.Stream;
 
 /// Makes the data directory of a node whose cluster begins with a given state.
 ///
-/// The directory looks as if the node had taken part and then installed a snapshot: a marker, a term,
-/// a snapshot at the first term, and no log behind it. So the node neither starts as one that has
-/// never voted, nor accepts a leader that lacks the snapshot: its log ends where the snapshot does.
+/// The directory looks as if the node had taken part and then installed a snapshot: a marker, a
+/// term, a snapshot at the first term, and no log behind it. So the node neither starts as one that
+/// has never voted, nor accepts a leader that lacks the snapshot: its log ends where the snapshot
+/// does.
 public final class FreshRaft {
 
   /// The term of the snapshot. The first election is for the next one.
@@ -63,7 +64,8 @@ public final class FreshRaft {
 
   /// Whether an earlier attempt was interrupted. No node can have started from such a directory.
   private static boolean isUnfinished(Path directory) {
-    return Files.exists(directory.resolve(PART)) && !Files.exists(directory.resolve(NodeDirectory.RAFT));
+    return Files.exists(directory.resolve(PART))
+        && !Files.exists(directory.resolve(NodeDirectory.RAFT));
   }
 
   private static List<Path> files(Path directory) throws IOException {
@@ -72,9 +74,9 @@ public final class FreshRaft {
     }
   }
 
-  /// Moves the files one by one, because `directory` may be a mount point, which cannot be replaced.
-  /// The marker goes first and Raft's files go last, so that a node refuses to start from a
-  /// half-filled directory.
+  /// Moves the files one by one, because `directory` may be a mount point, which cannot be
+  /// replaced. The marker goes first and Raft's files go last, so that a node refuses to start from
+  /// a half-filled directory.
   private static void moveUp(Path part, Path directory) throws IOException {
     for (Path file :
         files(part).stream().sorted(Comparator.comparingInt(FreshRaft::order)).toList()) {

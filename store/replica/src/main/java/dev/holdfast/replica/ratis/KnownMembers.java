@@ -31,7 +31,8 @@ public final class KnownMembers {
   /// The result is empty if those members do not include `node`, because Ratis would not start it
   /// then. This happens to a new node that stopped before it received the configuration that adds
   /// it.
-  public static Optional<Configuration> prepare(NodeDirectory directory, String node) throws IOException {
+  public static Optional<Configuration> prepare(NodeDirectory directory, String node)
+      throws IOException {
     Optional<MembersFile.Known> known = directory.members().read();
     Path rafts = directory.raftCurrent().resolve(RAFTS_FILE);
     if (known.isPresent() && Files.exists(rafts) && index(rafts) < known.get().index()) {

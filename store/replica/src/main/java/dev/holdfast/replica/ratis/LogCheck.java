@@ -71,7 +71,8 @@ public final class LogCheck {
           ? Optional.empty()
           : Optional.of(new Extent(segments.all().getFirst().first(), check.terms));
     } catch (IOException e) {
-      throw new StorageException("the Raft log in %s cannot be read: %s".formatted(directory, e), e);
+      throw new StorageException(
+          "the Raft log in %s cannot be read: %s".formatted(directory, e), e);
     }
   }
 

@@ -49,8 +49,8 @@ final class LogDirectorySync {
     pendingSyncs = QUEUED;
   }
 
-  /// Syncs the directory, and the files that Ratis has closed and cut to their length since the last
-  /// time.
+  /// Syncs the directory, and the files that Ratis has closed and cut to their length since the
+  /// last time.
   private void sync() throws IOException {
     LogSegments segments = LogSegments.in(directory);
     Set<Path> names = new HashSet<>();

@@ -52,8 +52,8 @@ record LogSegments(List<Segment> closed, List<Segment> open) {
     return Stream.concat(closed.stream(), open.stream()).toList();
   }
 
-  /// The last entry that may be deleted if the newest closed files, with at least `bytes`
-  /// together, are to be kept. It is negative if there are no older files.
+  /// The last entry that may be deleted if the newest closed files, with at least `bytes` together,
+  /// are to be kept. It is negative if there are no older files.
   long lastEntryBefore(long bytes) throws IOException {
     long newer = 0;
     for (Segment segment : closed.reversed()) {
@@ -80,7 +80,8 @@ record LogSegments(List<Segment> closed, List<Segment> open) {
         throw new StorageException(
             ("the Raft log lacks the entries between %s and %s; restore the missing file from this"
                     + " node's own disk, or %s")
-                .formatted(all.get(i - 1).file(), all.get(i).file(), StorageException.RECOVERY_HINT));
+                .formatted(
+                    all.get(i - 1).file(), all.get(i).file(), StorageException.RECOVERY_HINT));
       }
     }
   }

@@ -285,7 +285,8 @@ public final class RaftStateMachine extends BaseStateMachine {
         directory.members().write(new MembersFile.Known(index, agreed));
       } catch (IOException e) {
         stopUnlessClosing(
-            "the members could not be written to the data directory; check the disk", Optional.of(e));
+            "the members could not be written to the data directory; check the disk",
+            Optional.of(e));
       }
     }
   }

@@ -84,7 +84,8 @@ public record Recovery(
     }
   }
 
-  private static Recovery newestReadable(SnapshotDirectory snapshots, Optional<LogCheck.Extent> log) {
+  private static Recovery newestReadable(
+      SnapshotDirectory snapshots, Optional<LogCheck.Extent> log) {
     List<Snapshot> damaged = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     for (Snapshot snapshot : snapshots.newestFirst()) {
@@ -142,7 +143,8 @@ public record Recovery(
     }
   }
 
-  private static void requireReach(NodeDirectory directory, Recovery recovered, String done, long index) {
+  private static void requireReach(
+      NodeDirectory directory, Recovery recovered, String done, long index) {
     long reach = recovered.end().map(LogPosition::index).orElse(-1L);
     if (index > reach) {
       throw new StorageException(

@@ -4,9 +4,9 @@ import dev.holdfast.replica.ReplicaConfig;
 import java.time.Duration;
 
 /// Decides when the next snapshot is due: when a restart would take too long to apply again what
-/// came after the last one. It counts requests, their bytes, and the CPU time of applying
-/// them, because one small request may make a million names live. Time spent waiting for a
-/// CPU does not count: a restart does not repeat it.
+/// came after the last one. It counts requests, their bytes, and the CPU time of applying them,
+/// because one small request may make a million names live. Time spent waiting for a CPU does not
+/// count: a restart does not repeat it.
 ///
 /// When the store is idle, a quarter of these limits is enough, because a snapshot disturbs no one
 /// then.

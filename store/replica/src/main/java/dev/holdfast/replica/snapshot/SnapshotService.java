@@ -76,7 +76,8 @@ public final class SnapshotService {
     if (!callers.equals(cluster)) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
-              "this node belongs to cluster '%s', and the requesting node to '%s'".formatted(cluster, callers))
+              "this node belongs to cluster '%s', and the requesting node to '%s'"
+                  .formatted(cluster, callers))
           .asRuntimeException();
     }
   }

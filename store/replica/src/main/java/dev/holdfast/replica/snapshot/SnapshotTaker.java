@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Checks every second whether a snapshot is due and writes it, beside the apply thread: a state is
-/// immutable, so the next entries can be applied meanwhile. It writes slowly, to leave CPU
-/// time for requests. Only a snapshot that is complete and on disk is reported to Raft, which then
-/// drops its log up to it.
+/// immutable, so the next entries can be applied meanwhile. It writes slowly, to leave CPU time for
+/// requests. Only a snapshot that is complete and on disk is reported to Raft, which then drops its
+/// log up to it.
 public final class SnapshotTaker implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);

@@ -4,15 +4,15 @@ import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.Members;
 import dev.holdfast.replica.ReplicaConfig;
-import dev.holdfast.replica.consistency.Alarm;
-import dev.holdfast.replica.consistency.AlarmGate;
-import dev.holdfast.replica.consistency.ConsistencyCheck;
-import dev.holdfast.replica.consistency.Comparison;
-import dev.holdfast.replica.consistency.MemoryUse;
-import dev.holdfast.replica.consistency.LocalAlarms;
-import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.codec.StateSum;
 import dev.holdfast.replica.codec.VitalsFormat.Vitals;
+import dev.holdfast.replica.consistency.Alarm;
+import dev.holdfast.replica.consistency.AlarmGate;
+import dev.holdfast.replica.consistency.Comparison;
+import dev.holdfast.replica.consistency.ConsistencyCheck;
+import dev.holdfast.replica.consistency.LocalAlarms;
+import dev.holdfast.replica.consistency.MemoryUse;
+import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.heap.HeapBudget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,7 +158,8 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
     long index = probe;
     Map<String, Vitals> answers = caller.ask(now.others(), index);
     silenceLog.update(now.others().keySet(), answers.keySet(), System.nanoTime());
-    answers.forEach((node, memberStatus) -> lastStatuses.put(node, new LastStatus(memberStatus, index, System.nanoTime())));
+    answers.forEach((node, memberStatus) ->
+        lastStatuses.put(node, new LastStatus(memberStatus, index, System.nanoTime())));
     lastStatuses.keySet().retainAll(now.others().keySet());
     compareHeaps(now.voters());
     compare(index, answers, now.voters());
@@ -287,8 +288,7 @@ public final class ConsistencyCheckRounds implements AutoCloseable {
   private void dispute(long index) {
     if (disputed.isEmpty()) {
       disputed = Optional.of(index);
-      LOG.error(
-          "Replicas have diverged at log index {}; the checksum is computed again", index);
+      LOG.error("Replicas have diverged at log index {}; the checksum is computed again", index);
       sums.recount();
     }
   }

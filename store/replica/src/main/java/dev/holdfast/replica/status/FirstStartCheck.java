@@ -40,7 +40,8 @@ public final class FirstStartCheck {
               .formatted(
                   config.dataDirectory(),
                   config.node(),
-                  String.join(" and ", peersThatKnow) + (peersThatKnow.size() == 1 ? " has" : " have")));
+                  String.join(" and ", peersThatKnow)
+                      + (peersThatKnow.size() == 1 ? " has" : " have")));
     }
     LOG.info(
         answers.isEmpty()

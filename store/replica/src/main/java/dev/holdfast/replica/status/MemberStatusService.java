@@ -3,14 +3,14 @@ package dev.holdfast.replica.status;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.holdfast.replica.ReplicaConfig;
-import dev.holdfast.replica.consistency.Alarm;
-import dev.holdfast.replica.consistency.LocalAlarms;
-import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.clock.WallTime;
 import dev.holdfast.replica.codec.StateSum;
 import dev.holdfast.replica.codec.VitalsFormat;
 import dev.holdfast.replica.codec.VitalsFormat.Vitals;
 import dev.holdfast.replica.codec.VitalsFormat.VitalsRequest;
+import dev.holdfast.replica.consistency.Alarm;
+import dev.holdfast.replica.consistency.LocalAlarms;
+import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.port.RatisMarshallers;
 import dev.holdfast.replica.storage.KnownNodeIds;
 import dev.holdfast.replica.storage.SeenDirectoryStates;
@@ -127,8 +127,8 @@ public final class MemberStatusService {
     return memberStatus.getAlarmsList().stream()
         .flatMap(alarm ->
             kind(alarm.getKind())
-                .map(
-                    kind -> new Alarm(memberStatus.getNode(), kind, alarm.getLimit(), alarm.getFigure())))
+                .map(kind ->
+                    new Alarm(memberStatus.getNode(), kind, alarm.getLimit(), alarm.getFigure())))
         .toList();
   }
 

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Refuses to start a node from an old copy of its directory, such as a file backup or a snapshot of a
-/// virtual machine.
+/// Refuses to start a node from an old copy of its directory, such as a file backup or a snapshot
+/// of a virtual machine.
 ///
 /// Such a node has lost votes that it gave and entries that it acknowledged: together with a member
 /// that lags, it could elect a leader without them. Its directory looks complete; only the other
@@ -55,8 +55,9 @@ public final class StaleDirectoryCheck {
     this.heard.addAll(heard);
   }
 
-  /// Asks the other members for the newest state they have seen of this node's directory, and counts a
-  /// new start, which they store before this returns. Members that do not answer are checked later.
+  /// Asks the other members for the newest state they have seen of this node's directory, and
+  /// counts a new start, which they store before this returns. Members that do not answer are
+  /// checked later.
   ///
   /// @param end the last entry that the directory holds
   /// @param applied the last entry that is known to be committed; later ones may still be replaced,
@@ -86,7 +87,8 @@ public final class StaleDirectoryCheck {
     DirectoryState current = directory.state(index(applied));
     caller.sendDirectoryState(() -> current);
     Map<String, Vitals> answers = caller.ask(others, 0);
-    StaleDirectoryCheck before = new StaleDirectoryCheck(config, held, DirectoryState.NONE, ids, Set.of());
+    StaleDirectoryCheck before =
+        new StaleDirectoryCheck(config, held, DirectoryState.NONE, ids, Set.of());
     before
         .old(answers)
         .ifPresent(found -> {
@@ -100,8 +102,8 @@ public final class StaleDirectoryCheck {
     return new StaleDirectoryCheck(config, held, begun, ids, answers.keySet());
   }
 
-  /// Whether every other member has answered, and none has seen more of this directory than it holds:
-  /// then no vote and no acknowledged entry is missing from it.
+  /// Whether every other member has answered, and none has seen more of this directory than it
+  /// holds: then no vote and no acknowledged entry is missing from it.
   public boolean lostNothing() {
     return heard.containsAll(others) && !isOld;
   }
@@ -150,7 +152,8 @@ public final class StaleDirectoryCheck {
   }
 
   static DirectoryState decode(VitalsFormat.DirectoryState state) {
-    return new DirectoryState(state.getStart(), state.getStartId(), state.getTerm(), state.getIndex());
+    return new DirectoryState(
+        state.getStart(), state.getStartId(), state.getTerm(), state.getIndex());
   }
 
   static VitalsFormat.DirectoryState encode(DirectoryState state) {

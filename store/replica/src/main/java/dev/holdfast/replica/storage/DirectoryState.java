@@ -1,10 +1,10 @@
 package dev.holdfast.replica.storage;
 
-/// How far a node's directory has come, in values that only grow. The other members keep the last they
-/// have seen of each node; a directory that is behind it is an old copy.
+/// How far a node's directory has come, in values that only grow. The other members keep the last
+/// they have seen of each node; a directory that is behind it is an old copy.
 ///
-/// @param start how many times the node has started with the directory; 0 under releases that did not
-///   count
+/// @param start how many times the node has started with the directory; 0 under releases that did
+///   not count
 /// @param startId random for each start, so that two starts from copies of one directory differ
 /// @param term the newest term that the node has stored
 /// @param index up to which its log is known to be committed, or at a start holds entries

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// The marker keeps a node that lost its data from starting as a new one: it no longer has its
 /// votes and the entries it acknowledged, and two such nodes can lose or fork the store. So an
-/// initialised directory without its data, another node's directory, and an empty directory where a member
-/// has run before are all refused.
+/// initialised directory without its data, another node's directory, and an empty directory where a
+/// member has run before are all refused.
 public final class NodeDirectory implements AutoCloseable {
 
   /// The file that says whose directory it is.
@@ -37,7 +37,8 @@ public final class NodeDirectory implements AutoCloseable {
   private final DirectoryOwner membership;
   private final FileChannel lockFile;
 
-  private NodeDirectory(Path directory, UUID group, DirectoryOwner membership, FileChannel lockFile) {
+  private NodeDirectory(
+      Path directory, UUID group, DirectoryOwner membership, FileChannel lockFile) {
     this.directory = directory;
     this.group = group;
     this.membership = membership;
@@ -70,7 +71,8 @@ public final class NodeDirectory implements AutoCloseable {
 
   private static FileChannel lock(Path directory) throws IOException {
     FileChannel channel =
-        FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel.open(
+            directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       FileLock lock = channel.tryLock();
       if (lock != null) {
@@ -112,13 +114,18 @@ public final class NodeDirectory implements AutoCloseable {
       throw new StorageException(
           "data directory %s belongs to node '%s' of cluster '%s', not to node '%s' of cluster '%s'; check the configuration"
               .formatted(
-                  directory, found.node(), found.cluster(), membership.node(), membership.cluster()));
+                  directory,
+                  found.node(),
+                  found.cluster(),
+                  membership.node(),
+                  membership.cluster()));
     }
     if (!Files.exists(raftCurrent().resolve(VoteFile.NAME))) {
       throw new StorageException(
           ("node '%s' has run with data directory %s, but its Raft data in %s is gone; restore it from"
                   + " this node's own disk, or %s")
-              .formatted(membership.node(), directory, raftCurrent(), StorageException.RECOVERY_HINT));
+              .formatted(
+                  membership.node(), directory, raftCurrent(), StorageException.RECOVERY_HINT));
     }
     requireMember();
   }
@@ -165,7 +172,8 @@ public final class NodeDirectory implements AutoCloseable {
     return SeenDirectoryStates.read(directory.resolve("seen-members"));
   }
 
-  /// Counts one more start with this directory; called before the node votes or acknowledges anything.
+  /// Counts one more start with this directory; called before the node votes or acknowledges
+  /// anything.
   public void countStart() throws IOException {
     starts().next();
   }

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps other users of the machine out of a node's directory, which holds TSIG keys. The launcher's
-/// umask does the same for each file in it.
+/// Keeps other users of the machine out of a node's directory, which holds TSIG keys. The
+/// launcher's umask does the same for each file in it.
 final class OwnerOnly {
 
   private static final Logger LOG = LoggerFactory.getLogger(OwnerOnly.class);

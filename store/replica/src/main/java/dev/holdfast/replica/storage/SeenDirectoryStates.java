@@ -94,7 +94,8 @@ public final class SeenDirectoryStates implements AutoCloseable {
       failing = false;
     } catch (IOException e) {
       if (!failing) {
-        LOG.warn("The state of the other members' directories could not be written; trying again", e);
+        LOG.warn(
+            "The state of the other members' directories could not be written; trying again", e);
       }
       failing = true;
     }

@@ -9,8 +9,8 @@ import java.util.HexFormat;
 import java.util.Properties;
 import java.util.zip.CRC32C;
 
-/// A small text file of a node's directory. It is only ever replaced as a whole, so a full disk or a
-/// crash leaves the old content or the new. Its first line is a checksum of the rest, for a disk
+/// A small text file of a node's directory. It is only ever replaced as a whole, so a full disk or
+/// a crash leaves the old content or the new. Its first line is a checksum of the rest, for a disk
 /// that loses writes it has confirmed.
 ///
 /// The checksum is a comment, so that older releases can read the file; their files, which have

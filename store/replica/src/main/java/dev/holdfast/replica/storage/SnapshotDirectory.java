@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The snapshots of one node, newest first. File names contain index and term, so that the directory
-/// can be listed without opening files.
+/// The snapshots of one node, newest first. File names contain index and term, so that the
+/// directory can be listed without opening files.
 public final class SnapshotDirectory {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
@@ -40,7 +40,8 @@ public final class SnapshotDirectory {
         }
       }
     } catch (IOException e) {
-      throw new StorageException("snapshot directory %s cannot be used: %s".formatted(directory, e), e);
+      throw new StorageException(
+          "snapshot directory %s cannot be used: %s".formatted(directory, e), e);
     }
     return new SnapshotDirectory(directory, cluster);
   }

@@ -1,5 +1,5 @@
-/// The data directory of a node: the marker that names its owner, the snapshots, and the small files
-/// for the vote, the members and the applied index.
+/// The data directory of a node: the marker that names its owner, the snapshots, and the small
+/// files for the vote, the members and the applied index.
 ///
 /// This package detects a directory that has lost its data, and verifies snapshots before they are
 /// used. The files of the log belong to Apache Ratis, and [dev.holdfast.replica.ratis] checks them.

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /// Records the steps of consensus to a file beside the one with the commands.
 ///
 /// Votes, elections, members and snapshots get a line each, at once. What a node does under one
-/// leader is folded into a line for each [#FOLD_INTERVAL], so that load makes lines no more frequent. A
-/// thread of its own writes them; a killed node loses those of the last moments.
+/// leader is folded into a line for each [#FOLD_INTERVAL], so that load makes lines no more
+/// frequent. A thread of its own writes them; a killed node loses those of the last moments.
 public final class ConsensusTrace implements ConsensusRecorder {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConsensusTrace.class);
@@ -89,7 +89,8 @@ public final class ConsensusTrace implements ConsensusRecorder {
   public synchronized void found(Found found) {
     LogPosition last = found.log().isEmpty() ? LogEnds.NONE.last() : found.log().getLast();
     long applied = found.applied().map(LogPosition::index).orElse(-1L);
-    folded = FoldedSteps.begin(found.vote().term(), new LogEnds(last, last.index(), applied), applied);
+    folded =
+        FoldedSteps.begin(found.vote().term(), new LogEnds(last, last.index(), applied), applied);
     add(
         "start",
         json -> {

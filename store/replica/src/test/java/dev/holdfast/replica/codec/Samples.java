@@ -14,8 +14,8 @@ import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
 import dev.holdfast.record.GeoLocation;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -275,7 +275,8 @@ final class Samples {
                         new Pool.Member(
                             it, 1 + random.nextInt(100), (Pool.Status) of(Pool.Status.class)))
                     .toList()));
-    Clients clients = new Clients(List.of((Network) of(Network.class)), List.of(new GeoLocation("EU")));
+    Clients clients =
+        new Clients(List.of((Network) of(Network.class)), List.of(new GeoLocation("EU")));
     PooledSet pooled =
         new PooledSet(
             addresses(),

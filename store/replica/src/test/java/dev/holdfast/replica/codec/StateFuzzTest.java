@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Goal: any bytes decode to a state or fail with a [CodecException]. A state survives a round
-/// trip with the same hash.
+/// Goal: any bytes decode to a state or fail with a [CodecException]. A state survives a round trip
+/// with the same hash.
 class StateFuzzTest {
 
   /// Some intermediate states of the story; the first ones are small.

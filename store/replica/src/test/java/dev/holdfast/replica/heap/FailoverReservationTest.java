@@ -118,7 +118,9 @@ class FailoverReservationTest {
     assertThat(admit(120 * MIB, report("p1 (ada)", address(20_000), "")))
         .isInstanceOfSatisfying(
             Room.Lacking.class,
-            it -> assertThat(it.shortage().toString()).contains("40 MiB", "reports of one principal"));
+            it ->
+                assertThat(it.shortage().toString())
+                    .contains("40 MiB", "reports of one principal"));
     assertThat(admit(120 * MIB, report("p1 (ada)", address(1), "timeout")))
         .isInstanceOf(Room.Taken.class);
     assertThat(admit(120 * MIB, report("p1 (bob)", address(20_000), "")))

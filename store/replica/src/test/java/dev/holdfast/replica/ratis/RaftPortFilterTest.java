@@ -63,7 +63,8 @@ class RaftPortFilterTest {
 
     assertThatThrownBy(() -> fetch(request))
         .isInstanceOf(StatusRuntimeException.class)
-        .hasMessageContaining("this node belongs to cluster 'test', and the requesting node to 'another'");
+        .hasMessageContaining(
+            "this node belongs to cluster 'test', and the requesting node to 'another'");
   }
 
   @Test
@@ -79,7 +80,8 @@ class RaftPortFilterTest {
   void refusesTheTermToAnotherCluster() {
     assertThatThrownBy(() -> term("another"))
         .isInstanceOf(StatusRuntimeException.class)
-        .hasMessageContaining("this node belongs to cluster 'test', and the requesting node to 'another'");
+        .hasMessageContaining(
+            "this node belongs to cluster 'test', and the requesting node to 'another'");
   }
 
   @Test

@@ -39,7 +39,8 @@ class VoteStoreTest {
   @BeforeEach
   void start() throws IOException {
     storage = open(RaftStorage.StartupOption.FORMAT);
-    VoteStore.guard(storage, VoteFile.in(directory.resolve("group/current")), _ -> {}, failures::add);
+    VoteStore.guard(
+        storage, VoteFile.in(directory.resolve("group/current")), _ -> {}, failures::add);
   }
 
   private RaftStorage open(RaftStorage.StartupOption option) throws IOException {

@@ -28,7 +28,8 @@ class SnapshotTakerTest {
   private SnapshotTaker taker(String node, SnapshotDirectory snapshots) {
     InetSocketAddress anywhere = new InetSocketAddress("127.0.0.1", 1);
     ReplicaConfig config =
-        ReplicaConfig.of("test", node, Map.of("a", anywhere, "b", anywhere, "c", anywhere), directory)
+        ReplicaConfig.of(
+                "test", node, Map.of("a", anywhere, "b", anywhere, "c", anywhere), directory)
             .with(new ReplicaConfig.Retention(DUE, 9 << 20, 3, 0, 4 << 10, 0));
     return new SnapshotTaker(
         config, snapshots, new SnapshotLeases(System::nanoTime), Optional.empty(), _ -> {});

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.ReplicaConfig;
-import dev.holdfast.replica.consistency.MemoryUse;
-import dev.holdfast.replica.consistency.LocalAlarms;
-import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.clock.MemberClocks;
+import dev.holdfast.replica.consistency.LocalAlarms;
+import dev.holdfast.replica.consistency.MemoryUse;
+import dev.holdfast.replica.consistency.StateSums;
 import dev.holdfast.replica.heap.HeapBudget;
 import dev.holdfast.replica.storage.KnownNodeIds;
 import dev.holdfast.replica.storage.SeenDirectoryStates;

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Goal: the small files of a node's directory, with any octets in them, are read and survive a round
-/// trip, or are refused by name.
+/// Goal: the small files of a node's directory, with any octets in them, are read and survive a
+/// round trip, or are refused by name.
 class NodeFilesFuzzTest {
 
   private static final DirectoryOwner MEMBERSHIP =

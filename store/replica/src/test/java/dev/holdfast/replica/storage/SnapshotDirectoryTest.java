@@ -122,7 +122,11 @@ class SnapshotDirectoryTest {
     assertThat(directory.partFor(at)).doesNotExist();
 
     Files.write(directory.partFor(at), whole);
-    assertThat(directory.content(directory.adopt(directory.partFor(at), at)).state().with(Rules.NEWEST))
+    assertThat(
+            directory
+                .content(directory.adopt(directory.partFor(at), at))
+                .state()
+                .with(Rules.NEWEST))
         .isEqualTo(state);
   }
 

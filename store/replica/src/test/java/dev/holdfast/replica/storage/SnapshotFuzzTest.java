@@ -49,7 +49,8 @@ class SnapshotFuzzTest {
   }
 
   /// The bytes of a file with this content, without the digest.
-  private static byte[] written(Path directory, SnapshotDirectory.Content content) throws IOException {
+  private static byte[] written(Path directory, SnapshotDirectory.Content content)
+      throws IOException {
     Path file = directory.resolve("written");
     SnapshotFile.write(file, content.header(), content.state(), WritePace.hurried());
     byte[] octets = Files.readAllBytes(file);

@@ -36,7 +36,8 @@ class WritePaceTest {
     ByteArrayOutputStream throttled = new ByteArrayOutputStream();
     ByteArrayOutputStream hurried = new ByteArrayOutputStream();
 
-    assertThat(write(WritePace.throttled(), throttled)).isGreaterThan(Duration.ofMillis(3 * PIECES));
+    assertThat(write(WritePace.throttled(), throttled))
+        .isGreaterThan(Duration.ofMillis(3 * PIECES));
     write(WritePace.hurried(), hurried);
 
     assertThat(throttled.toByteArray()).isEqualTo(hurried.toByteArray()).hasSize(2 * PIECES);

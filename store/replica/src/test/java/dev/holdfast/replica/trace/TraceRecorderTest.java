@@ -57,8 +57,7 @@ class TraceRecorderTest {
       record(new TraceOptions(file, TraceOptions.MIN_BYTES), 1_000);
     }
 
-    assertThat(Files.size(file))
-        .isBetween(TraceOptions.MIN_BYTES / 2, TraceOptions.MIN_BYTES);
+    assertThat(Files.size(file)).isBetween(TraceOptions.MIN_BYTES / 2, TraceOptions.MIN_BYTES);
     assertThat(Files.readAllLines(file).getLast()).contains("\"reason\":\"full\"");
   }
 

@@ -32,7 +32,10 @@ public final class Forwarding implements ServerInterceptor {
 
   /// @param onward interceptors of the forwarded calls
   public Forwarding(
-      Lanes lanes, Supplier<ReplicaStatus> replicaStatus, Peers peers, List<ClientInterceptor> onward) {
+      Lanes lanes,
+      Supplier<ReplicaStatus> replicaStatus,
+      Peers peers,
+      List<ClientInterceptor> onward) {
     this.lanes = lanes;
     this.replicaStatus = replicaStatus;
     this.peers = peers;
@@ -84,8 +87,7 @@ public final class Forwarding implements ServerInterceptor {
 
   /// The failure of a call that needs a leader while this node knows none.
   public static Failure noLeader(String node) {
-    return new Failure.Unavailable(
-        "Node %s has no leader; try again".formatted(node), RETRY_AFTER);
+    return new Failure.Unavailable("Node %s has no leader; try again".formatted(node), RETRY_AFTER);
   }
 
   /// The failure of a call that needs the leader, at a node that does not lead or no longer does.

@@ -42,7 +42,8 @@ public final class UnreadableRequests {
     return changed.build();
   }
 
-  private static <Q, R> ServerMethodDefinition<Q, R> withDeferredParseErrors(ServerMethodDefinition<Q, R> method) {
+  private static <Q, R> ServerMethodDefinition<Q, R> withDeferredParseErrors(
+      ServerMethodDefinition<Q, R> method) {
     MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
     return ServerMethodDefinition.create(
         descriptor.toBuilder()
@@ -58,7 +59,8 @@ public final class UnreadableRequests {
       throw tooLarge;
     }
     if (message instanceof Unreadable) {
-      throw new Failure.InvalidInput("request", "is not a valid message of " + method.getFullMethodName())
+      throw new Failure.InvalidInput(
+              "request", "is not a valid message of " + method.getFullMethodName())
           .toException();
     }
   }

@@ -13,8 +13,8 @@ import java.util.Arrays;
 /// (X.690).
 ///
 /// Bouncy Castle's `bcpkix` could replace this class and [CertificateContent], but loading it
-/// doubles the CPU time of a program that issues a certificate. Its jars are signed, so the
-/// JVM verifies them at each start and leaves their classes out of its AOT cache.
+/// doubles the CPU time of a program that issues a certificate. Its jars are signed, so the JVM
+/// verifies them at each start and leaves their classes out of its AOT cache.
 final class Der {
 
   private static final int CONTEXT = 0x80;

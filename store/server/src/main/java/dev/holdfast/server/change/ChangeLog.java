@@ -51,7 +51,9 @@ final class ChangeLog {
             "{} was denied: {}{}",
             command(request),
             RefusalText.of(refusal),
-            leftOut == 0 ? "" : Plural.format("; %d more {was|were} denied and not logged", leftOut));
+            leftOut == 0
+                ? ""
+                : Plural.format("; %d more {was|were} denied and not logged", leftOut));
   }
 
   private static String command(Request request) {

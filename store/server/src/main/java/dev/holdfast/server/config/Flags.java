@@ -29,7 +29,8 @@ final class Flags {
       } else if (!seen.add(path)) {
         problems.add(new Problem(origin, path, "is given twice"));
       } else {
-        given.add(new RawValue(key.get(), path, flag.substring(end + 1).strip(), origin, directory));
+        given.add(
+            new RawValue(key.get(), path, flag.substring(end + 1).strip(), origin, directory));
       }
     }
     return given;

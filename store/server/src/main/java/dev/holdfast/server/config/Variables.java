@@ -42,7 +42,8 @@ final class Variables {
 
   private Variables() {}
 
-  static List<RawValue> read(Map<String, String> environment, Path directory, List<Problem> problems) {
+  static List<RawValue> read(
+      Map<String, String> environment, Path directory, List<Problem> problems) {
     List<RawValue> given = new ArrayList<>();
     new TreeMap<>(environment)
         .tailMap(Key.PREFIX)

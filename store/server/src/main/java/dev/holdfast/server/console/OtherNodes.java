@@ -40,8 +40,9 @@ final class OtherNodes {
     Channel channel =
         peers
             .channelTo(node, Lane.FAST)
-            .orElseThrow(
-                () -> new Failure.InvalidInput("node", "is not another member of the cluster").toException());
+            .orElseThrow(() ->
+                new Failure.InvalidInput("node", "is not another member of the cluster")
+                    .toException());
     Metadata headers = new Metadata();
     headers.put(CallMetadata.CALLER, caller.name());
     headers.put(CallMetadata.FORWARDED_BY, self);

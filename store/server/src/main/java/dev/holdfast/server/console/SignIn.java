@@ -62,7 +62,8 @@ final class SignIn {
   /// @throws io.grpc.StatusRuntimeException if it is unknown or has expired
   void keep(String token, HttpExchange exchange) {
     if (BearerToken.parse(token).isEmpty()) {
-      throw new Failure.Unauthenticated("This is not a token; a token begins with holdfast_").toException();
+      throw new Failure.Unauthenticated("This is not a token; a token begins with holdfast_")
+          .toException();
     }
     authentication.identify(
         new Authentication.Shown(

@@ -15,8 +15,8 @@ import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.change.Changes;
 import dev.holdfast.server.change.ValueWarnings;
 import dev.holdfast.server.change.WildcardWarnings;
-import dev.holdfast.server.effect.AppliedCommand;
 import dev.holdfast.server.effect.ActionCommands;
+import dev.holdfast.server.effect.AppliedCommand;
 import dev.holdfast.server.effect.Effects;
 import dev.holdfast.server.effect.RollBackScope;
 import dev.holdfast.server.read.ReadState;
@@ -47,7 +47,8 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
 
   public PreviewActionResponse of(OperatorAction action) {
     ReadState moment = reads.at(ReadOptions.getDefaultInstance());
-    AppliedCommand act = tried(ActionCommands.of(action, moment.state()), moment.state(), moment.now());
+    AppliedCommand act =
+        tried(ActionCommands.of(action, moment.state()), moment.state(), moment.now());
     var response =
         PreviewActionResponse.newBuilder()
             .setHeader(headers.of(moment))
@@ -87,7 +88,8 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
     ReadState moment = reads.at(ReadOptions.getDefaultInstance());
     State state = moment.state();
     boolean isPermitted = Permissions.judge(state, CallerInterceptor.name(), command).isEmpty();
-    AppliedCommand trial = tried(command, isPermitted ? state : state.withoutAccess(), moment.now());
+    AppliedCommand trial =
+        tried(command, isPermitted ? state : state.withoutAccess(), moment.now());
     AppliedCommand act =
         new AppliedCommand(
             state, trial.after().with(state.access()), trial.caller(), command, trial.outcome());
@@ -118,7 +120,8 @@ public record ActionPreviews(Changes changes, Reads reads, ResponseHeaders heade
             Formats.of(command),
             format,
             "the leader raises it once every member knows it");
-    return new AppliedCommand(state, state, CallerInterceptor.name(), command, Outcome.Refused.because(early));
+    return new AppliedCommand(
+        state, state, CallerInterceptor.name(), command, Outcome.Refused.because(early));
   }
 
   private static List<dev.holdfast.v1.Refusal> refusals(AppliedCommand act, int most) {

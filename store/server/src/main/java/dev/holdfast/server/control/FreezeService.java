@@ -143,7 +143,8 @@ public final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase
           case "store" -> new OfStore();
           case "zone" -> new OfZone(DomainName.of(words[1]));
           case "endpoint" -> new OfEndpoint(DomainName.ofEndpoint(words[1]));
-          default -> throw new IllegalArgumentException("not a position in the list of freezes: " + text);
+          default ->
+              throw new IllegalArgumentException("not a position in the list of freezes: " + text);
         };
       }
     }

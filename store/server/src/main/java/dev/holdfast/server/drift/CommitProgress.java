@@ -30,8 +30,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds out whether a commit or number, or a later one, is fully applied. A deployment goes on when
-/// it is, so each doubt counts against it. For one thread.
+/// Finds out whether a commit or number, or a later one, is fully applied. A deployment goes on
+/// when it is, so each doubt counts against it. For one thread.
 public final class CommitProgress {
 
   /// A shorter id could match another of the commits that a source remembers.
@@ -134,8 +134,8 @@ public final class CommitProgress {
     return response;
   }
 
-  /// Several sources may be directories of one repository. One whose planner has not pulled yet does
-  /// not know the commit, but shares earlier commits with one that does.
+  /// Several sources may be directories of one repository. One whose planner has not pulled yet
+  /// does not know the commit, but shares earlier commits with one that does.
   private List<String> sourcesAmong(SortedMap<String, List<Place>> candidates) {
     List<String> all = List.copyOf(candidates.keySet());
     if (number.isPresent()

@@ -80,8 +80,7 @@ public final class DriftMonitor implements AutoCloseable {
     try {
       waiting.follow(replica.applied().state(), replica.clock().now());
     } catch (RuntimeException failure) {
-      LOG.error(
-          "The index of waiting names cannot be updated; the node tries again", failure);
+      LOG.error("The index of waiting names cannot be updated; the node tries again", failure);
     }
   }
 
@@ -117,8 +116,7 @@ public final class DriftMonitor implements AutoCloseable {
     try {
       DriftScan scan = scans.get();
       Result result =
-          new Result(
-              scan.summary(), scan.now(), scan.waitingSince(), scan.unfrozenWaitingSince());
+          new Result(scan.summary(), scan.now(), scan.waitingSince(), scan.unfrozenWaitingSince());
       last = new Finished(Optional.of(result), beganNanos);
     } catch (RuntimeException failure) {
       LOG.error("Drift cannot be counted; the status and the metrics keep the last count", failure);

@@ -574,8 +574,7 @@ public final class DriftScan {
             && broken.rule().equals(MaxEndpointsChanged.RULE)
             && !broken.name().equals(name.zone().orElseThrow().name());
     return isOfOtherZone
-        ? "the plan changes too many names of another zone at once (%s)"
-            .formatted(refusal.rule())
+        ? "the plan changes too many names of another zone at once (%s)".formatted(refusal.rule())
         : RefusalText.withoutNextStep(refusal);
   }
 

@@ -270,9 +270,7 @@ final class RangeReader {
         (owner, drifting) -> {
           hasReports = true;
           if (!(isSilent
-              && apex(owner)
-                  .filter(it -> DriftScan.hasReportingPlanner(state, it))
-                  .isPresent())) {
+              && apex(owner).filter(it -> DriftScan.hasReportingPlanner(state, it)).isPresent())) {
             entries.add(
                 new Reported(
                     DriftScan.Key.of(owner),
@@ -294,8 +292,7 @@ final class RangeReader {
         state.rejections().byName().tailMap(start, true),
         (owner, rejections) -> {
           entries.add(
-              new RolledBack(
-                  DriftScan.Key.of(owner), rejections.getFirst().by().at(), rejections));
+              new RolledBack(DriftScan.Key.of(owner), rejections.getFirst().by().at(), rejections));
           rejections.stream()
               .collect(Collectors.toMap(Rejection::plan, Rejection::by, later))
               .forEach((plan, by) ->

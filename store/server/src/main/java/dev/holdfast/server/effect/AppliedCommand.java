@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// One command with the states around it.
-public record AppliedCommand(State before, State after, String caller, Command command, Outcome outcome) {
+public record AppliedCommand(
+    State before, State after, String caller, Command command, Outcome outcome) {
 
   /// Carries `command` out on a copy of `state`.
   public static AppliedCommand tried(State state, String caller, Command command, Instant now) {

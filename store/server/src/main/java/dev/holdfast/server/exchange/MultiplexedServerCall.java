@@ -94,7 +94,8 @@ final class MultiplexedServerCall<Q, R> extends ServerCall<Q, R> {
       MessageLite prototype = (MessageLite) marshaller.getMessagePrototype();
       return (Q) prototype.getParserForType().parseFrom(octets);
     } catch (InvalidProtocolBufferException malformed) {
-      throw new Failure.InvalidInput("request", "is not a valid message of " + method.getFullMethodName())
+      throw new Failure.InvalidInput(
+              "request", "is not a valid message of " + method.getFullMethodName())
           .toException();
     }
   }

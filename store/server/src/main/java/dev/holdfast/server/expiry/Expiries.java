@@ -29,8 +29,8 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Decides what runs out, and from when it needs attention. `docs/tasks/security.md` describes these
-/// rules.
+/// Decides what runs out, and from when it needs attention. `docs/tasks/security.md` describes
+/// these rules.
 public final class Expiries {
   static final int MAX_PER_KIND = 100;
 

@@ -58,7 +58,8 @@ public final class Explanation {
       nextStep(route).ifPresent(nextSteps::add);
     }
     return response
-        .setSummary(Phrases.sentence("%s answers with %s".formatted(question(route), result(route))))
+        .setSummary(
+            Phrases.sentence("%s answers with %s".formatted(question(route), result(route))))
         .addAllNextSteps(nextSteps);
   }
 

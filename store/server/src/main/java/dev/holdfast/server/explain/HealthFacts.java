@@ -150,19 +150,22 @@ record HealthFacts(State state, Query query, Route.Hop hop, FactCollector findin
   }
 
   private Optional<String> problem(Fact fact, Optional<Verdict> failure) {
-    String old = fact.isOld() ? " This health state is stale, because no planner reports the check." : "";
+    String old =
+        fact.isOld() ? " This health state is stale, because no planner reports the check." : "";
     return switch (fact.health()) {
       case NO_CHECK -> Optional.empty();
       case UNCHECKED -> Optional.of("unchecked: no planner has reported a result");
       case UP -> Optional.of("up." + old).filter(_ -> fact.isOld());
-      case DOWN -> Optional.of(Phrases.sentence("down" + failure.map(this::cause).orElse("")) + old);
+      case DOWN ->
+          Optional.of(Phrases.sentence("down" + failure.map(this::cause).orElse("")) + old);
     };
   }
 
   private String cause(Verdict failure) {
     HealthCheck.Options check = hop.pooled().orElseThrow().check();
     return " since %s (%s port %d): %s"
-        .formatted(Phrases.time(failure.since()), check.protocol(), check.port(), failure.problem());
+        .formatted(
+            Phrases.time(failure.since()), check.protocol(), check.port(), failure.problem());
   }
 
   /// The planners' lookups count only for such an ALIAS.

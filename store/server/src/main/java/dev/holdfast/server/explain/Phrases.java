@@ -30,8 +30,7 @@ final class Phrases {
   static String list(List<String> items) {
     return items.size() <= MAX_LISTED
         ? String.join(", ", items)
-        : "%s and %d more"
-            .formatted(list(items.subList(0, MAX_LISTED)), items.size() - MAX_LISTED);
+        : "%s and %d more".formatted(list(items.subList(0, MAX_LISTED)), items.size() - MAX_LISTED);
   }
 
   /// Long values, such as keys, are cut.

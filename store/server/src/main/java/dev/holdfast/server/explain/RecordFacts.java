@@ -39,7 +39,8 @@ record RecordFacts(Query query, Route.Hop hop, FactCollector findings) {
       case NameMatch.Delegation(DomainName cut, RecordSet servers) ->
           findings.fact(
               Kind.DELEGATION,
-              "%s is delegated to %s".formatted(cut, Phrases.values(RecordType.NS, servers.rdata())));
+              "%s is delegated to %s"
+                  .formatted(cut, Phrases.values(RecordType.NS, servers.rdata())));
       case NameMatch.Redirection(DomainName owner, RecordSet dname) ->
           findings.fact(
               Kind.DNAME,

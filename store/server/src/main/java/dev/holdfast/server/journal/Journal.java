@@ -31,8 +31,8 @@ public final class Journal implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
   /// The thread collects steps for this long, because waking it for each would slow the writes
-  /// down. In a longer time their data would leave the CPU's cache, and more of it would
-  /// outlive a collection.
+  /// down. In a longer time their data would leave the CPU's cache, and more of it would outlive a
+  /// collection.
   private static final Duration BATCH = Duration.ofMillis(10);
 
   private static final Duration FLUSH_EVERY = Duration.ofSeconds(1);
@@ -111,7 +111,8 @@ public final class Journal implements AutoCloseable {
   private volatile boolean isClosed;
   private volatile boolean isIdle;
 
-  /// Touches no file before the first step or [#begin], when the node has locked its data directory.
+  /// Touches no file before the first step or [#begin], when the node has locked its data
+  /// directory.
   public Journal(Options options) {
     this.options = options;
     this.thread = new DaemonThreads("journal").newThread(this::run);

@@ -19,8 +19,8 @@ final class ReleaseSchedule {
 
   private static final long GROWTH_BYTES = 32L << 20;
 
-  /// After shrinking, this multiple of its CPU time passes before the next attempt. So even
-  /// with frequent short loads on a large store, shrinking takes at most 2 % of a CPU.
+  /// After shrinking, this multiple of its CPU time passes before the next attempt. So even with
+  /// frequent short loads on a large store, shrinking takes at most 2 % of a CPU.
   private static final int PAUSE_FACTOR = 50;
 
   /// The counters of the process at one moment.

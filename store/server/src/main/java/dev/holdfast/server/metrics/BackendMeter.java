@@ -2,8 +2,8 @@ package dev.holdfast.server.metrics;
 
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.Ballot;
-import dev.holdfast.backend.Verdicts;
 import dev.holdfast.backend.ReporterSession;
+import dev.holdfast.backend.Verdicts;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.verdicts.ReporterRoles;
 import dev.holdfast.replica.Replica;

@@ -80,8 +80,7 @@ public final class CallMeter implements ServerInterceptor {
   public void refused(String rule) {
     Counter.builder("holdfast.refusals")
         .description(
-            "Refusals, by the rule that refused. The leader counts one for each"
-                + " refused name")
+            "Refusals, by the rule that refused. The leader counts one for each" + " refused name")
         .tag("rule", rule)
         .register(registry)
         .increment();

@@ -29,7 +29,8 @@ public final class GeoIpMeter {
             "1 if a rule has needed a province and the node's current GeoIP database has none, and otherwise 0")
         .register(registry);
     FunctionCounter.builder("holdfast.dns.places.missed", file, GeoIpFile::misses)
-        .description("Answers that needed the client's location while the node had no GeoIP database")
+        .description(
+            "Answers that needed the client's location while the node had no GeoIP database")
         .register(registry);
   }
 }

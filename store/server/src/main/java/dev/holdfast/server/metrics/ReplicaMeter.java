@@ -1,8 +1,8 @@
 package dev.holdfast.server.metrics;
 
 import dev.holdfast.replica.FailedEntry;
-import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.consistency.Alarm;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

@@ -31,8 +31,7 @@ record DriftConcerns(Viewer viewer, DriftScan scan, Concerns concerns) {
   private static final Duration USUAL_WAIT = Duration.ofMinutes(1);
 
   void add() {
-    scan
-        .byCause(viewer.readable())
+    scan.byCause(viewer.readable())
         .forEach((cause, entries) ->
             add(
                 CONCERN_KIND_DRIFT,
@@ -49,8 +48,7 @@ record DriftConcerns(Viewer viewer, DriftScan scan, Concerns concerns) {
   /// Also adds a concern for each plan of a person, because those are no drift.
   List<UnfinishedPlan> waitingPlans() {
     List<UnfinishedPlan> plans = new ArrayList<>();
-    scan
-        .byWaitingPlan(viewer.readable())
+    scan.byWaitingPlan(viewer.readable())
         .forEach((generation, entries) -> {
           DriftCause cause = scan.affordableCause(entries.first());
           boolean needsApproval =

@@ -150,7 +150,9 @@ record Participants(Viewer viewer, Concerns concerns) {
       addNode(
           SEVERITY_WARNING,
           "Node %s is behind".formatted(id),
-          Plural.format("It has yet to apply %d log {entry|entries}, so its DNS answers are outdated.", behind),
+          Plural.format(
+              "It has yet to apply %d log {entry|entries}, so its DNS answers are outdated.",
+              behind),
           "If it does not catch up, check its disk and its log.");
       return of(id, "behind", false);
     }

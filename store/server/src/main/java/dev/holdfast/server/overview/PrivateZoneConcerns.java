@@ -26,7 +26,8 @@ final class PrivateZoneConcerns {
             .add(
                 ConcernKind.CONCERN_KIND_NODE,
                 Severity.SEVERITY_WARNING,
-                "The private zones of %s do not match the store's zones".formatted(node.getNodeId()))
+                "The private zones of %s do not match the store's zones"
+                    .formatted(node.getNodeId()))
             .setCause(warning)
             .setNextStep("See 'Warnings' in docs/tasks/private-zones.md.");
       }

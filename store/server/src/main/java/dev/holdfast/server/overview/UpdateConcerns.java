@@ -68,7 +68,8 @@ record UpdateConcerns(Viewer viewer, Concerns concerns) {
         .add(
             CONCERN_KIND_UPDATES,
             SEVERITY_WARNING,
-            Plural.format("%d DNS {update|updates} of %s {was|were} refused in the last hour", count, caller))
+            Plural.format(
+                "%d DNS {update|updates} of %s {was|were} refused in the last hour", count, caller))
         .setCause(
             "The last one got %s at %s%s"
                 .formatted(last.getRcode(), time(last), reason.isEmpty() ? "." : ": " + reason))

@@ -38,7 +38,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/// Receives the claims and reports of enactors for external providers, and lists and forgets targets.
+/// Receives the claims and reports of enactors for external providers, and lists and forgets
+/// targets.
 public final class TargetService extends TargetServiceGrpc.TargetServiceImplBase {
 
   /// The methods that the leader carries out.

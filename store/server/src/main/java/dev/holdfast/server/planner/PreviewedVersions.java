@@ -12,8 +12,8 @@ import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.SourceZone;
-import dev.holdfast.source.VersionComparison;
 import dev.holdfast.source.Version;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.v1.ComparedCommits;
 import dev.holdfast.v1.GitCommit;
 import dev.holdfast.v1.OutdatedZone;
@@ -33,7 +33,8 @@ public final class PreviewedVersions {
   /// A contested version is left out, because an edit that is under review has not reached the
   /// planners yet.
   private static final Set<VersionComparison> OUTDATED =
-      Set.of(VersionComparison.BEHIND, VersionComparison.DIVERGED, VersionComparison.NOT_COMPARABLE);
+      Set.of(
+          VersionComparison.BEHIND, VersionComparison.DIVERGED, VersionComparison.NOT_COMPARABLE);
 
   private PreviewedVersions() {}
 

@@ -2,8 +2,8 @@ package dev.holdfast.server.read;
 
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.replica.Committed;
-import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.v1.ResponseHeader;
 
 /// Builds the header of each response, which names the node and the revision that it answers from.

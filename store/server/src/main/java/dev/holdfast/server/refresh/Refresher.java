@@ -7,11 +7,11 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.AnswerWriter;
-import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.OutcomeUnknownException;
 import dev.holdfast.replica.OverloadedException;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.server.call.SerialExecutor;
 import java.time.Duration;
 import java.time.Instant;
@@ -134,11 +134,14 @@ public final class Refresher implements AutoCloseable {
       }
       throw new IllegalStateException("a refresh was refused: " + outcome.refusals());
     } catch (TimeoutException late) {
-      throw new IllegalStateException("a refresh has had no outcome for " + OUTCOME_TIMEOUT.toSeconds() + " s", late);
+      throw new IllegalStateException(
+          "a refresh has had no outcome for " + OUTCOME_TIMEOUT.toSeconds() + " s", late);
     } catch (ExecutionException failed) {
       Throwable cause = failed.getCause();
       if (isTransient(cause)) {
-        LOG.debug("A refresh is postponed to the next attempt or the next leader: {}", cause.getMessage());
+        LOG.debug(
+            "A refresh is postponed to the next attempt or the next leader: {}",
+            cause.getMessage());
         return false;
       }
       throw new IllegalStateException("a refresh was not accepted", failed);

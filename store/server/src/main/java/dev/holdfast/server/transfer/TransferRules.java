@@ -65,7 +65,9 @@ public final class TransferRules implements TransferAccess {
                 zone,
                 HostAndPort.text(client),
                 reason,
-                leftOut == 0 ? "" : Plural.format("; %d more {line was|lines were} left out", leftOut)));
+                leftOut == 0
+                    ? ""
+                    : Plural.format("; %d more {line was|lines were} left out", leftOut)));
   }
 
   private boolean mayRead(String caller, DomainName zone) {

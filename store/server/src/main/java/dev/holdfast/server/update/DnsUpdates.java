@@ -220,7 +220,9 @@ public final class DnsUpdates implements UpdateHandler {
                   HostAndPort.text(client.address()),
                   outcome.rcode(),
                   outcome.reason(),
-                  leftOut == 0 ? "" : Plural.format("; %d more {line was|lines were} left out", leftOut)));
+                  leftOut == 0
+                      ? ""
+                      : Plural.format("; %d more {line was|lines were} left out", leftOut)));
     }
   }
 

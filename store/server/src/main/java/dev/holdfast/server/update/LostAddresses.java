@@ -78,7 +78,9 @@ public final class LostAddresses {
                 "After a DNS UPDATE by {}, {}{}",
                 loss.caller(),
                 loss.shadowed().text(_ -> true),
-                leftOut == 0 ? "" : Plural.format("; %d more {line was|lines were} left out", leftOut)));
+                leftOut == 0
+                    ? ""
+                    : Plural.format("; %d more {line was|lines were} left out", leftOut)));
   }
 
   private synchronized void remember(List<Loss> losses, State state) {

@@ -189,7 +189,8 @@ final class ZoneImports {
       if (Formats.of(command) > format) {
         return false;
       }
-      AppliedCommand act = AppliedCommand.tried(state, CallerInterceptor.name(), command, changes.now());
+      AppliedCommand act =
+          AppliedCommand.tried(state, CallerInterceptor.name(), command, changes.now());
       if (act.outcome() instanceof Outcome.Refused) {
         return false;
       }

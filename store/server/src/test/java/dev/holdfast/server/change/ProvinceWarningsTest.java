@@ -23,11 +23,13 @@ class ProvinceWarningsTest {
   @TempDir Path directory;
 
   private List<String> warnings(String inFile, String inRule) throws IOException {
-    Path file = GeoIpDatabaseFile.write(directory.resolve("places"), 1, Map.of("10.0.0.0/8", inFile));
+    Path file =
+        GeoIpDatabaseFile.write(directory.resolve("places"), 1, Map.of("10.0.0.0/8", inFile));
     RecordSet plain = RecordSet.of(RecordType.A, 60, Rdata.of(new byte[] {10, 0, 0, 1}));
     RecordSet set =
         RecordSet.joined(
-            List.of(plain, plain), List.of(new Clients(List.of(), List.of(new GeoLocation(inRule)))));
+            List.of(plain, plain),
+            List.of(new Clients(List.of(), List.of(new GeoLocation(inRule)))));
     return ProvinceWarnings.of(
         GeoIpFile.of(Optional.of(file)).get(),
         () -> Stream.of(new WrittenSet(DomainName.of("www.example."), set)));

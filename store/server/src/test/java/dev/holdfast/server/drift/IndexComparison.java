@@ -98,8 +98,7 @@ final class IndexComparison {
     return all;
   }
 
-  private static <K> Map<K, List<DriftScan.Entry>> lists(
-      Map<K, Merged<DriftScan.Entry>> groups) {
+  private static <K> Map<K, List<DriftScan.Entry>> lists(Map<K, Merged<DriftScan.Entry>> groups) {
     return groups.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().stream().toList()));
   }

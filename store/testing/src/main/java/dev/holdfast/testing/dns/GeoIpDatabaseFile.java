@@ -50,7 +50,11 @@ public final class GeoIpDatabaseFile {
   /// @param recordBits 24, 28 or 32
   /// @param unusedBytes the offset of the first value, which decides the length of pointers
   public static Path write(
-      Path file, long builtAtSeconds, Map<String, String> locations, int recordBits, int unusedBytes)
+      Path file,
+      long builtAtSeconds,
+      Map<String, String> locations,
+      int recordBits,
+      int unusedBytes)
       throws IOException {
     GeoIpDatabaseFile database = new GeoIpDatabaseFile();
     database.data.writeBytes(new byte[unusedBytes]);
@@ -106,9 +110,7 @@ public final class GeoIpDatabaseFile {
     int bytes = offset < 2048 ? 1 : offset < 526_336 ? 2 : 3;
     long head = POINTER << 5 | (bytes - 1) << 3;
     number(
-        head << 8 * bytes | (offset - List.of(0, 2048, 526_336).get(bytes - 1)),
-        bytes + 1,
-        data);
+        head << 8 * bytes | (offset - List.of(0, 2048, 526_336).get(bytes - 1)), bytes + 1, data);
   }
 
   private byte[] bytes(long builtAtSeconds, int recordBits) {

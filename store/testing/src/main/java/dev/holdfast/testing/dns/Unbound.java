@@ -106,7 +106,8 @@ public final class Unbound implements AutoCloseable {
     int port = FreePorts.next();
     Path file =
         Files.writeString(
-            directory.resolve("unbound.conf"), CONFIGURATION.formatted(port, directory, anchor) + rest);
+            directory.resolve("unbound.conf"),
+            CONFIGURATION.formatted(port, directory, anchor) + rest);
     ChildProcess process =
         Program.of("unbound", "-d", "-c", file.toString()).logTo(directory.resolve("log")).start();
     return new Unbound(

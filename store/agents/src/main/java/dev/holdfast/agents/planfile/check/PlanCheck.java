@@ -41,7 +41,9 @@ public record PlanCheck(
           new PlanDirectory(
               source,
               (zone, owner, position) ->
-                  positions.computeIfAbsent(zone, _ -> new HashMap<>()).putIfAbsent(owner, position));
+                  positions
+                      .computeIfAbsent(zone, _ -> new HashMap<>())
+                      .putIfAbsent(owner, position));
     } catch (InvalidPlanException invalid) {
       return new PlanCheck(invalid.all(), invalid.total(), List.of(), PlannedContents.NONE);
     }
@@ -62,16 +64,19 @@ public record PlanCheck(
     PlannedContents files = directory.readSoFar();
     for (DomainName owner : files.pools().keySet()) {
       if (new AliasTargets(files).isLoop(owner)) {
-        FilePosition position = positions.get(Delegation.zoneOf(owner, files).orElseThrow()).get(owner);
+        FilePosition position =
+            positions.get(Delegation.zoneOf(owner, files).orElseThrow()).get(owner);
         errors.add(
-            new PlanProblem(position.file(), position.line(), "", "the ALIAS leads back to " + owner));
+            new PlanProblem(
+                position.file(), position.line(), "", "the ALIAS leads back to " + owner));
       }
     }
     if (errors.isEmpty() && files.isEmpty()) {
       errors.add(new PlanProblem(source.path().toString(), 0, "", "it contains no names"));
     }
     List<PlanProblem> warnings =
-        Stream.concat(onFiles(directory, files).stream(), onRecords(directory, files, positions).stream())
+        Stream.concat(
+                onFiles(directory, files).stream(), onRecords(directory, files, positions).stream())
             .toList();
     return new PlanCheck(errors, errors.size() + unlisted, warnings, files);
   }
@@ -84,13 +89,16 @@ public record PlanCheck(
   }
 
   private static List<PlanProblem> onRecords(
-      PlanDirectory directory, PlannedContents files, Map<DomainName, Map<DomainName, FilePosition>> positions) {
+      PlanDirectory directory,
+      PlannedContents files,
+      Map<DomainName, Map<DomainName, FilePosition>> positions) {
     StatedNames names = new StatedNames(files, directory.zones());
     Map<DomainName, DomainName> loops = names.cnameLoops();
     List<PlanProblem> warnings = new ArrayList<>();
     for (DomainName zone : files.zones().stream().sorted().toList()) {
       warnings.addAll(
-          new ZoneCheck(zone, directory.contentsOf(zone), positions.getOrDefault(zone, Map.of()), names)
+          new ZoneCheck(
+                  zone, directory.contentsOf(zone), positions.getOrDefault(zone, Map.of()), names)
               .run(loops, directory.hasYaml(zone)));
       if (!files.isEmpty() && !files.mentions(zone) && !files.hasNamesBelow(zone)) {
         warnings.add(

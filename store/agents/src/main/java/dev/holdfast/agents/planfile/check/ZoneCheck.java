@@ -49,7 +49,11 @@ final class ZoneCheck {
   private final Set<DomainName> shadowed = new HashSet<>();
 
   /// @param own the contents of this zone's files alone
-  ZoneCheck(DomainName zone, PlannedContents own, Map<DomainName, FilePosition> positions, StatedNames all) {
+  ZoneCheck(
+      DomainName zone,
+      PlannedContents own,
+      Map<DomainName, FilePosition> positions,
+      StatedNames all) {
     this.zone = zone;
     this.own = own;
     this.positions = positions;
@@ -272,7 +276,8 @@ final class ZoneCheck {
   private void warn(DomainName owner, Object cause, String format, Object... values) {
     FilePosition position = positions.get(owner);
     warnings.add(
-        new PlanProblem(position.file(), position.line(), "", format.formatted(values), format + cause));
+        new PlanProblem(
+            position.file(), position.line(), "", format.formatted(values), format + cause));
   }
 
   private final class Entries implements DelegationReview.Subject<RecordSets> {

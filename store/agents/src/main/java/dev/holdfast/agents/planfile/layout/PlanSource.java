@@ -7,7 +7,8 @@ import java.util.OptionalLong;
 /// The plan files that a user has named, with the flags that decide how they are read.
 ///
 /// @param path a plan file, a directory of plan files, or a configuration file of octoDNS
-/// @param octodnsRoot the directory in which octoDNS runs; the paths of its configuration start there
+/// @param octodnsRoot the directory in which octoDNS runs; the paths of its configuration start
+///   there
 /// @param defaultTtlSeconds for record sets without a TTL, where no configuration has `default_ttl`
 /// @param skipsInvalid whether a YAML entry with an error is left out with a remark
 /// @param keepsNameServers whether the NS records of an apex are left out, so that the live ones

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A zone in octoDNS's split layout (`split_extension: .`): a directory with the zone's name and final
-/// dot, `eu.example./`, whose YAML files may have any names. A file `eu.example.yaml` beside the
-/// directory adds to the same zone.
+/// A zone in octoDNS's split layout (`split_extension: .`): a directory with the zone's name and
+/// final dot, `eu.example./`, whose YAML files may have any names. A file `eu.example.yaml` beside
+/// the directory adds to the same zone.
 public final class SplitZone {
 
   private SplitZone() {}
@@ -21,8 +21,9 @@ public final class SplitZone {
     return name.length() > 1 && name.endsWith(".") && !name.startsWith(".");
   }
 
-  /// Whether this file of a split zone's directory is read. A hidden file is left out, because editors
-  /// and people use such names for drafts. But octoDNS may write the apex to the file `.yaml`.
+  /// Whether this file of a split zone's directory is read. A hidden file is left out, because
+  /// editors and people use such names for drafts. But octoDNS may write the apex to the file
+  /// `.yaml`.
   public static boolean isRead(Path file) {
     String name = name(file);
     return name.equals(".yaml") || name.endsWith(".yaml") && !name.startsWith(".");
@@ -46,8 +47,8 @@ public final class SplitZone {
     return isNamedAsYaml(file) && !isRead(file) && !name(file).startsWith(".");
   }
 
-  /// Returns a remark if `directory` contains YAML files, and so may be meant as a split zone although
-  /// it is not named like one.
+  /// Returns a remark if `directory` contains YAML files, and so may be meant as a split zone
+  /// although it is not named like one.
   public static Optional<PlanProblem> remarkIfMisnamed(Path directory) {
     try {
       if (name(directory).startsWith(".")

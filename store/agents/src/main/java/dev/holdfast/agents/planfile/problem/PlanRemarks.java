@@ -66,7 +66,8 @@ public final class PlanRemarks {
   }
 
   public List<PlanProblem> all() {
-    List<PlanProblem> all = new ArrayList<>(occurrences.values().stream().map(Occurrences::summary).toList());
+    List<PlanProblem> all =
+        new ArrayList<>(occurrences.values().stream().map(Occurrences::summary).toList());
     if (beyondLimit > 0) {
       all.add(
           new PlanProblem(

@@ -84,14 +84,12 @@ record HoldfastOptions(Fields fields) {
 
   /// The gRPC service to ask for; empty for the whole server.
   String service() {
-    return PoolReader.line(
-        fields, SERVICE, fields.text(SERVICE, ""), DefinitionLimits.MAX_TEXT);
+    return PoolReader.line(fields, SERVICE, fields.text(SERVICE, ""), DefinitionLimits.MAX_TEXT);
   }
 
   Schedule schedule() {
     return new Schedule(
-        fields.duration(
-            INTERVAL, DefinitionLimits.MIN_INTERVAL, DefinitionLimits.MAX_INTERVAL),
+        fields.duration(INTERVAL, DefinitionLimits.MIN_INTERVAL, DefinitionLimits.MAX_INTERVAL),
         fields.number(RISE, 1, DefinitionLimits.MAX_RESULTS).orElse(Schedule.RISE),
         fields.number(FALL, 1, DefinitionLimits.MAX_RESULTS).orElse(Schedule.FALL));
   }

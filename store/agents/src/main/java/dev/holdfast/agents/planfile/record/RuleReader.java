@@ -6,9 +6,9 @@ import dev.holdfast.agents.planfile.yaml.YamlProblem;
 import dev.holdfast.agents.planfile.yaml.YamlTree;
 import dev.holdfast.dns.text.ConditionText;
 import dev.holdfast.record.Clients;
+import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.GeoLocation;
 import dev.holdfast.record.RecordSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,8 @@ final class RuleReader {
       rule.allowOnly(List.of(POOL, SUBNETS, GEOS), "a rule");
       List<Network> subnets =
           entries(rule, SUBNETS, ConditionText::subnet, earlierSubnets, RuleReader::holds);
-      List<GeoLocation> locations = entries(rule, GEOS, ConditionText::place, earlierLocations, GeoLocation::holds);
+      List<GeoLocation> locations =
+          entries(rule, GEOS, ConditionText::place, earlierLocations, GeoLocation::holds);
       if (subnets.isEmpty() && locations.isEmpty()) {
         if (rules.size() + 1 < items.size()) {
           throw new YamlProblem(
@@ -62,7 +63,8 @@ final class RuleReader {
       if (conditions > RecordSet.MAX_CONDITIONS) {
         throw dynamic.problem(
             KEY,
-            "the rules have more than %d subnets and locations".formatted(RecordSet.MAX_CONDITIONS));
+            "the rules have more than %d subnets and locations"
+                .formatted(RecordSet.MAX_CONDITIONS));
       }
     }
     throw dynamic.problem(

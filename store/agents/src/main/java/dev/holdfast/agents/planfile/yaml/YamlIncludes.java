@@ -74,8 +74,7 @@ public record YamlIncludes(
       throw new YamlProblem(
           0,
           "",
-          "it includes itself, or the includes are nested more than %d deep"
-              .formatted(MAX_CHAIN));
+          "it includes itself, or the includes are nested more than %d deep".formatted(MAX_CHAIN));
     }
     Path real = file.toRealPath();
     // A service runs in the root directory, which is no repository.

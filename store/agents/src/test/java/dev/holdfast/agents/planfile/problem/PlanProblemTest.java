@@ -243,6 +243,7 @@ class PlanProblemTest {
   }
 
   private static List<PlanProblem> problems(Path file) {
-    return catchThrowableOfType(InvalidPlanException.class, () -> PlanDirectory.read(file)).problems();
+    return catchThrowableOfType(InvalidPlanException.class, () -> PlanDirectory.read(file))
+        .problems();
   }
 }

@@ -87,6 +87,7 @@ class AliasReaderTest {
   }
 
   private PlannedContents read(String records) throws IOException {
-    return PlanDirectory.read(Files.writeString(directory.resolve("eu.example.yaml"), "'': " + records));
+    return PlanDirectory.read(
+        Files.writeString(directory.resolve("eu.example.yaml"), "'': " + records));
   }
 }

@@ -19,7 +19,8 @@ class OctodnsTypesTest {
 
   @Test
   void readsEveryTypeAsOctodnsDoes() throws IOException {
-    Path file = Files.write(directory.resolve("types.example.yaml"), resource("types.example.yaml"));
+    Path file =
+        Files.write(directory.resolve("types.example.yaml"), resource("types.example.yaml"));
     PlannedContents contents = PlanDirectory.read(file);
     List<String> values =
         contents.endpoints().entrySet().stream()

@@ -120,7 +120,8 @@ class PoolReaderTest {
         "{a: {}} | [{pool: a}] | pools.a | it lacks 'values'",
         "{} | [{pool: a}] | rules[0].pool | there is no pool 'a'",
       })
-  void refusesPoolsAndRulesWithPositionAndCause(String pools, String rules, String key, String cause) {
+  void refusesPoolsAndRulesWithPositionAndCause(
+      String pools, String rules, String key, String cause) {
     assertThatThrownBy(() -> read(record(pools, rules)))
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContainingAll("eu.example.yaml:1: www.dynamic." + key + ": ", cause);

@@ -194,6 +194,7 @@ class ShortFormTest {
   }
 
   private PlannedContents readEntry(String entry) throws IOException {
-    return PlanDirectory.read(Files.writeString(directory.resolve("eu.example.yaml"), "www: " + entry));
+    return PlanDirectory.read(
+        Files.writeString(directory.resolve("eu.example.yaml"), "www: " + entry));
   }
 }

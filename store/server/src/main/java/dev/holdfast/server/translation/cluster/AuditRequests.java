@@ -29,7 +29,9 @@ public final class AuditRequests {
     Instant until = Times.instant(Field.of("until"), request.getUntil());
     if (request.hasSince() && request.hasUntil() && until.isBefore(since)) {
       throw Field.of("until")
-          .invalid("%s is before since, %s; swap the two".formatted(
+          .invalid(
+              "%s is before since, %s; swap the two"
+                  .formatted(
                       until.truncatedTo(ChronoUnit.MILLIS), since.truncatedTo(ChronoUnit.MILLIS)));
     }
     return request.toBuilder()

@@ -97,7 +97,9 @@ public final class AccessRequests {
     if (secret.isEmpty() && request.getSecretSha256().size() != Digest.OCTETS) {
       throw Field.of("secret_sha256")
           .invalid(
-              Plural.format("has %d {byte|bytes}; a SHA-256 has %d", request.getSecretSha256().size(), Digest.OCTETS));
+              Plural.format(
+                  "has %d {byte|bytes}; a SHA-256 has %d",
+                  request.getSecretSha256().size(), Digest.OCTETS));
     }
     return new Command.AddToken(
         tsig.isPresent() ? keyId(request.getTokenId()) : tokenId(request.getTokenId(), false),
@@ -165,7 +167,8 @@ public final class AccessRequests {
       case TSIG_ALGORITHM_HMAC_SHA224 -> Optional.of(TsigAlgorithm.HMAC_SHA224);
       case TSIG_ALGORITHM_HMAC_SHA1 -> Optional.of(TsigAlgorithm.HMAC_SHA1);
       case TSIG_ALGORITHM_HMAC_MD5 -> Optional.of(TsigAlgorithm.HMAC_MD5);
-      case UNRECOGNIZED -> throw Field.of("tsig_algorithm").invalid("is not a value that this node knows");
+      case UNRECOGNIZED ->
+          throw Field.of("tsig_algorithm").invalid("is not a value that this node knows");
     };
   }
 

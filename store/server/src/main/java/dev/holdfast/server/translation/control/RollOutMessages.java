@@ -46,10 +46,7 @@ public final class RollOutMessages {
     }
     Duration wait =
         Times.duration(
-            field.child("wait"),
-            message.getWait(),
-            RollOutPolicy.MIN_WAIT,
-            RollOutPolicy.MAX_WAIT);
+            field.child("wait"), message.getWait(), RollOutPolicy.MIN_WAIT, RollOutPolicy.MAX_WAIT);
     Gate.Kind kind =
         switch (message.getGate()) {
           case GATE_KIND_APPROVAL -> Gate.Kind.APPROVAL;

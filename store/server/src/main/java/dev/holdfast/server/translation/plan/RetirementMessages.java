@@ -30,10 +30,7 @@ public final class RetirementMessages {
     Field field = Field.of("terms");
     return new Retirement.Terms(
         Times.duration(
-            field.child("delay"),
-            message.getDelay(),
-            Retirement.Terms.MIN,
-            Retirement.Terms.MAX),
+            field.child("delay"), message.getDelay(), Retirement.Terms.MIN, Retirement.Terms.MAX),
         field.child("budget").number(message.getBudget(), 1, Retirement.Terms.MAX_BUDGET),
         Times.duration(
             field.child("window"),

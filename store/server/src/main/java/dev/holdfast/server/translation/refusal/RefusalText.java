@@ -33,7 +33,8 @@ public final class RefusalText {
   private static final String RELEASE_PLAN =
       "Wait until the claim expires, or forget the target with 'holdfast target forget TARGET'";
   private static final String NOTHING_TO_ROLL_BACK = "There is nothing to roll back";
-  private static final String READ_AGAIN = "Read the name again, and retry if the change still applies";
+  private static final String READ_AGAIN =
+      "Read the name again, and retry if the change still applies";
   private static final String NEVER_FITS = "A change of this size can never fit. ";
   private static final String SEPARATE_CNAME = "Leave the CNAME or the other record sets out";
   private static final String CREATE_ZONE = "Create or import the zone first";
@@ -279,7 +280,8 @@ public final class RefusalText {
                   it.guard(), list(it.liftable()))
               .then("Name only those");
       case Refusal.NoSuchDrain it ->
-          text("drain %d is not in force", it.drain()).then("'holdfast drains' lists the drains in force");
+          text("drain %d is not in force", it.drain())
+              .then("'holdfast drains' lists the drains in force");
       case Refusal.TooManyDrainsOfCaller it ->
           text("%d of your drains would be in force", it.found())
               .over(Limit.DRAINS_OF_CALLER, it.most());
@@ -337,8 +339,7 @@ public final class RefusalText {
               .withoutRule()
               .then("Unfreeze it first to freeze it again");
       case Refusal.NotFrozen it ->
-          text("there is no freeze of %s", it.area())
-              .then("'holdfast freezes' lists the freezes");
+          text("there is no freeze of %s", it.area()).then("'holdfast freezes' lists the freezes");
 
       // Zones.
       case Refusal.NoSuchZone it -> text("there is no zone %s", it.zone()).then(CREATE_ZONE);
@@ -469,7 +470,8 @@ public final class RefusalText {
                   it.reported(), it.name(), it.offered())
               .then("Drop the report");
       case Refusal.NoSuchTarget it ->
-          text("there is no target %s", it.target()).then("'holdfast target list' shows the targets");
+          text("there is no target %s", it.target())
+              .then("'holdfast target list' shows the targets");
       case Refusal.NoBackendReport it ->
           text("the last report of planner %s has expired", it.planner())
               .then("Send the report in full");
@@ -606,10 +608,7 @@ public final class RefusalText {
           case Violation.TooFewAddresses it ->
               text(
                       "%s would have %d {address|addresses}; %s requires %d",
-                      name,
-                      it.left(),
-                      setting,
-                      it.least())
+                      name, it.left(), setting, it.least())
                   .then(changeIt);
           case Violation.TooManyRemoved it ->
               text(
@@ -673,9 +672,7 @@ public final class RefusalText {
               text(
                       "%d {name|names} of zone %s would change in one step; stage %d of its rollouts allows %d",
                       it.endpoints(), name, it.stage(), it.room())
-                  .then(
-                      "Enact the plan name by name, or grant %s an override"
-                          .formatted(name));
+                  .then("Enact the plan name by name, or grant %s an override".formatted(name));
           case Violation.RollOutAborted it ->
               text("zone %s holds its plans, because rollout %d was aborted", name, it.rollout())
                   .then(

@@ -59,8 +59,8 @@ public final class Refusals {
     return new Failure.OutcomeForgotten(
         id,
         ("Request %s was first sent %s, and the store no longer knows whether it was"
-            + " carried out then; this time it was not. Check the live records before you"
-            + " make the change again, under a new request id")
+                + " carried out then; this time it was not. Check the live records before you"
+                + " make the change again, under a new request id")
             .formatted(id, sent));
   }
 

@@ -83,7 +83,8 @@ public final class TransactRequests {
   private static Digest digest(Field field, Comparison message) {
     if (message.getDigest().size() != Digest.OCTETS) {
       throw field.invalid(
-          Plural.format("has %d {byte|bytes}; a SHA-256 has %d", message.getDigest().size(), Digest.OCTETS));
+          Plural.format(
+              "has %d {byte|bytes}; a SHA-256 has %d", message.getDigest().size(), Digest.OCTETS));
     }
     return Digest.of(message.getDigest().toByteArray());
   }
