@@ -36,6 +36,11 @@ final class CheckoutFinder implements AutoCloseable {
 
   private record Plain() implements Origin {}
 
+  /// The files lie in a repository that cannot be read. It may have nothing to do with them, as
+  /// when etckeeper keeps `/etc` in git. So they are unversioned, and the store refuses them if
+  /// their source has commits.
+  private record Unreadable(String reason) implements Origin {}
+
   private record Numbered(long number, Optional<GitDirectory> gitDirectory) implements Origin {}
 
   /// @param planPath the real path of the plan files
@@ -48,6 +53,14 @@ final class CheckoutFinder implements AutoCloseable {
   record Found(Origin origin, boolean isUnordered, Map<DomainName, CheckoutResult> zones) {
     boolean hasCommit() {
       return origin instanceof Cloned;
+    }
+
+    boolean hasNumber() {
+      return origin instanceof Numbered;
+    }
+
+    Optional<String> unreadable() {
+      return origin instanceof Unreadable(String reason) ? Optional.of(reason) : Optional.empty();
     }
   }
 
@@ -117,7 +130,7 @@ final class CheckoutFinder implements AutoCloseable {
       }
       Found found =
           switch (origin) {
-            case Plain _ -> new Found(origin, true, Map.of());
+            case Plain _, Unreadable _ -> new Found(origin, true, Map.of());
             case Undecided(CheckoutResult checkoutResult) -> undecided(checkoutResult, snapshots);
             case Numbered numbered -> byNumber(numbered, snapshots, links);
             case Cloned cloned -> byCommit(cloned, snapshots, links);
@@ -127,7 +140,7 @@ final class CheckoutFinder implements AutoCloseable {
           : undecided(new CheckoutResult.Changing(), all);
     } catch (UnreadableRepositoryException e) {
       close();
-      return undecided(new CheckoutResult.Unreadable(e.getMessage()), all);
+      return new Found(new Unreadable(e.getMessage()), true, Map.of());
     } catch (IOException e) {
       return undecided(
           new CheckoutResult.Unfinished(source.path() + ": " + FileStamp.reason(e)), all);

@@ -6,8 +6,10 @@ import dev.holdfast.agents.planfile.layout.PlanLayout;
 import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;
+import dev.holdfast.source.Commit;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +26,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Runs a [CheckoutFinder] in a thread of its own, so that a repository that hangs stops nothing
-/// else. It remembers the answers about the history until another commit is checked out.
+/// else. It remembers the answers about the history until another commit is checked out, and those
+/// about a branch until that branch moves.
 final class CheckoutThread implements AutoCloseable {
 
   /// A longer walk through the history goes on, and answers a later call.
@@ -40,6 +43,16 @@ final class CheckoutThread implements AutoCloseable {
   private final Map<List<String>, CompletableFuture<Checkout.Ancestry>> ancestries =
       new ConcurrentHashMap<>();
   private final Map<String, CompletableFuture<List<String>>> ancestors = new ConcurrentHashMap<>();
+
+  private final Map<List<String>, CompletableFuture<Boolean>> onBranch = new ConcurrentHashMap<>();
+  private final Map<String, CompletableFuture<Optional<Commit>>> fetched =
+      new ConcurrentHashMap<>();
+
+  /// Where the branches were when the remembered answers about them were given. Each search reads
+  /// only these refs, however many the clone has.
+  private final Map<String, GitRepository.Tips> tips = new HashMap<>();
+
+  private volatile String checkedOutBranch = "";
 
   private Optional<CheckoutFinder.Found> last = Optional.empty();
 
@@ -61,6 +74,7 @@ final class CheckoutThread implements AutoCloseable {
               || ancestries.size() > MAX_ANSWERS) {
             ancestries.clear();
             ancestors.clear();
+            forgetBranches();
           }
           last = Optional.of(found);
           return found;
@@ -76,6 +90,7 @@ final class CheckoutThread implements AutoCloseable {
         failed.get().accept(finder.repository());
       }
       failed = Optional.empty();
+      followBranches(found);
       return found;
     } catch (UnreadableRepositoryException e) {
       finder.close();
@@ -91,6 +106,44 @@ final class CheckoutThread implements AutoCloseable {
       }
       return found;
     }
+  }
+
+  private void followBranches(CheckoutFinder.Found found) {
+    if (found.hasCommit() && !found.isUnordered()) {
+      GitRepository repository = finder.repository();
+      String present = repository.checkedOutBranch();
+      if (!present.equals(checkedOutBranch)
+          || tips.entrySet().stream()
+              .anyMatch(it -> !repository.tips(it.getKey()).equals(it.getValue()))) {
+        forgetBranches();
+      }
+      checkedOutBranch = present;
+    } else if (found.isUnordered() || found.hasNumber()) {
+      checkedOutBranch = "";
+    }
+  }
+
+  private void forgetBranches() {
+    tips.clear();
+    onBranch.clear();
+    fetched.clear();
+  }
+
+  String checkedOutBranch() {
+    return checkedOutBranch;
+  }
+
+  boolean isOnBranch(String own, String branch) {
+    return ask(onBranch, List.of(own, branch), it -> watching(it, branch).isOnBranch(own, branch));
+  }
+
+  Optional<Commit> fetched(String branch) {
+    return ask(fetched, branch, it -> watching(it, branch).fetched(branch));
+  }
+
+  private GitRepository watching(GitRepository repository, String branch) {
+    tips.computeIfAbsent(branch, repository::tips);
+    return repository;
   }
 
   Checkout.Ancestry ancestry(String own, String head) {

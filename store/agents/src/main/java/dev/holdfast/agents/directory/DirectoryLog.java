@@ -45,6 +45,12 @@ final class DirectoryLog {
         problem);
   }
 
+  static void unreadableRepository(String problem) {
+    log.warn(
+        "The plan files count as unversioned, and a source that has commits refuses them. {}",
+        problem);
+  }
+
   static void waiting(List<Path> files) {
     if (!files.isEmpty()) {
       log.info(

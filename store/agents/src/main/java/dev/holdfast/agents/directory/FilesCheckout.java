@@ -19,11 +19,15 @@ import java.util.Set;
 /// repository open.
 public final class FilesCheckout implements FilesHistory, AutoCloseable {
   private final CheckoutFinder finder;
+  private final CheckoutFinder.Found found;
   private final SortedTable<DomainName, DirectoryContents.Zone> zones;
 
   private FilesCheckout(
-      CheckoutFinder finder, SortedTable<DomainName, DirectoryContents.Zone> zones) {
+      CheckoutFinder finder,
+      CheckoutFinder.Found found,
+      SortedTable<DomainName, DirectoryContents.Zone> zones) {
     this.finder = finder;
+    this.found = found;
     this.zones = zones;
   }
 
@@ -51,7 +55,7 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
                   found.isUnordered() ? CheckoutResult.UNORDERED : checkoutResult,
                   directory.source().path()));
     }
-    return new FilesCheckout(finder, zones);
+    return new FilesCheckout(finder, found, zones);
   }
 
   private static DirectoryContents.Zone describe(CheckoutResult checkoutResult, Path path) {
@@ -87,6 +91,26 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
   @Override
   public String location() {
     return finder.location();
+  }
+
+  @Override
+  public String checkedOutBranch() {
+    return found.hasCommit() && !found.isUnordered() ? finder.repository().checkedOutBranch() : "";
+  }
+
+  @Override
+  public boolean isOnBranch(Commit own, String branch) {
+    return finder.repository().isOnBranch(own.id(), branch);
+  }
+
+  @Override
+  public Optional<Commit> fetched(String branch) {
+    return finder.repository().fetched(branch);
+  }
+
+  @Override
+  public Optional<String> unreadable() {
+    return found.unreadable();
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.holdfast.agents.directory;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import java.util.List;
+import java.util.Optional;
 
 /// What the repository of some plan files knows about their commits.
 public interface FilesHistory {
@@ -37,4 +38,33 @@ public interface FilesHistory {
 
   /// The repository and the path in it, equal for all clones; empty if there is none.
   String location();
+
+  /// The local branch that is checked out; empty if `HEAD` is detached or the files have no commit.
+  default String checkedOutBranch() {
+    return "";
+  }
+
+  /// Whether the clone shows that a commit is on a branch, by the rules of
+  /// [dev.holdfast.agents.git.GitRepository#isOnBranch]. A fetch or a push can change the answer
+  /// although no plan file changes, so a planner asks in each of its steps.
+  ///
+  /// @throws dev.holdfast.agents.git.UnreadableRepositoryException if the repository gives no
+  ///   answer
+  default boolean isOnBranch(Commit own, String branch) {
+    return false;
+  }
+
+  /// The commit of the branch's remote ref, if the clone has not moved to it.
+  ///
+  /// @throws dev.holdfast.agents.git.UnreadableRepositoryException if the repository gives no
+  ///   answer
+  default Optional<Commit> fetched(String branch) {
+    return Optional.empty();
+  }
+
+  /// Why the repository around the files cannot be read, with the next step. The files are then
+  /// unversioned.
+  default Optional<String> unreadable() {
+    return Optional.empty();
+  }
 }

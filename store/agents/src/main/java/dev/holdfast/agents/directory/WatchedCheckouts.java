@@ -76,6 +76,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   private long retryNanos = System.nanoTime();
   private boolean hasResult;
   private boolean isUnordered;
+  private volatile Optional<String> unreadable = Optional.empty();
 
   /// @param onResult runs in another thread when a poll has not waited for its search
   /// @param onChange receives each zone for which [#describe] may have changed
@@ -170,6 +171,10 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
 
   private void take(Search ended, CheckoutFinder.Found found) {
     hasResult = true;
+    if (!found.unreadable().equals(unreadable)) {
+      unreadable = found.unreadable();
+      unreadable.ifPresent(DirectoryLog::unreadableRepository);
+    }
     if (found.isUnordered() != isUnordered) {
       isUnordered = found.isUnordered();
       zones.keySet().forEach(onChange);
@@ -260,6 +265,26 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   @Override
   public String location() {
     return thread.location();
+  }
+
+  @Override
+  public String checkedOutBranch() {
+    return thread.checkedOutBranch();
+  }
+
+  @Override
+  public boolean isOnBranch(Commit own, String branch) {
+    return thread.isOnBranch(own.id(), branch);
+  }
+
+  @Override
+  public Optional<Commit> fetched(String branch) {
+    return thread.fetched(branch);
+  }
+
+  @Override
+  public Optional<String> unreadable() {
+    return unreadable;
   }
 
   @Override

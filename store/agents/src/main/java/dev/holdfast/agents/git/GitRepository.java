@@ -57,17 +57,38 @@ public final class GitRepository implements AutoCloseable {
   /// A commit that git has noted in a file such as `ORIG_HEAD`, and when it did so.
   public record Noted(String id, Instant at) {}
 
+  /// The commits at which a branch is in this clone, and at its remote as last fetched.
+  public record Tips(Optional<String> local, Optional<String> remote) {}
+
+  /// The extensions of git's format that do not hinder reading, in lower case. Git itself refuses a
+  /// repository with an extension that it does not know, because any file may then mean something
+  /// else.
+  private static final Set<String> KNOWN_EXTENSIONS =
+      Set.of(
+          "compatobjectformat",
+          "noop",
+          "noop-v1",
+          "objectformat",
+          "partialclone",
+          "preciousobjects",
+          "refstorage",
+          "relativeworktrees",
+          "submodulepathconfig",
+          "worktreeconfig");
+
   private interface Read<T> {
     T from(ObjectReader reader) throws IOException;
   }
 
   private final GitDirectory directory;
   private final Repository repository;
+  private final References references;
   private final List<Object> identity;
 
   private GitRepository(GitDirectory directory, Repository repository) throws IOException {
     this.directory = directory;
     this.repository = repository;
+    this.references = new References(repository);
     this.identity = identity();
   }
 
@@ -87,16 +108,27 @@ public final class GitRepository implements AutoCloseable {
               .setWorkTree(directory.root().toFile())
               .setMustExist(true)
               .build();
-      String format = repository.getConfig().getString("extensions", null, "objectformat");
-      if (format != null && !format.equals("sha1")) {
+      Optional<String> unsupported = unsupported(repository.getConfig());
+      if (unsupported.isPresent()) {
         repository.close();
-        throw new IOException(
-            "its object format is %s, and only sha1 is supported".formatted(format));
+        throw new IOException(unsupported.get());
       }
       return new GitRepository(directory, repository);
     } catch (IOException | RuntimeException e) {
       throw new UnreadableRepositoryException(directory.root(), e);
     }
+  }
+
+  private static Optional<String> unsupported(Config config) {
+    String format = config.getString("extensions", null, "objectformat");
+    if (format != null && !format.equals("sha1")) {
+      return Optional.of("its object format is %s, and only sha1 is supported".formatted(format));
+    }
+    return config.getNames("extensions").stream()
+        .filter(_ -> config.getInt("core", "repositoryformatversion", 0) > 0)
+        .filter(it -> !KNOWN_EXTENSIONS.contains(it.toLowerCase(Locale.ROOT)))
+        .findFirst()
+        .map("its extension %s is not supported"::formatted);
   }
 
   public GitDirectory directory() {
@@ -127,8 +159,8 @@ public final class GitRepository implements AutoCloseable {
   /// The id of the commit that is checked out; empty on a branch that has no commit yet.
   public Optional<String> head() {
     return read(_ -> {
-      Ref head = repository.exactRef(Constants.HEAD);
-      if (head == null || (head.getObjectId() == null && !isUnborn(head.getLeaf().getName()))) {
+      Ref head = references.head();
+      if (head.getObjectId() == null && !isUnborn(head.getName())) {
         throw new IOException("HEAD names no commit");
       }
       return Optional.ofNullable(head.getObjectId()).map(ObjectId::name);
@@ -141,6 +173,41 @@ public final class GitRepository implements AutoCloseable {
         || (Files.notExists(common(branch)) && Files.notExists(common("logs/" + branch)));
   }
 
+  /// The local branch that is checked out; empty if `HEAD` is detached.
+  public String checkedOutBranch() {
+    String name = read(_ -> references.head()).getName();
+    return name.startsWith(Constants.R_HEADS) ? name.substring(Constants.R_HEADS.length()) : "";
+  }
+
+  public Tips tips(String branch) {
+    return read(_ -> new Tips(references.localTip(branch), references.remoteTip(branch)));
+  }
+
+  /// Whether the clone shows that a commit is on a branch.
+  ///
+  /// If the clone has remote refs, only they count, so a commit that was not pushed is on no
+  /// branch. Otherwise the local branch counts. git-sync and similar programs fetch one commit
+  /// without a ref, and check it out detached. That commit is taken to be on the branch, because
+  /// the program was told which branch to fetch.
+  public boolean isOnBranch(String commit, String branch) {
+    Tips tips = tips(branch);
+    if (tips.remote().isPresent() || read(_ -> references.hasRemoteRefs())) {
+      return contains(tips.remote(), commit);
+    }
+    boolean isFetchedWithoutRef =
+        checkedOutBranch().isEmpty() && (tips.local().isEmpty() || references.isLinkedWorktree());
+    return isFetchedWithoutRef || contains(tips.local(), commit);
+  }
+
+  private boolean contains(Optional<String> tip, String commit) {
+    return tip.filter(it -> ancestry(it, commit) == Ancestry.AFTER).isPresent();
+  }
+
+  /// The commit of the branch's remote ref, unless the checked-out commit contains it.
+  public Optional<Commit> fetched(String branch) {
+    return tips(branch).remote().filter(it -> has(it) && !contains(head(), it)).map(this::commit);
+  }
+
   public Commit commit(String id) {
     return read(reader -> new RawCommit(reader, ObjectId.fromString(id)).describe());
   }
@@ -151,7 +218,7 @@ public final class GitRepository implements AutoCloseable {
     Optional<ObjectId> found =
         read(_ -> {
           try {
-            return Optional.ofNullable(repository.resolve(revision + "^{commit}"));
+            return Optional.ofNullable(repository.resolve(withOwnHead(revision) + "^{commit}"));
           } catch (RevisionSyntaxException
               | AmbiguousObjectException
               | IncorrectObjectTypeException
@@ -160,6 +227,12 @@ public final class GitRepository implements AutoCloseable {
           }
         });
     return found.map(id -> commit(id.name()));
+  }
+
+  private String withOwnHead(String revision) {
+    return references.hasOwnTable()
+        ? revision.replaceFirst("^(HEAD|@)(?=$|[~^])", head().orElse(ObjectId.zeroId().name()))
+        : revision;
   }
 
   /// How `own` stands to `head`. As in git, a commit counts as its own ancestor.

@@ -73,7 +73,13 @@ public final class Planner {
   ///   a restart
   /// @param directory the name of the directory with its files
   /// @param source empty to let the store find it
-  public record Identity(String name, String directory, String source) {}
+  /// @param branch that of `--branch`, whose clean commits are all that the planner offers; empty
+  ///   if the planner is not strict
+  public record Identity(String name, String directory, String source, String branch) {
+    public Identity(String name, String directory, String source) {
+      this(name, directory, source, "");
+    }
+  }
 
   /// Edits in a frozen zone make one waiting plan each. They must not use up the store's limit of
   /// sealed plans, which all zones share.

@@ -225,11 +225,10 @@ class FilesCheckoutTest {
     "refs/heads/main, ''",
     "refs/heads/main, 1234567890123456789012345678901234567890"
   })
-  void damagedRepositoryIsAProblemUntilANumberReplacesIt(String file, String text)
+  void damagedRepositoryGivesUnversionedFilesUntilANumberReplacesIt(String file, String text)
       throws IOException {
-    assertThat(read(origin.write(".git/" + file, text).plans()))
-        .hasSize(2)
-        .allMatch(it -> it.contains("origin: the git repository cannot be read; repair it"));
+    assertThat(whyUnversioned(origin.write(".git/" + file, text).plans()))
+        .contains("origin: the git repository cannot be read; repair it");
     assertThat(read(origin.write("plans/holdfast.version", "7").plans())).containsOnly("#7");
   }
 
@@ -237,7 +236,20 @@ class FilesCheckoutTest {
   void unsupportedFormatIsNamed() throws IOException {
     TestClone other = TestClone.init(temporary.resolve("other"), "--object-format=sha256");
     other.write(A, entry("www", 1)).commit("one");
-    assertThat(read(other.plans()).getFirst()).contains("its object format is sha256");
+    assertThat(whyUnversioned(other.plans())).contains("its object format is sha256");
+    origin.git("config", "extensions.future", "true");
+    assertThat(read(origin.plans())).as("format 0 has no extensions").containsOnly("one");
+    origin.git("config", "core.repositoryformatversion", "1");
+    assertThat(whyUnversioned(origin.plans())).contains("its extension future is not supported");
+  }
+
+  private static String whyUnversioned(Path plans) throws IOException {
+    PlanDirectory directory = PlanDirectory.of(PlanSource.of(plans));
+    directory.read();
+    try (FilesCheckout checkout = FilesCheckout.of(directory)) {
+      assertThat(checkout.zones().values()).map(FilesCheckoutTest::text).containsOnly("no order");
+      return checkout.unreadable().orElseThrow();
+    }
   }
 
   @Test

@@ -152,6 +152,41 @@ class WatchedCheckoutsTest extends DirectoryFixture {
     assertThat(watched.history().location()).isEqualTo(origin.root() + "//plans");
   }
 
+  @Test
+  void followsFetchesPushesAndCheckoutsThatChangeNoFile() throws Exception {
+    origin.git("config", "receive.denyCurrentBranch", "ignore");
+    TestClone clone = origin.cloneAs("clone");
+    clone.write(A, entry("www", 2)).commit("2");
+    start(clone.plans(), Duration.ZERO, Optional.empty());
+    Commit two = commitOf(awaitCheckouts("2", "2"));
+    FilesHistory history = watched.history();
+    assertThat(history.checkedOutBranch()).isEqualTo("main");
+    assertThat(history.isOnBranch(two, "main")).isFalse();
+    clone.git("push");
+    pollUntil(_ -> history.isOnBranch(two, "main"));
+    assertThat(history.fetched("main")).isEmpty();
+    commit(3);
+    clone.git("fetch");
+    pollUntil(_ -> history.fetched("main").map(Commit::subject).equals(Optional.of("3")));
+    clone.git("checkout", "-b", "idea");
+    pollUntil(_ -> history.checkedOutBranch().equals("idea"));
+  }
+
+  @Test
+  void filesAreUnversionedForAsLongAsTheirRepositoryCannotBeRead() throws Exception {
+    follow(origin.plans());
+    origin.write(".git/HEAD", "nonsense");
+    awaitCheckouts("no order", "no order");
+    assertThat(watched.history().unreadable()).isPresent();
+    assertThat(watched.history().checkedOutBranch()).isEmpty();
+    origin.write(A, entry("www", 2));
+    pollUntil("www.a.example", 2);
+    assertThat(logged("count as unversioned")).hasSize(1);
+    origin.write(".git/HEAD", "ref: refs/heads/main\n").commit("2");
+    awaitCheckouts("2", "2");
+    assertThat(watched.history().unreadable()).isEmpty();
+  }
+
   private static Commit commitOf(DirectoryContents read) {
     return zone(read, "a.example").checkout().orElseThrow().commit().orElseThrow();
   }

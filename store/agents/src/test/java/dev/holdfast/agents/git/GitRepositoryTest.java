@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.source.Checkout.Ancestry;
 import dev.holdfast.source.Commit;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.eclipse.jgit.internal.storage.file.FileRepository;
+import org.eclipse.jgit.internal.storage.reftable.ReftableWriter;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectIdRef;
+import org.eclipse.jgit.lib.Ref;
+import org.eclipse.jgit.lib.SymbolicRef;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +120,90 @@ class GitRepositoryTest {
       assertThat(List.of("HEAD~5", "nothing", "a b", "", "HEAD^{tree}", "HEAD@{9}", one))
           .allMatch(it -> repository.resolve(it).isEmpty());
     }
+  }
+
+  private static boolean isOnMain(TestClone clone) throws IOException {
+    try (GitRepository repository = open(clone)) {
+      return repository.isOnBranch(repository.head().orElseThrow(), "main");
+    }
+  }
+
+  @Test
+  void remoteRefDecidesWhetherACommitIsOnABranch() throws IOException {
+    String one = origin.commit("one");
+    origin.commit("two");
+    origin.git("checkout", "-b", "idea");
+    origin.commit("idea");
+    origin.git("checkout", "main");
+    TestClone clone = origin.cloneAs("clone", "--origin=upstream");
+    assertThat(isOnMain(clone)).isTrue();
+    clone.commit("not pushed");
+    assertThat(isOnMain(clone)).isFalse();
+    clone.git("checkout", "idea");
+    assertThat(isOnMain(clone)).isFalse();
+    clone.git("checkout", "--detach", one);
+    assertThat(isOnMain(clone)).isTrue();
+    try (GitRepository repository = open(clone)) {
+      assertThat(repository.checkedOutBranch()).isEmpty();
+      assertThat(repository.fetched("main")).map(Commit::subject).contains("two");
+    }
+    assertThat(isOnMain(origin.cloneAs("shallow", "--depth=1"))).isTrue();
+    TestClone other = origin.cloneAs("other", "--depth=1", "--branch=idea");
+    other.git("checkout", "--detach");
+    assertThat(isOnMain(other)).isFalse();
+  }
+
+  @Test
+  void withoutRemoteRefsTheLocalBranchDecidesUnlessACommitWasFetchedAlone() throws IOException {
+    origin.commit("one");
+    assertThat(isOnMain(origin)).isTrue();
+    origin.git("checkout", "-b", "idea");
+    origin.commit("idea");
+    assertThat(isOnMain(origin)).isFalse();
+    origin.git("checkout", "--detach");
+    assertThat(isOnMain(origin)).isFalse();
+
+    TestClone sync = TestClone.init(temporary.resolve("sync"));
+    sync.git("fetch", "--depth=1", "file://" + origin.root(), "main");
+    sync.git("worktree", "add", "--detach", "current", "FETCH_HEAD");
+    assertThat(isOnMain(new TestClone(sync.root().resolve("current")))).isTrue();
+  }
+
+  /// Git before 2.45 cannot make reftables, so JGit converts what git has made.
+  @Test
+  void worktreeOfAReftableCloneHasItsOwnHead() throws IOException {
+    String one = origin.commit("one");
+    String two = origin.commit("two");
+    origin.git("worktree", "add", "-b", "production", "../worktree");
+    origin.git("reset", "--hard", one);
+    open(origin).close();
+    try (FileRepository converted = new FileRepository(origin.root().resolve(".git").toFile())) {
+      converted.convertRefStorage("reftable", false, false);
+    }
+    TestClone worktree = new TestClone(temporary.resolve("worktree"));
+    Ref branch = new ObjectIdRef.Unpeeled(Ref.Storage.NEW, "refs/heads/production", null);
+    addTable(1, new SymbolicRef("HEAD", branch));
+    try (GitRepository repository = open(worktree)) {
+      assertThat(repository.head()).contains(two);
+      assertThat(repository.checkedOutBranch()).isEqualTo("production");
+      assertThat(repository.resolve("HEAD~")).map(Commit::id).contains(one);
+      addTable(2, new ObjectIdRef.PeeledNonTag(Ref.Storage.NEW, "HEAD", ObjectId.fromString(two)));
+      assertThat(repository.head()).contains(two);
+      assertThat(repository.checkedOutBranch()).isEmpty();
+    }
+  }
+
+  private void addTable(int index, Ref head) throws IOException {
+    Path tables =
+        Files.createDirectories(origin.root().resolve(".git/worktrees/worktree/reftable"));
+    try (OutputStream out = Files.newOutputStream(tables.resolve(index + ".ref"))) {
+      ReftableWriter writer = new ReftableWriter(out);
+      writer.setMinUpdateIndex(index).setMaxUpdateIndex(index).begin().writeRef(head, index);
+      writer.finish();
+    }
+    Files.write(
+        tables.resolve("tables.list"),
+        IntStream.rangeClosed(1, index).mapToObj(it -> it + ".ref").toList());
   }
 
   @Test
