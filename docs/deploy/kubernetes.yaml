@@ -227,7 +227,7 @@ spec:
             - name: backup
               image: __IMAGE__
               securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-              args: [backup, save, --folder, /backups, --keep, "14", --timeout, 10m]
+              args: [backup, save, --directory, /backups, --keep, "14", --timeout, 10m]
               envFrom: [{configMapRef: {name: holdfast-callers}}]
               # The command checks the backup by loading it, so it gets the memory of a node.
               resources: {requests: {cpu: 100m, memory: 4Gi}, limits: {memory: 4Gi}}

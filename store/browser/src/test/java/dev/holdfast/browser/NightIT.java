@@ -165,7 +165,7 @@ class NightIT {
     choose("Resume …");
     confirm("+ A 1 192.0.2.50", "the typo is corrected");
     choose("Approve …");
-    confirm("goes on in stage 2", "the first names work");
+    confirm("continues in stage 2", "the first names work");
     awaitAnswer("app3", "192.0.2.50");
     assertThat(concerns(page)).containsText("stage 2 of 2, and has changed 4 names");
     choose("Approve …");

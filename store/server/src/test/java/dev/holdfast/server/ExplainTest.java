@@ -334,7 +334,7 @@ class ExplainTest {
 
     assertThat(text(WWW))
         .contains(
-            "!by-hand: The name does not fail over", "its plan file wants pools of 192.0.2.1");
+            "!by-hand: The name does not fail over", "its plan file has pools of 192.0.2.1");
   }
 
   @Test
