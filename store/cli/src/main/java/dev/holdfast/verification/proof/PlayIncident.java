@@ -58,8 +58,8 @@ public final class PlayIncident implements Callable<Integer> {
       description =
           "Play another incident instead: a plan gives all names of a region a wrong address,"
               + " first without and then with a staged rollout. The command prints how many names"
-              + " were wrong for how long. The exit code is 0 only if the stages kept that to 1"
-              + " %%.")
+              + " were wrong for how long. The exit code is 0 only if the stages kept that to"
+              + " 1 percent.")
   private boolean wrongPlan;
 
   @Option(
