@@ -18,6 +18,7 @@ import dev.holdfast.cli.load.Work;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /// Measures Holdfast and etcd in turn. In each round, etcd is measured first.
 public final class StoreComparison {
@@ -46,10 +47,6 @@ public final class StoreComparison {
 
   private static final Quantity WRITES = new Quantity("durable writes, 256 in flight, 256 B", RATE);
   private static final Quantity WRITE_TAIL = new Quantity("durable writes, p99 latency", "ms");
-
-  /// The name of [#WRITE_TAIL] in JSON, by which scripts find its row.
-  private static final String WRITE_TAIL_IN_JSON = "their 99th percentile";
-
   private static final Quantity SINGLE = new Quantity("one write at a time, median", "ms");
   private static final Quantity READS = new Quantity("linearizable reads, 256 in flight", RATE);
   private static final Quantity LOCAL_READS = new Quantity("local reads, 256 in flight", RATE);
@@ -61,6 +58,12 @@ public final class StoreComparison {
       new Quantity("resident memory at 100 000 record sets, a member", "MiB");
   private static final Quantity FIRST_WRITES =
       new Quantity("writes in the first 15 s after a start", RATE);
+
+  /// The released names by which scripts find these rows in JSON.
+  private static final Map<Quantity, String> JSON_NAMES =
+      Map.of(
+          WRITE_TAIL, "their 99th percentile",
+          FAIL_OVER, "fail-over, to the next acknowledged write");
 
   private final Options options;
   private final Rounds rounds;
@@ -98,8 +101,7 @@ public final class StoreComparison {
       boolean moreIsBetter = row.quantity().unit().equals(RATE);
       double ratio = row.ratios().median();
       JsonObject json = new JsonObject();
-      json.addProperty(
-          "work", row.quantity().equals(WRITE_TAIL) ? WRITE_TAIL_IN_JSON : row.quantity().name());
+      json.addProperty("work", JSON_NAMES.getOrDefault(row.quantity(), row.quantity().name()));
       json.addProperty("unit", row.quantity().unit());
       json.addProperty("goal", moreIsBetter ? ">= 1.0" : "<= 1.0");
       json.add("holdfast", gson.toJsonTree(row.ours().values()));

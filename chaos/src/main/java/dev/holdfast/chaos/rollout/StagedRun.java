@@ -195,7 +195,7 @@ public final class StagedRun implements AutoCloseable {
   private void resumeWithRightFiles() throws IOException {
     RollOut rollOut = rollOut();
     if (rollOut.getPhase() == RollOutPhase.ROLL_OUT_PHASE_DONE && completed.add(rollOut.getId())) {
-      counts.merge("completed rollouts", 1L, Long::sum);
+      counts.merge("completed roll-outs", 1L, Long::sum);
     }
     if (rollOut.getPhase() == RollOutPhase.ROLL_OUT_PHASE_ABORTED) {
       // An earlier resume whose result was lost may still take effect, so the phase is read again.
@@ -245,7 +245,7 @@ public final class StagedRun implements AutoCloseable {
     awaitNewestFiles();
     close();
     return Check.of(
-        "rollouts",
+        "roll-outs",
         "Wrong files reach no more names than the first stage has, every abort restores them, and"
             + " the last files reach all names.",
         counts,

@@ -98,7 +98,7 @@ class ChaosRunIT {
     List<String> lines = new ArrayList<>();
 
     assertThat(ChaosRun.run(options, lines::add)).as(String.join("\n", lines)).isTrue();
-    assertThat(lines).anyMatch(line -> line.contains("completed rollouts"));
+    assertThat(lines).anyMatch(line -> line.contains("completed roll-outs"));
   }
 
   /// It needs `named` on the PATH. Each fault ends only when the server has a newer plan.

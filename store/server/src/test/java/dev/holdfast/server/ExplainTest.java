@@ -333,8 +333,7 @@ class ExplainTest {
     one.node().recordSets().putRecordSets(TestRequests.putMessage(WWW, "192.0.2.9"));
 
     assertThat(text(WWW))
-        .contains(
-            "!by-hand: The name does not fail over", "its plan file has pools of 192.0.2.1");
+        .contains("!by-hand: The name does not fail over", "its plan file has pools of 192.0.2.1");
   }
 
   @Test
