@@ -181,6 +181,24 @@ class PlanCommandsIT {
   }
 
   @Test
+  void aFileGoesIntoAnOuterZoneOnlyIfItIsLiveThere() throws IOException {
+    Path file = directory.resolve("sub." + zone + "yaml");
+    Files.writeString(file, "a: {type: A, value: 192.0.2.1}\nb: {type: A, value: 192.0.2.2}");
+
+    Cli refused = SharedNode.run("plan", "submit", file.toString());
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.err()).contains("holdfast zone create sub." + zone);
+    assertThat(SharedNode.done("plan", "diff", file.toString()).out())
+        .contains("would change once its zone is created", "+ 3600 A 192.0.2.2", "change 2 names");
+
+    SharedNode.done("records", "put", "a.sub." + zone, "60", "A", "192.0.2.1");
+
+    assertThat(SharedNode.done("plan", "submit", file.toString(), "--enact").err())
+        .contains("Warning: The store has no zone sub." + zone);
+    assertThat(SharedNode.done("records", "get", "b.sub." + zone).out()).contains("192.0.2.2");
+  }
+
+  @Test
   void anAliasGetsTheAddressesOfItsTargetOrAWarning() throws IOException {
     plan(
         "web: {type: A, value: 192.0.2.1}\n'': {type: ALIAS, ttl: 60, value: web.%s}\nout: {type: ALIAS, ttl: 60, value: cdn.invalid.}"

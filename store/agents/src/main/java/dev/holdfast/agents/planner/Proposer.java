@@ -12,6 +12,7 @@ import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.VersionComparison;
 import dev.holdfast.wanted.Intent;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,6 +70,7 @@ final class Proposer {
   private final Reconciler.Known known;
   private final String directory;
   private final Listener listener;
+  private final FileZones fileZones;
 
   /// The revision just after the latest files of an earlier release that this planner replaces. A
   /// planner of that release yields only to files that were read after its own, and would otherwise
@@ -82,6 +85,12 @@ final class Proposer {
     this.known = known;
     this.directory = directory;
     this.listener = listener;
+    this.fileZones = new FileZones(this::live, log::warn);
+  }
+
+  private Map<DomainName, RecordSets> live(List<DomainName> owners) {
+    return store.inspect(owners, 0).values().stream()
+        .collect(Collectors.toMap(EndpointStatus::owner, EndpointStatus::live));
   }
 
   /// The decisions on at most [#BATCH] names.
@@ -126,7 +135,10 @@ final class Proposer {
     for (DomainName owner : compared) {
       EndpointStatus status = stored.get(owner);
       decisions.put(
-          owner, status == null ? forbidden(owner, reconciler.files()) : reconciler.decide(status));
+          owner,
+          status == null
+              ? forbidden(owner, reconciler.files())
+              : inOwnZone(reconciler.decide(status), status, reconciler.files()));
       if (decisions.get(owner).proposes()) {
         FilesVersion replaced = EarlierPlanners.lastFiles(status);
         afterEarlierPlanners =
@@ -141,6 +153,23 @@ final class Proposer {
       decisions.put(owner, new ReconcileResult(new Action.Defer(), decisions.get(owner).drift()));
     }
     return decisions;
+  }
+
+  /// Holds a proposal back while the zone of the name's file is missing.
+  private ReconcileResult inOwnZone(
+      ReconcileResult decision, EndpointStatus name, FilesInForce files) {
+    if (!files.has(name.owner())) {
+      return decision;
+    }
+    return fileZones
+        .awaitedBy(name.owner(), name.zone(), files.contents())
+        .filter(_ -> decision.proposes())
+        .map(zone ->
+            ReconcileResult.leave(
+                Drift.Cause.NOT_PROPOSED,
+                "Its file is for zone %s, which the store lacks. Create that zone with '%s'"
+                    .formatted(zone, FileZones.createCommand(zone, files.contents()))))
+        .orElse(decision);
   }
 
   private static ReconcileResult forbidden(DomainName owner, FilesInForce files) {

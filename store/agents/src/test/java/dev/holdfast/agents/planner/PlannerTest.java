@@ -99,6 +99,37 @@ class PlannerTest {
   @Nested
   class WithFiles {
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theNamesOfAFileWaitForItsZone(boolean isDelegated) throws Exception {
+      Files.writeString(planner.fileOfPart("lab"), a("''", TWO) + a("git", THREE));
+      planner.publish(a("www", ONE) + (isDelegated ? "lab: {type: NS, value: ns.example.}\n" : ""));
+
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+      assertThat(zone.live("git.lab")).isEmpty();
+      assertThat(planner.drift())
+          .containsOnly(entry("lab", Cause.NOT_PROPOSED), entry("git.lab", Cause.NOT_PROPOSED));
+
+      new LiveZone(client, zone.endpoint("lab")).make();
+      planner.runAfter(A_WHILE).forEach(plan -> zone.enact(plan.generation()));
+
+      assertThat(zone.addresses("lab")).contains(TWO);
+      assertThat(zone.live("git.lab").orElseThrow().getZone()).isEqualTo(zone.endpoint("lab"));
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+      assertThat(planner.drift()).isEmpty();
+    }
+
+    @Test
+    void aFileThatIsLiveInAnOuterZoneGoesOnThere() throws Exception {
+      put("old.apps", "A", ONE);
+      Files.writeString(planner.fileOfPart("apps"), a("old", ONE) + a("new", TWO));
+
+      planner.publish(a("www", ONE));
+
+      assertThat(zone.addresses("new.apps")).containsExactly(TWO);
+    }
+
     @Test
     void storesTheSourceAndTheVersionOfItsPlans() throws Exception {
       Sealed sealed = planner.publish(a("www", ONE)).getFirst();
@@ -1045,6 +1076,8 @@ class PlannerTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void doesNotBringBackAFileWhoseNamesHaveMovedToAnother(boolean hasNumbers) throws Exception {
+      // Only a file with a live name can be for a part of a zone.
+      put("www.apps", "A", THREE);
       for (SteppedPlanner one : planners) {
         one.checkout = Checkout.of(hasNumbers ? 1 : 0);
         Files.writeString(one.fileOfPart("apps"), a("www", ONE));

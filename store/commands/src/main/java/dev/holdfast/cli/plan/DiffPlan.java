@@ -144,6 +144,7 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
         FileReview.of(
             files,
             endpoints,
+            MissingZones.awaited(reader, files, client, console),
             names.isEmpty() ? files.zones() : List.of(),
             found,
             all,

@@ -7,14 +7,18 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.OverLimitException;
 import dev.holdfast.mapping.EndpointMessages;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.Verdict;
 import io.grpc.Status;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -26,9 +30,37 @@ import java.util.stream.Collectors;
 /// @param unjudged why the store's rules were not checked; empty if they were
 record FileReview(DiffPlanResponse diff, Optional<String> unjudged) {
 
+  /// @param awaited the names that wait for a missing zone, each with that zone
   /// @param zones those in which to look for live names that the files lack
   /// @param listsAll whether the result also lists the endpoints that would not change
   static FileReview of(
+      PlannedContents files,
+      List<Command.Desired> endpoints,
+      Map<DomainName, DomainName> awaited,
+      Collection<DomainName> zones,
+      FoundSource source,
+      boolean listsAll,
+      ReadOptions read,
+      HoldfastClient client) {
+    // The store would judge the waiting names as names of the outer zone.
+    Map<Boolean, List<Command.Desired>> waits =
+        endpoints.stream()
+            .collect(Collectors.partitioningBy(it -> awaited.containsKey(it.owner())));
+    FileReview review = ofPlanned(files, waits.get(false), zones, source, listsAll, read, client);
+    DiffPlanResponse.Builder diff = review.diff.toBuilder();
+    for (Command.Desired desired : waits.get(true)) {
+      diff.setWouldRefuseCount(diff.getWouldRefuseCount() + 1)
+          .addEndpointsBuilder()
+          .setName(desired.owner().toString())
+          .setPlanned(EndpointMessages.planned(desired))
+          .setChangesContent(true)
+          .setOutcome(Verdict.Outcome.OUTCOME_REFUSED)
+          .addRefusals(Refusals.message(new Refusal.NoSuchZone(awaited.get(desired.owner()))));
+    }
+    return new FileReview(diff.build(), review.unjudged);
+  }
+
+  private static FileReview ofPlanned(
       PlannedContents files,
       List<Command.Desired> endpoints,
       Collection<DomainName> zones,

@@ -1,15 +1,26 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planner.FileZones;
 import dev.holdfast.cli.connect.NewZone;
 import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.cli.console.Console;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.NotPermittedException;
+import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.RequestHeader;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The zones that have plan files and that the store lacks.
 final class MissingZones {
@@ -24,20 +35,71 @@ final class MissingZones {
         .toList();
   }
 
-  /// Refuses files that have a name on both sides of a cut that the store lacks. The store would
-  /// take both for the same endpoint, and keep only one of them.
-  static void refuseAtCuts(PlannedContents files, HoldfastClient client) {
-    Set<DomainName> inner =
-        files.endpoints().keySet().stream()
-            .filter(owner -> owner.isOuterSide() && files.endpoints().containsKey(owner.plain()))
-            .flatMap(side -> Delegation.zoneOf(side.plain(), files).stream())
-            .collect(Collectors.toSet());
-    List<DomainName> missing = among(inner, client);
-    if (!missing.isEmpty()) {
-      throw CommandException.refused(
-          "The files of an outer zone delegate %s, which has files too, but the store has no such zone. Create it, or add --create-zones. No plan was submitted."
-              .formatted(missing.getFirst()));
+  /// The names that have to wait for the zone of their file, each with that zone. [FileZones] has
+  /// the rule.
+  static SortedMap<DomainName, DomainName> awaited(
+      PlanFileReader reader, PlannedContents files, HoldfastClient client, Console console) {
+    FileZones rule =
+        new FileZones(names -> live(names, client), text -> console.note("Warning: " + text));
+    SortedMap<DomainName, DomainName> awaited = new TreeMap<>();
+    for (DomainName zone : new TreeSet<>(files.zones())) {
+      if (!reader.hasListed(zone) && isMissing(zone, client)) {
+        Optional<DomainName> outer = zoneAbove(zone, client);
+        FileZones.namesOf(zone, files)
+            .forEach(owner ->
+                rule.awaitedBy(owner, outer, files).ifPresent(it -> awaited.put(owner, it)));
+      }
     }
+    return awaited;
+  }
+
+  /// Refuses files with names that have to wait for their zone. No planner would propose those
+  /// names later.
+  static void refuseAwaited(
+      PlanFileReader reader, PlannedContents files, HoldfastClient client, Console console) {
+    SortedMap<DomainName, DomainName> awaited = awaited(reader, files, client, console);
+    if (!awaited.isEmpty()) {
+      DomainName zone = awaited.firstEntry().getValue();
+      throw CommandException.refused(
+          "The store has no zone %s, and the names of its file must not go into the zone around it. Create it with '%s', or add --create-zones. No plan was submitted."
+              .formatted(zone, FileZones.createCommand(zone, files)));
+    }
+  }
+
+  /// A client may have a role at some names of a zone that it may not read.
+  private static boolean isMissing(DomainName zone, HoldfastClient client) {
+    try {
+      return client.zones().find(zone.toString()).isEmpty();
+    } catch (NotPermittedException _) {
+      return false;
+    }
+  }
+
+  /// The innermost zone around `zone`, as far as the client may read it.
+  private static Optional<DomainName> zoneAbove(DomainName zone, HoldfastClient client) {
+    try {
+      return Stream.iterate(zone.parent(), Optional::isPresent, it -> it.orElseThrow().parent())
+          .flatMap(Optional::stream)
+          .filter(above -> client.zones().find(above.toString()).isPresent())
+          .findFirst();
+    } catch (NotPermittedException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Map<DomainName, RecordSets> live(List<DomainName> names, HoldfastClient client) {
+    return client
+        .recordSets()
+        .read(
+            GetRecordSetsRequest.newBuilder()
+                .addAllNames(names.stream().map(DomainName::toString).toList())
+                .build())
+        .getEndpointsList()
+        .stream()
+        .collect(
+            Collectors.toMap(
+                it -> DomainName.ofEndpoint(it.getName()),
+                it -> RecordSetMessages.contents(it.getRecordSetsList())));
   }
 
   /// Creates the zone as `holdfast zone create` does with its defaults.

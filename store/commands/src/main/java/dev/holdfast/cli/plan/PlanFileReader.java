@@ -59,6 +59,11 @@ final class PlanFileReader implements Supplier<PlannedContents> {
     return contents;
   }
 
+  /// Whether the store listed this zone when the files were first read.
+  boolean hasListed(DomainName zone) {
+    return zones.orElseThrow().contains(zone);
+  }
+
   /// The commit or number of the files that were read last. The caller closes it.
   FilesCheckout checkout() throws IOException {
     return FilesCheckout.of(directory.orElseThrow());

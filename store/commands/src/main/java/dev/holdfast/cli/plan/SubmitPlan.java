@@ -143,7 +143,7 @@ final class SubmitPlan extends ClusterCommand {
     if (!nameServers.isEmpty()) {
       createZones(client, console, contents, why);
     }
-    MissingZones.refuseAtCuts(contents, client);
+    MissingZones.refuseAwaited(files, contents, client, console);
     List<DomainName> keeping =
         nameServers.isEmpty() ? List.of() : zonesWithOldNameServers(client, console, contents);
     if (!keeping.isEmpty() && keepingNameServers(contents, keeping).isEmpty()) {
