@@ -70,6 +70,7 @@ final class NewerFields {
           field("BackendReport.checked_after", ANY),
           field("BackendReport.found", ANY),
           field("BackendReport.is_tentative", ANY),
+          field("FilesCheckout.branch", ANY),
           field("FreezeRequest.purpose", ANY),
           field("GetPlanRequest.names_only", ANY),
           field("GetPlanRequest.progress_in", ANY),
@@ -84,6 +85,7 @@ final class NewerFields {
           field("PlannedEndpoint.pools", ANY),
           field("PreviewPlanRequest.files", ANY),
           field("ReportEnactmentRequest.delay", ANY),
+          field("ReportPlannerRequest.git_clone", ANY),
           field("ReportPlannerRequest.knows_sources", ANY),
           field("RequestHeader.with_effect", ANY),
           field("SaveBackupRequest.newest_format_version", ANY),
@@ -91,6 +93,7 @@ final class NewerFields {
           field("StatusRequest.with_drift", ANY),
           field("StatusRequest.with_zone_replies", ANY),
           field("UnsignZoneRequest.override_ids", ANY),
+          field("VersionOffer.branch_check", ANY),
           field("WatchPlansRequest.with_rule_changes", ANY),
           field("WatchRecordSetsRequest.edits_only", ANY),
           field("WatchRecordSetsRequest.names_only_from", ANY));

@@ -20,6 +20,8 @@ import dev.holdfast.v1.ListSourceNamesRequest;
 import dev.holdfast.v1.ListSourceNamesResponse;
 import dev.holdfast.v1.OfferVersionsRequest;
 import dev.holdfast.v1.OfferVersionsResponse;
+import dev.holdfast.v1.SetSourceBranchRequest;
+import dev.holdfast.v1.SetSourceBranchResponse;
 import dev.holdfast.v1.SourceServiceGrpc;
 
 /// Calls of the source service.
@@ -70,5 +72,9 @@ public final class SourceClient {
 
   public ForgetSourceResponse forget(ForgetSourceRequest request) {
     return calls.change(SourceServiceGrpc.getForgetSourceMethod(), request);
+  }
+
+  public SetSourceBranchResponse setBranch(SetSourceBranchRequest request) {
+    return calls.change(SourceServiceGrpc.getSetSourceBranchMethod(), request);
   }
 }

@@ -176,7 +176,12 @@ final class Translation {
       case "EnableAccess", "DisableAccess", "GrantRole", "RevokeRole", "AddToken", "RevokeToken" ->
           rows.addNothing(event, "access, which Access.tla is about");
       case "Drain", "Undrain" -> drain(event);
-      case "JoinSource", "OfferVersions", "AcceptVersions", "ForgetSource", "Retire" ->
+      case "JoinSource",
+          "OfferVersions",
+          "AcceptVersions",
+          "ForgetSource",
+          "SetSourceBranch",
+          "Retire" ->
           rows.addNothing(event, "sources and their heads, which Head.tla is about");
       case "ReportBackup" -> rows.addNothing(event, "the last backup, which changes no answer");
       case "NoteMembers" -> rows.addNothing(event, "a note in the audit log");

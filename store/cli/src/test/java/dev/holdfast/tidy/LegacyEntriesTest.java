@@ -29,6 +29,7 @@ class LegacyEntriesTest {
       protocol.legacy.OldPlanners: AlarmGate ChangeKind Edit EndpointStatus GuardCheck Proposals Provenances RatisReplica
       protocol.legacy.OldRefusalTexts: Protocol
       protocol.legacy.OldRollBacks: PlanChanges RollBackTransition
+      protocol.legacy.OldVersionOrder: VersionOrder
       protocol.legacy.OldWriteRules: GuardCheck WriteGuards
       protocol.legacy.PlannersWithoutSource: HeadMoves
       protocol.legacy.Upgrade: Protocol

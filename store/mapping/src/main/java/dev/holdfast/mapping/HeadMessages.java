@@ -3,16 +3,19 @@ package dev.holdfast.mapping;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.VersionComparison;
+import dev.holdfast.v1.BranchCheck;
 import dev.holdfast.v1.FollowedHead;
 import dev.holdfast.v1.HeadExtent;
 import dev.holdfast.v1.OfferedZone;
 import dev.holdfast.v1.PlannerCopy;
+import dev.holdfast.v1.SourceBranch;
 import dev.holdfast.v1.VersionOffer;
 import dev.holdfast.v1.VersionStanding;
 import java.util.List;
@@ -31,6 +34,7 @@ public final class HeadMessages {
             .setBaseRevision(offer.base())
             .setCheckout(VersionMessages.message(offer.checkout()))
             .addAllAncestors(offer.ancestors());
+    offer.branchCheck().map(HeadMessages::message).ifPresent(message::setBranchCheck);
     for (Offer.OfZone zone : offer.zones()) {
       OfferedZone.Builder part =
           message
@@ -46,6 +50,22 @@ public final class HeadMessages {
                   .addAllAdded(Names.texts(move.added()))
                   .addAllLeft(Names.texts(move.left())));
     }
+    return message.build();
+  }
+
+  private static BranchCheck message(Offer.BranchCheck check) {
+    return BranchCheck.newBuilder()
+        .setComparedWith(check.comparedWith())
+        .setAncestry(VersionMessages.message(check.ancestry()))
+        .setStrict(check.isStrict())
+        .setRepositoryUnreadable(check.isRepositoryUnreadable())
+        .build();
+  }
+
+  public static SourceBranch message(Branch branch) {
+    SourceBranch.Builder message =
+        SourceBranch.newBuilder().setName(branch.name()).setAcceptedRevision(branch.acceptedAt());
+    branch.last().map(VersionMessages::message).ifPresent(message::setLastCommit);
     return message.build();
   }
 
@@ -110,7 +130,31 @@ public final class HeadMessages {
             field.child("base_revision").number(message.getBaseRevision(), 0, Long.MAX_VALUE),
             VersionMessages.checkout(field.child("checkout"), message.getCheckout()),
             List.copyOf(message.getAncestorsList()),
-            field.child("zones").each(message.getZonesList(), HeadMessages::zone)));
+            field.child("zones").each(message.getZonesList(), HeadMessages::zone),
+            Optional.of(message.getBranchCheck())
+                .filter(_ -> message.hasBranchCheck())
+                .map(it -> check(field.child("branch_check"), it))));
+  }
+
+  private static Offer.BranchCheck check(Field field, BranchCheck message) {
+    return field.construct(() ->
+        new Offer.BranchCheck(
+            message.getComparedWith(),
+            VersionMessages.ancestry(field, message.getAncestry()),
+            message.getStrict(),
+            message.getRepositoryUnreadable()));
+  }
+
+  /// The result is empty for an absent message, which has no name.
+  public static Optional<Branch> branch(SourceBranch message) {
+    return Optional.of(
+            new Branch(
+                message.getName(),
+                message.hasLastCommit()
+                    ? Optional.of(VersionMessages.commit(Field.FROM_NODE, message.getLastCommit()))
+                    : Optional.empty(),
+                message.getAcceptedRevision()))
+        .filter(it -> !it.name().isEmpty());
   }
 
   private static Offer.OfZone zone(Field field, OfferedZone message) {

@@ -1,6 +1,7 @@
 package dev.holdfast.mapping;
 
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.FilesVersion;
@@ -12,6 +13,7 @@ import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.ForgetPlannerRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.PlanSource;
+import dev.holdfast.v1.PlannerClone;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.ReportedDrift;
 import dev.holdfast.v1.ReportedZone;
@@ -45,6 +47,7 @@ public final class PlannerMessages {
             .setKnowsSources(report.summary().knowsSources())
             .addAllZonesGone(Names.texts(report.zonesGone()))
             .addAllResolved(Names.texts(report.resolved()));
+    report.summary().gitClone().map(PlannerMessages::message).ifPresent(request::setGitClone);
     for (Command.ReportedZone zone : report.zones()) {
       request.addZones(
           ReportedZone.newBuilder().setName(zone.zone().toString()).setProblem(zone.problem()));
@@ -57,6 +60,14 @@ public final class PlannerMessages {
               .setDetail(name.drift().detail()));
     }
     return request.build();
+  }
+
+  public static PlannerClone message(PlannerStatus.Clone clone) {
+    PlannerClone.Builder message =
+        PlannerClone.newBuilder().setBranch(clone.branch()).setStrict(clone.isStrict());
+    clone.fetched().map(VersionMessages::message).ifPresent(message::setFetchedCommit);
+    clone.fetchedSince().map(TimeMessages::message).ifPresent(message::setFetchedSince);
+    return message.build();
   }
 
   public static dev.holdfast.v1.FilesVersion message(FilesVersion files) {
@@ -134,7 +145,10 @@ public final class PlannerMessages {
             request.getTrouble(),
             Field.of("unlisted_count").number(request.getUnlistedCount(), 0, Integer.MAX_VALUE),
             Field.of("missed_count").number(request.getMissedCount(), 0, Long.MAX_VALUE),
-            request.getKnowsSources()),
+            request.getKnowsSources(),
+            request.hasGitClone()
+                ? Optional.of(gitClone(Field.of("git_clone"), request.getGitClone()))
+                : Optional.empty()),
         request.getPart(),
         Field.of("zones")
             .each(
@@ -152,6 +166,22 @@ public final class PlannerMessages {
                   return new Command.ReportedDrift(owner, new Drift(cause, drift.getDetail()));
                 }),
         Field.of("resolved").each(request.getResolvedList(), Names::endpoint));
+  }
+
+  private static PlannerStatus.Clone gitClone(Field field, PlannerClone message) {
+    return field.construct(() ->
+        new PlannerStatus.Clone(
+            message.getBranch(),
+            message.getStrict(),
+            message.hasFetchedCommit()
+                ? Optional.of(
+                    VersionMessages.commit(
+                        field.child("fetched_commit"), message.getFetchedCommit()))
+                : Optional.empty(),
+            message.hasFetchedSince()
+                ? Optional.of(
+                    Times.instant(field.child("fetched_since"), message.getFetchedSince()))
+                : Optional.empty()));
   }
 
   private static Drift.Cause cause(Field field, DriftCause cause) {

@@ -1,6 +1,7 @@
 package dev.holdfast.mapping;
 
 import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.FilesSample;
@@ -30,7 +31,8 @@ public final class VersionMessages {
   }
 
   public static FilesCheckout message(Checkout checkout) {
-    FilesCheckout.Builder message = FilesCheckout.newBuilder().setNumber(checkout.number());
+    FilesCheckout.Builder message =
+        FilesCheckout.newBuilder().setNumber(checkout.number()).setBranch(checkout.branch());
     checkout.commit().map(VersionMessages::message).ifPresent(message::setCommit);
     return message.build();
   }
@@ -83,7 +85,8 @@ public final class VersionMessages {
             message.hasCommit()
                 ? Optional.of(commit(field.child("commit"), message.getCommit()))
                 : Optional.empty(),
-            field.child("number").number(message.getNumber(), 0, Long.MAX_VALUE)));
+            field.child("number").number(message.getNumber(), 0, Long.MAX_VALUE),
+            message.getBranch()));
   }
 
   public static Version version(Field field, ZoneVersion message) {
@@ -103,6 +106,13 @@ public final class VersionMessages {
   public static String sourceName(Field field, String text) {
     return field.construct(() -> {
       Source.checkName(text);
+      return text;
+    });
+  }
+
+  public static String branchName(Field field, String text) {
+    return field.construct(() -> {
+      Branch.checkName(text);
       return text;
     });
   }

@@ -66,6 +66,7 @@ class RoundTripTest {
             samples.status(false),
             it -> EndpointStatusMessages.message(it, false),
             it -> EndpointStatusMessages.status(Samples.WWW, it)),
+        trip(samples.branch(), HeadMessages::message, it -> HeadMessages.branch(it).orElseThrow()),
         trip(samples.head(), HeadMessages::message, HeadMessages::head));
   }
 

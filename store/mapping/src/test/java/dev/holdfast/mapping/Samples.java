@@ -21,6 +21,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Variant;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.FilesSample;
@@ -180,9 +181,15 @@ record Samples(int n) {
   }
 
   private Checkout checkout() {
-    return flag(0)
-        ? Checkout.of(7)
-        : Checkout.of(new Commit("ab".repeat(20), TIME, "ada", "Add www"));
+    return flag(0) ? Checkout.of(7) : Checkout.of(commit()).on("main");
+  }
+
+  private static Commit commit() {
+    return new Commit("ab".repeat(20), TIME, "ada", "Add www");
+  }
+
+  Branch branch() {
+    return flag(0) ? Branch.named("main") : Branch.named("main").at(commit(), 8);
   }
 
   Version version(long digest) {
@@ -203,7 +210,16 @@ record Samples(int n) {
             oneOf(Checkout.Ancestry.values()),
             flag(1),
             Optional.of(move).filter(_ -> flag(3)));
-    return new Offer("dns", "planner-1", 4, checkout(), List.of("cd".repeat(8)), List.of(zone));
+    var check =
+        new Offer.BranchCheck("ef".repeat(8), oneOf(Checkout.Ancestry.values()), flag(1), flag(2));
+    return new Offer(
+        "dns",
+        "planner-1",
+        4,
+        checkout(),
+        List.of("cd".repeat(8)),
+        List.of(zone),
+        Optional.of(check).filter(_ -> n > 0));
   }
 
   HeadStatus head() {
@@ -225,9 +241,15 @@ record Samples(int n) {
 
   Command.ReportPlanner report() {
     Drift drift = new Drift(oneOf(Drift.Cause.values()), "detail");
+    var clone =
+        new PlannerStatus.Clone(
+            "main",
+            flag(1),
+            Optional.of(commit()).filter(_ -> flag(2)),
+            Optional.of(TIME).filter(_ -> flag(2)));
     return new Command.ReportPlanner(
         "planner-1",
-        new PlannerStatus.Summary("trouble", 1, 2, flag(0)),
+        new PlannerStatus.Summary("trouble", 1, 2, flag(0), Optional.of(clone).filter(_ -> n > 0)),
         flag(1),
         List.of(new Command.ReportedZone(ZONE, "problem")),
         List.of(DomainName.of("test.")),

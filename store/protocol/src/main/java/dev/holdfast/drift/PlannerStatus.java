@@ -4,6 +4,8 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Branch;
+import dev.holdfast.source.Commit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -27,11 +29,17 @@ public record PlannerStatus(
   /// @param unlisted drifting names beyond those that a report may list
   /// @param missed differences that only its full comparison has found, since its start
   /// @param knowsSources false for the planners of release 0.3.0 and earlier
+  /// @param gitClone absent for the planners of release 0.4.0 and earlier
   public record Summary(
       String trouble,
       long unlisted,
       long missed,
-      @Since(value = Feature.SOURCES, dispensable = true) boolean knowsSources) {
+      @Since(value = Feature.SOURCES, dispensable = true) boolean knowsSources,
+      @Since(value = Feature.BRANCHES, dispensable = true) Optional<Clone> gitClone) {
+
+    public Summary(String trouble, long unlisted, long missed, boolean knowsSources) {
+      this(trouble, unlisted, missed, knowsSources, Optional.empty());
+    }
 
     public Summary(String trouble, long unlisted, long missed) {
       this(trouble, unlisted, missed, false);
@@ -39,6 +47,20 @@ public record PlannerStatus(
 
     public Summary {
       trouble = Drift.line(trouble);
+    }
+  }
+
+  /// What a planner reports about its clone.
+  ///
+  /// @param branch that of `--branch`, or else the local branch that is checked out, or else empty
+  /// @param isStrict whether the planner offers only clean commits of that branch
+  /// @param fetched a commit that the branch's remote ref has, and to which the clone has not moved
+  /// @param fetchedSince when the planner first saw its clone behind the remote ref
+  public record Clone(
+      String branch, boolean isStrict, Optional<Commit> fetched, Optional<Instant> fetchedSince) {
+
+    public Clone {
+      branch = Branch.cut(branch);
     }
   }
 

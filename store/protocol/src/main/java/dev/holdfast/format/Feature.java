@@ -145,7 +145,11 @@ public enum Feature {
   SIGNING_OUTLASTS_TRUST(8),
 
   /// The audit log says "1 name" instead of "1 endpoints", and gives times in whole seconds.
-  AUDIT_WORDING(9);
+  AUDIT_WORDING(9),
+
+  /// A source has a production branch, whose later commits pass. Other versions need all reporting
+  /// planners, and an outdated commit is behind in every zone.
+  BRANCHES(9);
 
   private final int format;
 

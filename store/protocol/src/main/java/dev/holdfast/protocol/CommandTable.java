@@ -18,6 +18,7 @@ import dev.holdfast.protocol.reports.BackendTransitions;
 import dev.holdfast.protocol.reports.PlannerTransitions;
 import dev.holdfast.protocol.sources.HeadMoves;
 import dev.holdfast.protocol.sources.RetirementTransitions;
+import dev.holdfast.protocol.sources.SourceBranches;
 import dev.holdfast.protocol.sources.SourceTransitions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
@@ -59,6 +60,7 @@ final class CommandTable {
       case Command.OfferVersions offer -> HeadMoves.offerVersions(state, offer, change);
       case Command.AcceptVersions accept -> SourceTransitions.acceptVersions(state, accept, change);
       case Command.ForgetSource forget -> SourceTransitions.forgetSource(state, forget);
+      case Command.SetSourceBranch set -> SourceBranches.setSourceBranch(state, set);
       case Command.Retire retire -> RetirementTransitions.retire(state, retire, change);
       case Command.SetRetirement set -> RetirementTransitions.setRetirement(state, set, change);
       case Command.Freeze freeze -> FreezeTransitions.freeze(state, freeze, change);

@@ -81,12 +81,17 @@ public final class Protocol {
             .flatMap(Plan::stated)
             .flatMap(PlanOrigin::sourceFiles)
             .filter(it -> it.checkout().isOrdered())
-            .map(SourceFiles::text)
-            .map(files ->
-                request.reason().isEmpty() || request.reason().equals(files)
-                    ? files
-                    : "%s (%s)".formatted(files, request.reason()))
+            .map(files -> withFiles(request.reason(), files))
             .orElse(request.reason());
+  }
+
+  /// An enactor of release 0.4.0 gives the commit without its branch as the reason.
+  private static String withFiles(String reason, SourceFiles files) {
+    return reason.isEmpty()
+            || reason.equals(files.text())
+            || reason.equals(files.checkout().on("").text(files.isEdited()))
+        ? files.text()
+        : "%s (%s)".formatted(files.text(), reason);
   }
 
   private static Transition carryOut(State state, Command command, Change change) {

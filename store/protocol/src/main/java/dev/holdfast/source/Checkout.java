@@ -1,12 +1,18 @@
 package dev.holdfast.source;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import java.util.Optional;
 
 /// The place of plan files in their history: a commit, a number, or neither.
 ///
 /// @param number 0 if the files have none
-
-public record Checkout(Optional<Commit> commit, long number) {
+/// @param branch that the commit is known to be on, or the empty text. It is no part of the
+///   identity of a version, so compare checkouts by their [#key]
+public record Checkout(
+    Optional<Commit> commit,
+    long number,
+    @Since(value = Feature.BRANCHES, dispensable = true) String branch) {
 
   /// That of files without an order.
   public static final Checkout NONE = new Checkout(Optional.empty(), 0);
@@ -29,6 +35,11 @@ public record Checkout(Optional<Commit> commit, long number) {
       throw new IllegalArgumentException(
           "plan files have a commit or a positive number, and not both");
     }
+    branch = commit.isPresent() ? Branch.cut(branch) : "";
+  }
+
+  public Checkout(Optional<Commit> commit, long number) {
+    this(commit, number, "");
   }
 
   public static Checkout of(Commit commit) {
@@ -37,6 +48,10 @@ public record Checkout(Optional<Commit> commit, long number) {
 
   public static Checkout of(long number) {
     return new Checkout(Optional.empty(), number);
+  }
+
+  public Checkout on(String otherBranch) {
+    return new Checkout(commit, number, otherBranch);
   }
 
   public boolean isOrdered() {
@@ -52,12 +67,22 @@ public record Checkout(Optional<Commit> commit, long number) {
     return commit.map(Commit::key).orElse(number > 0 ? "#" + number : "");
   }
 
+  /// Whether a [#key] is that of a commit.
+  public static boolean isCommit(String key) {
+    return !key.isEmpty() && !key.startsWith("#");
+  }
+
   /// For people. Histories and the audit log store this text, so other words need a new format.
   public String text(boolean isEdited) {
     return commit
         .map(it ->
-            "commit %s%s by %s: %s"
-                .formatted(it.shortId(), isEdited ? " (edited)" : "", it.author(), it.subject()))
+            "commit %s%s%s by %s: %s"
+                .formatted(
+                    it.shortId(),
+                    branch.isEmpty() ? "" : " on " + branch,
+                    isEdited ? " (edited)" : "",
+                    it.author(),
+                    it.subject()))
         .orElse(number > 0 ? "version " + number : "files without a commit or number");
   }
 }

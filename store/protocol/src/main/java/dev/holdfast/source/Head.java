@@ -32,6 +32,20 @@ public record Head(
 
   public static final int FORMER_DIGESTS = 100;
 
+  /// Stands for the head of a zone in which the store has accepted no version yet. It holds the
+  /// refused copies of planners, so that they can agree, and a version that an operator accepts.
+  static final Head PLACEHOLDER =
+      new Head(
+          new Version(0, Checkout.NONE, false),
+          new Change("", "", Instant.EPOCH, 0),
+          0,
+          List.of(),
+          0,
+          0,
+          HeadProgress.FIRST.reaching(HeadProgress.Extent.NO_FILES, Instant.EPOCH),
+          List.of(),
+          Optional.empty());
+
   /// The files of one planner.
   ///
   /// @param planner see [dev.holdfast.backend.Reporter#key]
@@ -55,6 +69,10 @@ public record Head(
         HeadProgress.FIRST,
         List.of(),
         Optional.empty());
+  }
+
+  public boolean isPlaceholder() {
+    return edition == 0;
   }
 
   public Optional<Copy> copyOf(String planner) {

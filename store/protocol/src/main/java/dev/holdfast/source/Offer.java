@@ -1,5 +1,7 @@
 package dev.holdfast.source;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import java.util.List;
 import java.util.Optional;
@@ -11,13 +13,15 @@ import java.util.regex.Pattern;
 /// @param base the revision at which the heads were read. The files were compared with the store
 ///   after that
 /// @param ancestors the keys of the commit's nearest ancestors
+/// @param branchCheck absent if the client is of release 0.4.0
 public record Offer(
     String source,
     String planner,
     long base,
     Checkout checkout,
     List<String> ancestors,
-    List<OfZone> zones) {
+    List<OfZone> zones,
+    @Since(value = Feature.BRANCHES, dispensable = true) Optional<BranchCheck> branchCheck) {
 
   /// With these limits, an offer fits into one request even with the longest names.
   public static final int MAX_ZONES = 2_000;
@@ -48,6 +52,29 @@ public record Offer(
   /// @param left the names that have left the files
   public record Move(HeadProgress.Extent extent, List<DomainName> added, List<DomainName> left) {}
 
+  /// What the client has found out about its commit and the source's production branch.
+  ///
+  /// @param comparedWith the key of the [Branch#last] that the client has read; empty if there was
+  ///   none
+  /// @param ancestry of the offer's commit, seen from that commit
+  /// @param isStrict whether the client offers only clean commits of one branch
+  /// @param isRepositoryUnreadable whether the files lack a commit only because their repository
+  ///   cannot be read
+  public record BranchCheck(
+      String comparedWith,
+      Checkout.Ancestry ancestry,
+      boolean isStrict,
+      boolean isRepositoryUnreadable) {
+
+    public BranchCheck {
+      if (!comparedWith.isEmpty() && !KEY.matcher(comparedWith).matches()) {
+        throw new IllegalArgumentException(
+            "the compared commit is given as %d lower-case hexadecimal digits"
+                .formatted(Commit.KEY_DIGITS));
+      }
+    }
+  }
+
   public Offer {
     Source.checkName(source);
     if (zones.isEmpty()
@@ -72,6 +99,20 @@ public record Offer(
           "an offer has at most %d ancestors, each as %d lower-case hexadecimal digits"
               .formatted(MAX_ANCESTORS, Commit.KEY_DIGITS));
     }
+  }
+
+  public Offer(
+      String source,
+      String planner,
+      long base,
+      Checkout checkout,
+      List<String> ancestors,
+      List<OfZone> zones) {
+    this(source, planner, base, checkout, ancestors, zones, Optional.empty());
+  }
+
+  public Offer with(BranchCheck check) {
+    return new Offer(source, planner, base, checkout, ancestors, zones, Optional.of(check));
   }
 
   public Version versionOf(OfZone zone) {

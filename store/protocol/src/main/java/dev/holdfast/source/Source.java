@@ -1,9 +1,12 @@
 package dev.holdfast.source;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,13 +20,15 @@ import java.util.stream.Stream;
 /// @param lineages one for each commit or number that is a head
 /// @param rejected what people have gone back from. Such a commit descends from the head, and would
 ///   otherwise count as newer
+/// @param branch absent until planners, a job or an operator have named the production branch
 public record Source(
     String name,
     String founder,
     FilesSample files,
     List<DomainName> retired,
     List<Lineage> lineages,
-    List<String> rejected) {
+    List<String> rejected,
+    @Since(Feature.BRANCHES) Optional<Branch> branch) {
 
   /// The length of the lists of commits and names.
   public static final int REMEMBERED = 1_000;
@@ -35,7 +40,7 @@ public record Source(
   public record Lineage(String key, List<String> ancestors) {}
 
   public static Source begun(String name, String founder, FilesSample files) {
-    return new Source(name, founder, files, List.of(), List.of(), List.of());
+    return new Source(name, founder, files, List.of(), List.of(), List.of(), Optional.empty());
   }
 
   public static boolean isName(String text) {
@@ -63,6 +68,16 @@ public record Source(
     return head.isOrdered() ? joined(List.of(head.key()), ancestorsOf(head)) : List.of();
   }
 
+  /// The key of a head that is known to be later than `checkout`. A head that people have gone back
+  /// from does not count, although some zones may still have it.
+  public Optional<String> successorOf(Checkout checkout) {
+    String key = checkout.key();
+    return lineages.stream()
+        .filter(it -> it.ancestors().contains(key) && !rejected.contains(it.key()))
+        .map(Lineage::key)
+        .findFirst();
+  }
+
   /// Adds to the ancestors of a head. None of them stays rejected.
   public Source withAncestors(Checkout head, List<String> more) {
     if (!head.isOrdered()) {
@@ -81,11 +96,12 @@ public record Source(
         files,
         retired,
         all,
-        rejected.stream().filter(key -> !kept.contains(key)).toList());
+        rejected.stream().filter(key -> !kept.contains(key)).toList(),
+        branch);
   }
 
   public Source rejecting(List<String> keys) {
-    return new Source(name, founder, files, retired, lineages, joined(keys, rejected));
+    return new Source(name, founder, files, retired, lineages, joined(keys, rejected), branch);
   }
 
   public Source keepingLineages(Set<String> keys) {
@@ -95,11 +111,16 @@ public record Source(
         files,
         retired,
         lineages.stream().filter(it -> keys.contains(it.key())).toList(),
-        rejected);
+        rejected,
+        branch);
   }
 
   public Source retiring(List<DomainName> names) {
-    return new Source(name, founder, files, joined(names, retired), lineages, rejected);
+    return new Source(name, founder, files, joined(names, retired), lineages, rejected, branch);
+  }
+
+  public Source with(Branch changed) {
+    return new Source(name, founder, files, retired, lineages, rejected, Optional.of(changed));
   }
 
   private static <T> List<T> joined(List<T> first, List<T> second) {

@@ -1,6 +1,8 @@
 package dev.holdfast.source;
 
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameState;
 import java.time.Instant;
@@ -24,7 +26,15 @@ public record Sources(
   public static final Sources NONE =
       new Sources(SortedTable.empty(), SortedTable.empty(), SortedTable.empty());
 
-  public record Member(Membership membership, Instant joinedAt) {}
+  /// @param branch that the planner has named last, or the empty text. It outlasts the planner's
+  ///   report, which a peer removes once the planner is silent
+  public record Member(
+      Membership membership, Instant joinedAt, @Since(Feature.BRANCHES) String branch) {
+
+    public Member naming(String other) {
+      return new Member(membership, joinedAt, other);
+    }
+  }
 
   public Optional<Membership> membershipOf(String planner) {
     return Optional.ofNullable(members.get(planner)).map(Member::membership);
@@ -36,6 +46,11 @@ public record Sources(
 
   public Optional<SourceZone> find(String source, DomainName zone) {
     return Optional.ofNullable(byZone.get(zone)).map(it -> it.get(source));
+  }
+
+  /// The source's entry in the zone, or a placeholder that is not stored yet.
+  public SourceZone findOrPlaceholder(String source, DomainName zone) {
+    return find(source, zone).orElseGet(() -> SourceZone.of(source, zone, Head.PLACEHOLDER, 0));
   }
 
   public Stream<SourceZone> all() {
@@ -59,7 +74,11 @@ public record Sources(
         labels++) {
       SortedTable<String, SourceZone> here = byZone.get(owner.ancestor(labels));
       if (here != null) {
-        found.addAll(here.values());
+        for (SourceZone one : here.values()) {
+          if (!one.head().isPlaceholder()) {
+            found.add(one);
+          }
+        }
       }
     }
     return found;

@@ -90,6 +90,7 @@ final class ScriptCommand {
       case "backends" -> backends();
       case "planner" -> ScriptPlanners.report(words);
       case "forget-planner" -> new Command.ForgetPlanner(ScriptPlanners.key(words.get(0)));
+      case "source-branch" -> new Command.SetSourceBranch(words.get(0), words.get(1));
       case "forget-source" ->
           new Command.ForgetSource(
               words.get(0), words.stream().skip(1).map(DomainName::of).findFirst());

@@ -106,6 +106,7 @@ final class StepText {
           "%d refused, %d chosen, %d marked".formatted(o.refused(), o.chosen(), o.marked());
       case Outcome.VersionsAccepted _,
           Outcome.SourceForgotten _,
+          Outcome.SourceBranchSet _,
           Outcome.MembersNoted _,
           Outcome.BackupReported _ ->
           outcome.summary();

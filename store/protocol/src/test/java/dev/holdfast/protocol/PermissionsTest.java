@@ -112,6 +112,7 @@ class PermissionsTest {
           entry(Command.CleanUp.class, ENACTOR),
           entry(Command.ForgetPlanner.class, OPERATOR),
           entry(Command.ForgetTarget.class, OPERATOR),
+          entry(Command.SetSourceBranch.class, OPERATOR),
           entry(Command.EnableAccess.class, ADMIN),
           entry(Command.DisableAccess.class, ADMIN),
           entry(Command.NoteMembers.class, ADMIN),
@@ -202,6 +203,7 @@ class PermissionsTest {
         new Command.AcceptVersions(
             "dns", List.of(new Command.ZoneVersion(ZONE, new Version(1, Checkout.NONE, false)))),
         new Command.ForgetSource("dns", Optional.of(ZONE)),
+        new Command.SetSourceBranch("dns", "main"),
         new Command.ReportOrphans("p", Orphans.Report.of(ZONE, List.of(), false)),
         new Command.SetRollOutPolicy(ZONE, Optional.empty()),
         new Command.ReportGate(

@@ -109,6 +109,7 @@ class FormatTest {
       default ->
           Arrays.stream(Command.class.getPermittedSubclasses())
               .map(Class::getSimpleName)
+              .filter(name -> format >= 9 || !name.equals("SetSourceBranch"))
               .filter(name -> format >= 5 || !name.equals("ChangeKeys"))
               .filter(name ->
                   format >= 8

@@ -275,6 +275,11 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
             Role.OPERATOR,
             Where.ZONE,
             "source: 'dns' zone: 'example.'"),
+        of(
+            "SourceService/SetSourceBranch",
+            Role.OPERATOR,
+            Where.STORE,
+            "source: 'dns' branch: 'main'"),
         of("RetirementService/SetRetirement", Role.OPERATOR, Where.ZONE, "suffix: 'example.'"),
         of("RetirementService/ListRetirements", Role.READER, Where.ANYWHERE, ""),
         of("RetirementService/ListLiveNames", Role.READER, Where.ANYWHERE, "zone: 'example.'"),

@@ -70,7 +70,8 @@ public record ClusterSources(HoldfastClient client) implements SourceStore {
         first.getHeadCount(),
         first.getZonesOfEarlierPlannersList().stream()
             .map(DomainName::of)
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        HeadMessages.branch(first.getBranch()));
   }
 
   @Override

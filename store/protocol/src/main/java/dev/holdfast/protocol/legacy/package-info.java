@@ -8,6 +8,7 @@
 /// | Names have no definition. | [LiveDefinition], [InheritedSets] | `Wanted` |
 /// | Present reports decide on health. | [BackendHealth] | `verdicts` |
 /// | Planners order their files. | [PlannersWithoutSource] | `HeadMoves` |
+/// | Each zone has its own order. | [OldVersionOrder] | `BranchOrder` |
 /// | Planners vote on orphans. | [OldOrphanReports], [OldOrphanVotes] | `MarkedNames` |
 /// | A rollback rejects nothing. | [OldRollBacks] | `undo` |
 /// | Manual changes have no marks. | [OldManualChanges] | `Provenances` |

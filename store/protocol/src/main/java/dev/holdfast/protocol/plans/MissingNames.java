@@ -136,7 +136,10 @@ public final class MissingNames {
   }
 
   private SortedMap<DomainName, Fate> judge(State state, OfZone list) {
-    Optional<SourceZone> stored = source.flatMap(it -> state.sources().find(it, list.zone()));
+    Optional<SourceZone> stored =
+        source
+            .flatMap(it -> state.sources().find(it, list.zone()))
+            .filter(it -> !it.head().isPlaceholder());
     boolean isByVotes = stored.isEmpty() && OldOrphanVotes.decideIn(state, list.zone());
     SortedMap<DomainName, Fate> found = new TreeMap<>();
     if (stored.isPresent()) {

@@ -11,6 +11,7 @@ import dev.holdfast.drift.PlannerStatus.ZoneFiles;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.legacy.OldOrphanReports;
+import dev.holdfast.protocol.sources.SourceBranches;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
@@ -53,7 +54,10 @@ public final class PlannerTransitions {
     long mostEntries = state.most(Limit.PLANNER_ENTRIES);
     return after.entries() > mostEntries
         ? Transition.refused(state, new Refusal.TooManyPlannerEntries(mostEntries, after.entries()))
-        : Transition.of(OldOrphanReports.withReports(state, after), new Outcome.PlannerReported());
+        : Transition.of(
+            SourceBranches.afterReport(
+                OldOrphanReports.withReports(state, after), command.planner()),
+            new Outcome.PlannerReported());
   }
 
   private static SortedTable<DomainName, ZoneFiles> zones(
@@ -133,7 +137,9 @@ public final class PlannerTransitions {
       return unknown(state, key);
     }
     State after = OldOrphanReports.withReports(state, state.planners().without(key));
-    return Transition.of(Voting.dismissing(after, key), new Outcome.PlannerForgotten());
+    return Transition.of(
+        Voting.dismissing(SourceBranches.afterForgetting(after, key), key),
+        new Outcome.PlannerForgotten());
   }
 
   private static Transition unknown(State state, String planner) {

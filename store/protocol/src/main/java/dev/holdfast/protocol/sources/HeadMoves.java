@@ -16,6 +16,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
@@ -42,6 +43,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,6 +73,8 @@ import java.util.stream.Stream;
 ///    belongs to a version.
 /// 5. If another write has overtaken the plan while it was open, the head is marked dirty. It does
 ///    not count as fully applied until a planner has compared the whole zone again.
+/// 6. A clean commit of the production branch that becomes a head also becomes the last commit of
+///    the source's [Branch]. [BranchOrder] has the conditions.
 ///
 /// ## Example
 ///
@@ -97,6 +101,7 @@ public final class HeadMoves {
   private final State state;
   private final Offer offer;
   private final Change change;
+  private final BranchOrder branch;
   private final PlannerScope scope;
   private final boolean isCertain;
 
@@ -105,6 +110,11 @@ public final class HeadMoves {
 
   private Sources sources;
   private Planners planners;
+  private boolean hasMoved;
+
+  /// The source's branch, if the offered commit becomes its last one.
+  private Optional<Branch> advanced = Optional.empty();
+
   private int chosen;
   private int marked;
 
@@ -112,6 +122,7 @@ public final class HeadMoves {
     this.state = state;
     this.offer = offer;
     this.change = change;
+    this.branch = new BranchOrder(state, offer);
     this.scope = PlannerScope.ofCaller(state, change.author());
     this.isCertain =
         state.sources().membershipOf(offer.planner()).map(Membership::isCertain).orElse(true);
@@ -129,9 +140,11 @@ public final class HeadMoves {
       return Transition.refused(state, unauthorized.get());
     }
     HeadMoves moves = new HeadMoves(state, offer, change);
+    Function<Offer.OfZone, VersionComparison> order =
+        VersionOrder.judging(state, change.author(), offer);
     int refused = 0;
     for (Offer.OfZone zone : offer.zones()) {
-      VersionComparison comparison = VersionOrder.judge(state, change.author(), offer, zone);
+      VersionComparison comparison = order.apply(zone);
       if (comparison == VersionComparison.FORBIDDEN || comparison == VersionComparison.HEAD_MOVED) {
         refused++;
       } else if (zone.move().isPresent() && comparison.mayPlan()) {
@@ -152,7 +165,7 @@ public final class HeadMoves {
     if (files.isEmpty()
         || stated.isEmpty()
         || !files.get().source().equals(stated.get().source())
-        || !files.get().checkout().equals(stated.get().checkout())) {
+        || !isSameCheckout(files.get(), stated.get())) {
       return Transition.refused(state, new Refusal.VersionMissing(plan.generation()));
     }
     Offer given = stated.get();
@@ -165,7 +178,8 @@ public final class HeadMoves {
             Math.min(given.base(), plan.opened().revision()),
             given.checkout(),
             given.ancestors(),
-            given.zones());
+            given.zones(),
+            given.branchCheck());
     SortedMap<DomainName, List<DomainName>> names = new TreeMap<>();
     offer.zones().forEach(zone -> names.put(zone.zone(), new ArrayList<>()));
     Optional<Refusal> refusal =
@@ -174,8 +188,10 @@ public final class HeadMoves {
       return Transition.refused(state, refusal.get());
     }
     HeadMoves moves = new HeadMoves(state, offer, change);
+    Function<Offer.OfZone, VersionComparison> order =
+        VersionOrder.judging(state, change.author(), offer);
     for (Offer.OfZone zone : offer.zones()) {
-      VersionComparison comparison = VersionOrder.judge(state, change.author(), offer, zone);
+      VersionComparison comparison = order.apply(zone);
       if (!comparison.mayPlan()) {
         return Transition.refused(
             state, new Refusal.NotNewer(zone.zone(), offer.source(), comparison));
@@ -187,6 +203,11 @@ public final class HeadMoves {
     }
     return Transition.of(
         moves.concluded(), new Outcome.VersionsOffered(0, moves.chosen, moves.marked));
+  }
+
+  /// A plan that was opened before the switch to the format with branches has lost its branch.
+  private static boolean isSameCheckout(SourceFiles files, Offer offer) {
+    return files.checkout().on("").equals(offer.checkout().on(""));
   }
 
   private static Optional<Refusal> refusalOfCaller(State state, Offer offer, Change change) {
@@ -231,8 +252,13 @@ public final class HeadMoves {
 
   /// Stores which version the planner has.
   private void note(Offer.OfZone zone, VersionComparison comparison) {
+    if (comparison == VersionComparison.AT_HEAD && zone.move().isEmpty()) {
+      // The head may have come from another branch, which has now been merged by a fast-forward.
+      advance(zone, comparison);
+    }
     sources
         .find(offer.source(), zone.zone())
+        .or(() -> placeholder(zone, comparison))
         .filter(_ -> !offer.planner().isEmpty())
         .ifPresent(stored -> {
           Head head = stored.head();
@@ -243,7 +269,7 @@ public final class HeadMoves {
                   version,
                   comparison,
                   comparison == VersionComparison.AT_HEAD
-                      || new VersionOrder(state, offer, zone, head).hadHead(),
+                      || new VersionOrder(state, offer, branch, zone, stored).hadHead(),
                   head.copyOf(offer.planner())
                       .filter(it -> it.version().isSameAs(version))
                       .map(Head.Copy::since)
@@ -260,6 +286,20 @@ public final class HeadMoves {
         });
   }
 
+  private Optional<SourceZone> placeholder(Offer.OfZone zone, VersionComparison comparison) {
+    return offer
+        .branchCheck()
+        .filter(_ -> !comparison.mayPlan())
+        .map(_ -> sources.findOrPlaceholder(offer.source(), zone.zone()));
+  }
+
+  private void advance(Offer.OfZone zone, VersionComparison comparison) {
+    advanced =
+        Stream.concat(
+                advanced.stream(), branch.advancedBy(zone, comparison, change.revision()).stream())
+            .max(Comparator.comparingLong(Branch::acceptedAt));
+  }
+
   private Stream<Head.Copy> otherCopies(Head head) {
     return head.copies().stream()
         .filter(it ->
@@ -272,16 +312,17 @@ public final class HeadMoves {
   private void move(
       Offer.OfZone zone, VersionComparison comparison, long generation, List<DomainName> planned) {
     Offer.Move move = zone.move().orElseThrow();
-    Optional<SourceZone> before = sources.find(offer.source(), zone.zone());
+    Optional<SourceZone> before = headOf(sources, zone.zone());
     if (move.extent() == Extent.NO_FILES) {
       before.ifPresent(this::loseFiles);
       return;
     }
+    hasMoved = true;
+    advance(zone, comparison);
     Version version = offer.versionOf(zone);
     SourceZone stored =
         before.orElseGet(() ->
-            SourceZone.of(
-                    offer.source(), zone.zone(), Head.first(version, change), change.revision())
+            SourceZone.of(offer.source(), zone.zone(), firstHead(zone), change.revision())
                 .withMarks(OldOrphanVotes.agreedMarks(state, offer.planner(), zone.zone())));
     if (stored.extent() == Extent.NO_FILES) {
       // Another source may have taken the names over meanwhile, and must keep them.
@@ -324,6 +365,15 @@ public final class HeadMoves {
     note(zone, VersionComparison.AT_HEAD);
   }
 
+  private Optional<SourceZone> headOf(Sources all, DomainName zone) {
+    return all.find(offer.source(), zone).filter(it -> !it.head().isPlaceholder());
+  }
+
+  private Head firstHead(Offer.OfZone zone) {
+    return Head.first(offer.versionOf(zone), change)
+        .withCopies(sources.findOrPlaceholder(offer.source(), zone.zone()).head().copies());
+  }
+
   private void loseFiles(SourceZone stored) {
     Head head = stored.head();
     sources =
@@ -349,7 +399,7 @@ public final class HeadMoves {
       // That planner may be ahead although the zone is as the head says, by a commit and its
       // revert.
       next = next.mixed(true);
-      if (state.sources().find(offer.source(), stored.zone()).isEmpty()
+      if (headOf(state.sources(), stored.zone()).isEmpty()
           && PlannersWithoutSource.mayHaveOvertaken(state, offer)) {
         next = next.markedDirty(change);
       }
@@ -453,6 +503,12 @@ public final class HeadMoves {
               .collect(Collectors.toSet());
       sources =
           sources.with(source.withAncestors(offer.checkout(), ancestors).keepingLineages(heads));
+    }
+    if (advanced.isPresent()) {
+      sources = SourceBranches.withLast(sources, offer.source(), advanced.get());
+    }
+    if (hasMoved) {
+      sources = SourceBranches.afterMove(sources, offer);
     }
     return (planners == state.planners() ? state : state.with(planners)).with(sources);
   }

@@ -138,7 +138,8 @@ final class MarkedNames {
             .sources()
             .membershipOf(planner)
             .filter(Membership::isCertain)
-            .flatMap(it -> state.sources().find(it.source(), zone.get()));
+            .flatMap(it -> state.sources().find(it.source(), zone.get()))
+            .filter(it -> !it.head().isPlaceholder());
     return own.isEmpty()
         || (!status.isSilent(state.clock())
             && (!status.zones().get(zone.get()).problem().isEmpty()

@@ -3,8 +3,10 @@ package dev.holdfast.protocol.sources;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Membership;
+import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceZone;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +20,14 @@ import java.util.TreeSet;
 /// @param total the number of all its heads, by which it notices a forgotten one
 /// @param ofEarlierPlanners the zones on which planners without a source report; only in a read
 ///   from revision 0
+/// @param branch the production branch of the source
 public record PlannerHeads(
     Optional<Membership> membership,
     long revision,
     List<HeadStatus> changed,
     int total,
-    Set<DomainName> ofEarlierPlanners) {
+    Set<DomainName> ofEarlierPlanners,
+    Optional<Branch> branch) {
 
   /// @param planner see [dev.holdfast.backend.Reporter#key]
   public static PlannerHeads read(State state, String planner, long after) {
@@ -55,6 +59,7 @@ public record PlannerHeads(
         membership.stream()
             .flatMap(it -> state.sources().of(it.source()))
             .filter(it -> scope.reachesFilesOf(it.zone()))
+            .filter(it -> !it.head().isPlaceholder() || it.head().copyOf(planner).isPresent())
             .toList();
     Set<DomainName> ofEarlierPlanners = new TreeSet<>();
     state
@@ -77,6 +82,7 @@ public record PlannerHeads(
             .map(it -> HeadStatus.of(it, planner))
             .toList(),
         all.size(),
-        ofEarlierPlanners);
+        ofEarlierPlanners,
+        membership.map(it -> state.sources().byName().get(it.source())).flatMap(Source::branch));
   }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.protocol.sources;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
@@ -79,7 +80,7 @@ public final class SourceTransitions {
       sources =
           sources.withMembers(
               withFreeSlot(state, membership.source())
-                  .plus(command.planner(), new Sources.Member(membership, change.at())));
+                  .plus(command.planner(), new Sources.Member(membership, change.at(), "")));
     }
     return Transition.of(
         state.with(sources), new Outcome.SourceJoined(membership.source(), membership.isCertain()));
@@ -179,7 +180,10 @@ public final class SourceTransitions {
       State state, Command.AcceptVersions command, Change change) {
     Sources sources = state.sources();
     for (Command.ZoneVersion one : command.versions()) {
-      Optional<SourceZone> found = sources.find(command.source(), one.zone());
+      Optional<SourceZone> found =
+          sources
+              .find(command.source(), one.zone())
+              .or(() -> placeholder(state, command.source(), one));
       if (found.isEmpty()) {
         return Transition.refused(
             state, new Refusal.NoSuchSource(command.source(), Optional.of(one.zone())));
@@ -200,6 +204,17 @@ public final class SourceTransitions {
     }
     return Transition.of(
         state.with(sources), new Outcome.VersionsAccepted(command.versions().size()));
+  }
+
+  /// A job that goes back to an outdated commit may have zones without a head, and reports no
+  /// copies.
+  private static Optional<SourceZone> placeholder(
+      State state, String source, Command.ZoneVersion accepted) {
+    return state.has(Feature.BRANCHES)
+            && state.sources().byName().containsKey(source)
+            && accepted.version().checkout().isOrdered()
+        ? Optional.of(state.sources().findOrPlaceholder(source, accepted.zone()))
+        : Optional.empty();
   }
 
   public static Transition forgetSource(State state, Command.ForgetSource command) {

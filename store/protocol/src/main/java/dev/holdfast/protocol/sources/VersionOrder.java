@@ -3,9 +3,10 @@ package dev.holdfast.protocol.sources;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.legacy.OldVersionOrder;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Decides whether a planner's version of the plan files may become the head of its zone. Planners
@@ -29,23 +31,31 @@ import java.util.stream.Stream;
 ///
 /// The decision reads the [Head] with the digests of earlier heads, the ancestors and rejected
 /// commits that the [Source] remembers, and the version that each other planner has reported last.
+/// [BranchOrder] adds what the source's other zones and its production branch say about the commit.
 ///
 /// ## Rules
 ///
 /// The first rule that applies gives the [VersionComparison].
 ///
 /// 1. A principal that may not plan all names of the head is `FORBIDDEN`.
-/// 2. An offer that was computed before the last move of the head gets `HEAD_MOVED`.
-/// 3. The head's own version is `AT_HEAD`.
-/// 4. A later version is `NEWER`. For commits, the store's own record of ancestors decides first,
-///    then the ancestry in the planner's clone, and then the commit times. Version numbers are
-///    compared as numbers. Files with neither are newer if their digest is not that of an earlier
-///    head, and their planner had the head or has no peer that had it.
-/// 5. Any other version is `CHOSEN` if an operator has accepted it, or if all reporting planners
-///    have left the head for it, as after a forced push.
-/// 6. If only some planners have left the head, the version is `CONTESTED`. After [#OUTVOTED_AFTER]
-///    it is `OUTVOTED`, and no longer passes when the other planners stop.
-/// 7. What remains is `BEHIND`, `DIVERGED` or `NOT_COMPARABLE`.
+/// 2. In a zone without files, an outdated version is `BEHIND` and a rejected one `DIVERGED`,
+///    unless an operator has accepted it.
+/// 3. An offer that was computed before the last move of the head gets `HEAD_MOVED`.
+/// 4. The head's own version is `AT_HEAD`.
+/// 5. A later clean commit of the production branch is `NEWER`.
+/// 6. Another version can be later than the head. For commits, the store's own record of ancestors
+///    decides first, then the ancestry in the planner's clone, and then the commit times. Version
+///    numbers are compared as numbers. Files with neither are later if their digest is not that of
+///    an earlier head, and their planner had the head or has no peer that had it. Such a version is
+///    `NEWER`, with two exceptions. It is `BEHIND` if another zone shows that it is outdated. In a
+///    source with a branch, a planner's edit or other branch is `CONTESTED` until all other
+///    reporting planners have it too.
+/// 7. Any other version is `CHOSEN` if an operator has accepted it, or if all reporting planners
+///    have left the head for it, as after a forced push. A strict planner needs the operator.
+/// 8. If only some planners have left the head, the version is `CONTESTED`. After
+///    [#OUTVOTED_AFTER], a contested version is `OUTVOTED`, and no longer passes when the other
+///    planners stop.
+/// 9. What remains is `BEHIND`, `DIVERGED` or `NOT_COMPARABLE`.
 ///
 /// ## Example
 ///
@@ -72,57 +82,71 @@ public final class VersionOrder {
 
   private final State state;
   private final Offer offer;
+  private final BranchOrder branch;
   private final Offer.OfZone offered;
+  private final SourceZone stored;
   private final Head head;
   private final Version version;
 
   /// The planner's stored copy, if it has reported this same version before.
   private final Optional<Head.Copy> reported;
 
-  VersionOrder(State state, Offer offer, Offer.OfZone offered, Head head) {
+  VersionOrder(
+      State state, Offer offer, BranchOrder branch, Offer.OfZone offered, SourceZone stored) {
     this.state = state;
     this.offer = offer;
+    this.branch = branch;
     this.offered = offered;
-    this.head = head;
+    this.stored = stored;
+    this.head = stored.head();
     this.version = offer.versionOf(offered);
     this.reported = head.copyOf(offer.planner()).filter(it -> it.version().isSameAs(version));
   }
 
   public static VersionComparison judge(
       State state, String caller, Offer offer, Offer.OfZone offered) {
-    Optional<SourceZone> stored = state.sources().find(offer.source(), offered.zone());
-    if (!PlannerScope.ofCaller(state, caller).reachesFilesOf(offered.zone())
-        || stored.filter(it -> !plansAll(state, caller, it)).isPresent()) {
-      return VersionComparison.FORBIDDEN;
-    }
-    if (isOutdatedElsewhere(state, offer, offered.zone(), stored)) {
-      return VersionComparison.BEHIND;
-    }
-    if (stored.isEmpty()) {
-      return VersionComparison.NEWER;
-    }
-    Head head = stored.get().head();
-    // A base in the future was read from another cluster.
-    return head.movedAt() > offer.base() || offer.base() > state.revision()
-        ? VersionComparison.HEAD_MOVED
-        : new VersionOrder(state, offer, offered, head).compare();
+    return judging(state, caller, offer).apply(offered);
   }
 
-  /// A later commit may have removed the zone's file, and moved its names into the file of the zone
-  /// around it. The zone has no head then that would show this, so the source's other heads decide.
-  private static boolean isOutdatedElsewhere(
-      State state, Offer offer, DomainName zone, Optional<SourceZone> stored) {
-    Source source = state.sources().byName().get(offer.source());
-    String key = offer.checkout().key();
-    if (stored.isPresent()) {
-      return stored.get().extent() == HeadProgress.Extent.NO_FILES
-          && stored.get().head().accepted().isEmpty()
-          && source.lineages().stream().anyMatch(it -> it.ancestors().contains(key));
+  /// Judges many zones of one offer, and compares their commit with the source only once.
+  public static Function<Offer.OfZone, VersionComparison> judging(
+      State state, String caller, Offer offer) {
+    BranchOrder branch = new BranchOrder(state, offer);
+    return offered -> {
+      SourceZone stored = state.sources().findOrPlaceholder(offer.source(), offered.zone());
+      return PlannerScope.ofCaller(state, caller).reachesFilesOf(offered.zone())
+              && plansAll(state, caller, stored)
+          ? new VersionOrder(state, offer, branch, offered, stored).judge()
+          : VersionComparison.FORBIDDEN;
+    };
+  }
+
+  private VersionComparison judge() {
+    if (!state.has(Feature.BRANCHES)
+        && OldVersionOrder.isOutdatedElsewhere(state, offer, offered.zone())) {
+      return VersionComparison.BEHIND;
     }
-    return state.sources().over(state.zones().at(zone)).stream()
-        .anyMatch(it ->
-            it.source().equals(offer.source())
-                && source.ancestorsOf(it.head().version().checkout()).contains(key));
+    // A later commit may have removed the zone's file, and moved its names into the file of the
+    // zone
+    // around it. Only the source's other zones show that.
+    if (hasNoFiles() && !isAccepted() && (branch.isOutdated() || branch.isRejected())) {
+      return branch.isOutdated() ? VersionComparison.BEHIND : VersionComparison.DIVERGED;
+    }
+    return hasHeadMoved() ? VersionComparison.HEAD_MOVED : compare();
+  }
+
+  /// A base in the future was read from another cluster.
+  private boolean hasHeadMoved() {
+    return !head.isPlaceholder()
+        && (head.movedAt() > offer.base() || offer.base() > state.revision());
+  }
+
+  private boolean hasNoFiles() {
+    return stored.extent() == HeadProgress.Extent.NO_FILES;
+  }
+
+  private boolean isAccepted() {
+    return head.accepted().filter(version::isSameAs).isPresent();
   }
 
   /// Whether the caller may plan all names of a head, except for those that another zone has taken
@@ -139,25 +163,62 @@ public final class VersionOrder {
 
   private VersionComparison compare() {
     Checkout ofHead = head.version().checkout();
-    if (version.isSameAs(head.version())) {
+    if (!head.isPlaceholder() && version.isSameAs(head.version())) {
       return VersionComparison.AT_HEAD;
     }
-    boolean isComparable = !ofHead.isOrdered() || ofHead.isComparableWith(version.checkout());
-    VersionComparison byItself =
-        !isComparable ? VersionComparison.NOT_COMPARABLE : isOrdered() ? byHistory() : byDigest();
-    if (byItself == VersionComparison.NEWER) {
-      return byItself;
+    if (branch.needsNewComparison(offered)) {
+      return VersionComparison.HEAD_MOVED;
     }
-    if (head.accepted().filter(version::isSameAs).isPresent()) {
+    boolean isComparable =
+        (!ofHead.isOrdered() || ofHead.isComparableWith(version.checkout()))
+            && !branch.hidesItsCommit();
+    VersionComparison byItself = isComparable ? byOrder() : VersionComparison.NOT_COMPARABLE;
+    if (byItself == VersionComparison.NEWER) {
+      return ofNewerVersion();
+    }
+    if (isAccepted()) {
       return VersionComparison.CHOSEN;
     }
     if (!isComparable) {
       return byItself;
     }
+    if (branch.isStrict()) {
+      return byItself == VersionComparison.CONTESTED ? contested() : byItself;
+    }
     if (haveAllLeftTheHead()) {
       return VersionComparison.CHOSEN;
     }
     return byItself == VersionComparison.CONTESTED || hadHead() ? contested() : byItself;
+  }
+
+  private VersionComparison byOrder() {
+    if (head.isPlaceholder() || branch.passes(offered, head)) {
+      return VersionComparison.NEWER;
+    }
+    VersionComparison inZone = isOrdered() ? byHistory() : byDigest();
+    return inZone == VersionComparison.DIVERGED && branch.isOutdated()
+        ? VersionComparison.BEHIND
+        : inZone;
+  }
+
+  /// A version that is newer than the zone's head may still be older than the head of another zone,
+  /// or be an accident in one clone.
+  private VersionComparison ofNewerVersion() {
+    if (branch.isOutdated()) {
+      return isAccepted() ? VersionComparison.CHOSEN : VersionComparison.BEHIND;
+    }
+    return !branch.needsAgreement(offered) || isAccepted() || doAllAgree()
+        ? VersionComparison.NEWER
+        : contested();
+  }
+
+  private boolean doAllAgree() {
+    List<Optional<Head.Copy>> peers = hasNoFiles() ? othersOfSource() : others();
+    return peers.isEmpty() ? !isOutvoted() : haveThisVersion(peers);
+  }
+
+  private boolean haveThisVersion(List<Optional<Head.Copy>> copies) {
+    return copies.stream().allMatch(it -> it.isPresent() && it.get().version().isSameAs(version));
   }
 
   /// Whether commits or numbers decide. They do not between two edits of one commit.
@@ -214,7 +275,7 @@ public final class VersionOrder {
     if (others.isEmpty()) {
       return hadHead() && !isOutvoted();
     }
-    if (!others.stream().allMatch(it -> it.isPresent() && it.get().version().isSameAs(version))) {
+    if (!haveThisVersion(others)) {
       return false;
     }
     Stream<Head.Copy> copies = others.stream().map(Optional::orElseThrow);
@@ -252,10 +313,21 @@ public final class VersionOrder {
   private List<Optional<Head.Copy>> others() {
     SortedSet<String> planners = new TreeSet<>(state.planners().byKey().keySet());
     head.copies().forEach(it -> planners.add(it.planner()));
-    SourceZone stored = state.sources().find(offer.source(), offered.zone()).orElseThrow();
+
     return planners.stream()
         .filter(it -> !it.equals(offer.planner()) && isReporting(state, stored, it))
         .map(head::copyOf)
+        .toList();
+  }
+
+  /// The copies of all other reporting planners that could have files of the zone. A zone that only
+  /// one clone has is in no report of the others.
+  private List<Optional<Head.Copy>> othersOfSource() {
+    return SourceBranches.reportingPlanners(state, offer.source())
+        .filter(it ->
+            !it.equals(offer.planner())
+                && PlannerScope.of(state, it).reachesFilesOf(offered.zone()))
+        .map(it -> head.copyOf(it).filter(_ -> isReporting(state, stored, it)))
         .toList();
   }
 

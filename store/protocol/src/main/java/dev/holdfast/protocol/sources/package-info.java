@@ -3,6 +3,8 @@
 ///
 /// - [dev.holdfast.protocol.sources.SourceTransitions] finds the source of some files.
 /// - [dev.holdfast.protocol.sources.VersionOrder] decides whether a version may become the head.
+/// - [dev.holdfast.protocol.sources.SourceBranches] decides which branch is the production branch,
+///   and [dev.holdfast.protocol.sources.BranchOrder] compares a commit with it.
 /// - [dev.holdfast.protocol.sources.HeadMoves] moves heads, and marks the names that have left the
 ///   files.
 /// - [dev.holdfast.protocol.sources.HeadLiveness] finds out whether a head is fully applied.

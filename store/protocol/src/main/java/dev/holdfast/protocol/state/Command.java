@@ -325,6 +325,16 @@ public sealed interface Command {
   @Since(Feature.SOURCES)
   record ForgetSource(String source, Optional<DomainName> zone) implements Command {}
 
+  /// Names the production branch of a source. No head moves.
+  @Stored(53)
+  @Since(Feature.BRANCHES)
+  record SetSourceBranch(String source, String branch) implements Command {
+    public SetSourceBranch {
+      Source.checkName(source);
+      dev.holdfast.source.Branch.checkName(branch);
+    }
+  }
+
   /// If a head is fully applied, starts the delay of its marked names, and deletes those that are
   /// due. Only the leader proposes it.
   @Stored(48)

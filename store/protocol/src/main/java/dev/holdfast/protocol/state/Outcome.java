@@ -103,6 +103,8 @@ public sealed interface Outcome {
               + " left the files"
               + (it.chosen() == 0 ? "" : ", " + counted(it.chosen(), "zone") + " went back");
       case VersionsAccepted it -> "accepted for " + counted(it.zones(), "zone");
+      case SourceBranchSet it ->
+          it.former().isEmpty() ? "branch set" : "branch set, was " + it.former();
       case SourceForgotten it -> counted(it.zones(), "zone") + " forgotten";
       case Retired it ->
           counted(it.names().size(), "name") + " retired as generation " + it.generation();
@@ -307,6 +309,11 @@ public sealed interface Outcome {
   @Stored(46)
   @Since(Feature.SOURCES)
   record SourceForgotten(int zones) implements Outcome {}
+
+  /// @param former the branch before the command; empty if the source had none
+  @Stored(52)
+  @Since(Feature.BRANCHES)
+  record SourceBranchSet(String former) implements Outcome {}
 
   /// @param generation of the deletion, if there was one
   @Stored(47)

@@ -194,6 +194,13 @@ public record Traits(
               LITTLE,
               () -> at(OPERATOR, accept.versions(), Command.ZoneVersion::zone),
               () -> Subjects.of(accept));
+      case Command.SetSourceBranch set ->
+          new Traits(
+              FAST,
+              DURING_ALARMS,
+              LITTLE,
+              () -> over(OPERATOR, Area.store()),
+              () -> about("source " + set.source(), "branch " + set.branch()));
       case Command.ForgetSource forget ->
           new Traits(
               BULK,

@@ -31,6 +31,7 @@ import dev.holdfast.server.translation.plan.SourceRequests;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;
+import dev.holdfast.source.Source;
 import dev.holdfast.v1.AcceptVersionsRequest;
 import dev.holdfast.v1.AcceptVersionsResponse;
 import dev.holdfast.v1.CheckCommitRequest;
@@ -52,6 +53,8 @@ import dev.holdfast.v1.ListSourceNamesResponse;
 import dev.holdfast.v1.OfferVersionsRequest;
 import dev.holdfast.v1.OfferVersionsResponse;
 import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.SetSourceBranchRequest;
+import dev.holdfast.v1.SetSourceBranchResponse;
 import dev.holdfast.v1.SourceServiceGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
@@ -71,7 +74,8 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
           SourceServiceGrpc.getJoinSourceMethod(),
           SourceServiceGrpc.getOfferVersionsMethod(),
           SourceServiceGrpc.getAcceptVersionsMethod(),
-          SourceServiceGrpc.getForgetSourceMethod());
+          SourceServiceGrpc.getForgetSourceMethod(),
+          SourceServiceGrpc.getSetSourceBranchMethod());
 
   private static final int ZONES_OF_EARLIER_PLANNERS = 10_000;
 
@@ -132,6 +136,11 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
             .setSource(it.source())
             .setCertain(it.isCertain())
             .addAllHeadCommits(PreviewedVersions.headCommits(state, it.source(), isReadable)));
+    found
+        .map(it -> state.sources().byName().get(it.source()))
+        .flatMap(Source::branch)
+        .map(HeadMessages::message)
+        .ifPresent(response::setBranch);
     observer.onNext(response.build());
     observer.onCompleted();
   }
@@ -170,6 +179,7 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
             .setHeadCount(heads.total())
             .setNextPageToken(filled.nextToken());
     heads.membership().ifPresent(it -> response.setSource(it.source()).setCertain(it.isCertain()));
+    heads.branch().map(HeadMessages::message).ifPresent(response::setBranch);
     heads.ofEarlierPlanners().stream()
         .limit(after.isEmpty() ? ZONES_OF_EARLIER_PLANNERS : 0)
         .forEach(it -> response.addZonesOfEarlierPlanners(it.toString()));
@@ -189,8 +199,8 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
             .setHeader(headers.of(moment))
             .addAllStandings(
                 offer.zones().stream()
-                    .map(zone ->
-                        HeadMessages.message(VersionOrder.judge(state, caller, offer, zone)))
+                    .map(VersionOrder.judging(state, caller, offer))
+                    .map(HeadMessages::message)
                     .toList())
             .build());
     observer.onCompleted();
@@ -318,6 +328,19 @@ public final class SourceService extends SourceServiceGrpc.SourceServiceImplBase
         ForgetSourceResponse.newBuilder()
             .setHeader(forgotten.header())
             .setZoneCount(forgotten.outcome().zones())
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void setSourceBranch(
+      SetSourceBranchRequest request, StreamObserver<SetSourceBranchResponse> observer) {
+    var set =
+        changes.make(request, SourceRequests.setBranch(request), Outcome.SourceBranchSet.class);
+    observer.onNext(
+        SetSourceBranchResponse.newBuilder()
+            .setHeader(set.header())
+            .setFormerBranch(set.outcome().former())
             .build());
     observer.onCompleted();
   }

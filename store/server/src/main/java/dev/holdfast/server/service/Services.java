@@ -287,6 +287,7 @@ public final class Services {
             List.of(
                 PlanServiceGrpc.getRollBackMethod(),
                 SourceServiceGrpc.getAcceptVersionsMethod(),
+                SourceServiceGrpc.getSetSourceBranchMethod(),
                 ClusterServiceGrpc.getStatusMethod(),
                 OverviewServiceGrpc.getGetOverviewMethod(),
                 ClusterServiceGrpc.getConfirmMethod(),

@@ -11,6 +11,7 @@ import dev.holdfast.v1.AcceptVersionsRequest;
 import dev.holdfast.v1.AcceptedVersion;
 import dev.holdfast.v1.ForgetSourceRequest;
 import dev.holdfast.v1.JoinSourceRequest;
+import dev.holdfast.v1.SetSourceBranchRequest;
 import java.util.Optional;
 
 /// Reads the requests of the source service.
@@ -57,5 +58,11 @@ public final class SourceRequests {
     return new Command.ForgetSource(
         VersionMessages.sourceName(Field.of("source"), request.getSource()),
         optionalZone(request.getZone()));
+  }
+
+  public static Command.SetSourceBranch setBranch(SetSourceBranchRequest request) {
+    return new Command.SetSourceBranch(
+        VersionMessages.sourceName(Field.of("source"), request.getSource()),
+        VersionMessages.branchName(Field.of("branch"), request.getBranch()));
   }
 }
