@@ -178,7 +178,7 @@ final class GoldenScriptTest {
       return sources.show(what.substring(7));
     }
     if (what.startsWith("rollout ")) {
-      return ScriptViews.rollOut(state, DomainName.of(what.substring(9)));
+      return ScriptViews.rollOut(state, DomainName.of(what.substring(8)));
     }
     if (what.startsWith("change ")) {
       return ScriptViews.change(state, DomainName.of(what.substring(7)));
