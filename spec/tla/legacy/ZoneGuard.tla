@@ -29,6 +29,7 @@ CONSTANTS
     Overrides,       \* whether an enactment may bring an override
     MaxGeneration,
     Percent,
+    Floor,           \* how many names may change even if that exceeds Percent
     Window           \* for how many ticks a change counts; 0 without a budget
 
 VARIABLES
@@ -79,9 +80,11 @@ Answers(n) == live[n].address # None
 (* The apex of the zone answers too.                                       *)
 Answering == 1 + Cardinality({n \in Guarded : Answers(n)})
 
-(* The number of names that may change in a zone of this size.  A single   *)
-(* name may always change.                                                 *)
-Share(whole) == IF Percent * whole < 100 THEN 1 ELSE (Percent * whole) \div 100
+(* The number of names that may change in a zone of this size.  It is at   *)
+(* least the floor, which is 1 unless the zone sets another.               *)
+Share(whole) ==
+    LET least == IF ShareHasFloor THEN Floor ELSE 1
+    IN  IF Percent * whole < 100 * least THEN least ELSE (Percent * whole) \div 100
 
 LargestShare == Share(1 + Cardinality(Guarded))
 
@@ -335,6 +338,11 @@ WrongAddressSpreadsSlowly ==
 (* All counted changes within a window must stay within the share of the   *)
 (* zone.                                                                   *)
 WithinBudget == Sum(recent) <= LargestShare
+
+(* However small the zone is, the guard must not hold a plan that fits     *)
+(* into the floor together with the other changes of the window.           *)
+SmallEditPasses ==
+    \A g \in DOMAIN plans : Sum(recent) + Cardinality(plans[g].names) <= Floor => ~IsHeld(g, Names)
 
 (* A plan must be able to go live in a zone without guards, whatever       *)
 (* another zone refuses.                                                   *)

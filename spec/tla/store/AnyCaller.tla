@@ -60,6 +60,9 @@ GrantOverride(at, uses) ==
 GrantForEnactors(at, uses) ==
     lastOverride < MaxOverrides /\ Store!GrantForEnactors(at, uses) /\ Witness({})
 
+GrantForPlan(at, g) ==
+    lastOverride < MaxOverrides /\ Store!GrantForPlan(at, g) /\ Witness({})
+
 RevokeOverride(o)   == Store!RevokeOverride(o)   /\ Witness({})
 OverrideRunsOut(o)  == Store!OverrideRunsOut(o)  /\ Witness({})
 
@@ -169,6 +172,14 @@ Granting ==
 
 EnactorOverridesSpec == Init /\ [][Planning \/ Granting]_vars
 
+(* Each override is granted for one plan.                                  *)
+GrantingForPlans ==
+    \/ \E g \in Generations : GrantForPlan(Endpoints, g)
+    \/ \E o \in Overrides : OverrideRunsOut(o)
+    \/ \E g \in Generations, es \in SUBSET Endpoints, mode \in Modes : EnactPlan(g, es, mode)
+
+PlanOverridesSpec == Init /\ [][Planning \/ GrantingForPlans]_vars
+
 (* A cleanup deletes plans, and removes their entries from the histories   *)
 (* too.  The store does not do this.                                       *)
 CleanUpWithHistory(keep) ==
@@ -262,6 +273,12 @@ UsesAreForEnding ==
     [][\A o \in DOMAIN overrides \cap DOMAIN overrides' :
           overrides'[o].uses < overrides[o].uses =>
           \E e \in Endpoints : Answer(e) # NoAddress /\ Answer(e)' = NoAddress]_storeVars
+
+(* If overrides are granted for single plans, only such a plan may empty a *)
+(* name.                                                                   *)
+OnlyThatPlanEmpties ==
+    [][\A e \in Endpoints : (Answer(e) # NoAddress /\ Answer(e)' = NoAddress) =>
+          \E o \in DOMAIN overrides : LiveGeneration(e)' \in overrides[o].usedBy]_storeVars
 
 (* An override for enactors must let them enact a plan at every name that  *)
 (* it lists, however they divide the plan into slices.                     *)

@@ -22,7 +22,7 @@ ASSUME Without \subseteq
       "frozen in write", "frozen in deletion", "rollback freezes",
       "override consumed", "override uses", "override expires", "override scope",
       "only needed uses",
-      "enactments bring", "only marked", "one use a plan",
+      "enactments bring", "only marked", "one use a plan", "only that plan",
       "repair starts again", "rejected is refused",
       "restated stay", "change outlives restating", "added names stay",
       "min addresses", "nearer wins", "history limit" }
@@ -33,7 +33,7 @@ ASSUME Without \subseteq
     \cup
     { "whole effect", "frozen count", "overtaken count", "steady whole",
       "refusal is local", "rollback is free", "budget adds up", "puts spend",
-      "failover is free", "pools verified", "widening counts",
+      "failover is free", "pools verified", "widening counts", "share has floor",
       "alias remembers", "spares go freely", "returns take back" }
     \cup
     { "challenges are free", "challenges are texts", "leases are free",
@@ -205,6 +205,9 @@ EnactmentsBring == "enactments bring" \notin Without
 OnlyMarked      == "only marked"      \notin Without
 OneUseAPlan     == "one use a plan"   \notin Without
 
+\* An override that is granted for one plan has no use left for any other.
+OnlyThatPlan == "only that plan" \notin Without
+
 \* The guard: a name holds at least as many addresses as set for it.
 MinAddressesGuard == "min addresses" \notin Without
 
@@ -367,6 +370,9 @@ WideningCounts == "widening counts" \notin Without
 \* The budget adds up all changes within its window, including puts.
 BudgetAddsUp == "budget adds up" \notin Without
 PutsSpend    == "puts spend"     \notin Without
+
+\* The share of a zone is at least the floor that the zone sets.
+ShareHasFloor == "share has floor" \notin Without
 
 -----------------------------------------------------------------------------
 (* Routing policies, facts and answers *)

@@ -470,6 +470,17 @@ GrantOverride(at, uses) == Grant(at, uses, FALSE)
 (* naming it.                                                              *)
 GrantForEnactors(at, uses) == Grant(at, uses, TRUE)
 
+(* An operator grants an override for the sealed plan g.  That plan has    *)
+(* the only use from the start.  The code also counts the other plans from *)
+(* the same version of the files as g.                                     *)
+GrantForPlan(at, g) ==
+    /\ g \in Sealed
+    /\ lastOverride' = lastOverride + 1
+    /\ overrides' = overrides @@
+          (lastOverride' :> [at |-> at, uses |-> IF OnlyThatPlan THEN 0 ELSE 1,
+                             expired |-> FALSE, forEnactors |-> TRUE, usedBy |-> {g}])
+    /\ UNCHANGED <<liveVars, stopVars, limitVars, outerVars>>
+
 (* An operator revokes an override.                                        *)
 RevokeOverride(o) ==
     /\ o \in DOMAIN overrides

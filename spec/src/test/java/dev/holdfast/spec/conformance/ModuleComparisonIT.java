@@ -52,6 +52,7 @@ class ModuleComparisonIT {
     "ZoneGuard_pools,     Enact",
     "ZoneGuard_growing,   Enact",
     "ZoneGuard_overrides, Enact Put",
+    "ZoneGuard_floor,     Enact Put",
     "FailBack,            FailOver Put",
     "FailBack_alias,      FailOver Put",
     "RollOut_commands,    EnactPlan FailOver ReportGate ApproveStage AbortRollOut ResumeRollOut",

@@ -149,7 +149,17 @@ public enum Feature {
 
   /// A source has a production branch, whose later commits pass. Other versions need all reporting
   /// planners, and an outdated commit is behind in every zone.
-  BRANCHES(9);
+  BRANCHES(9),
+
+  /// An override can be granted for one plan, and then serves only the files of that plan.
+  OVERRIDES_FOR_PLANS(9),
+
+  /// The share of a zone that may change has a floor that an operator can raise.
+  CHANGE_FLOOR(9),
+
+  /// A refused name takes no use of an override, and the deletion of an ALIAS is charged to one
+  /// budget even if its target lacks an address family.
+  SINGLE_CHARGES(9);
 
   private final int format;
 

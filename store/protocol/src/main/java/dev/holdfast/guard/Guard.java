@@ -1,5 +1,7 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
@@ -9,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// A protective rule on the change of one endpoint.
 public interface Guard {
@@ -67,16 +70,35 @@ public interface Guard {
       }
     }
 
+    /// @param floor the zone's floor of its share, if it sets one
     @Stored(6)
-    record TooManyChanged(int percent, int endpoints, int answering) implements Violation {}
+    record TooManyChanged(
+        int percent, int endpoints, int answering, @Since(Feature.CHANGE_FLOOR) OptionalInt floor)
+        implements Violation {
+      public TooManyChanged(int percent, int endpoints, int answering) {
+        this(percent, endpoints, answering, OptionalInt.empty());
+      }
+    }
 
     /// The zone's budget has no headroom for `endpoints` more changes before `fitsAt`.
     ///
     /// @param spent the changes within the window so far
+    /// @param floor the zone's floor of its share, if it sets one
     @Stored(10)
     record OverBudget(
-        int percent, Duration window, int endpoints, int spent, int answering, Instant fitsAt)
-        implements Violation {}
+        int percent,
+        Duration window,
+        int endpoints,
+        int spent,
+        int answering,
+        Instant fitsAt,
+        @Since(Feature.CHANGE_FLOOR) OptionalInt floor)
+        implements Violation {
+      public OverBudget(
+          int percent, Duration window, int endpoints, int spent, int answering, Instant fitsAt) {
+        this(percent, window, endpoints, spent, answering, fitsAt, OptionalInt.empty());
+      }
+    }
 
     /// The stage of the zone's rollout has no headroom for the change until its gate passes.
     ///

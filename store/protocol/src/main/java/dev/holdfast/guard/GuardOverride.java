@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 /// @param forEnactors whether every enactment of a plan brings it without naming it
 /// @param plans of an override for enactors, the sealed plans that have taken a use. Further slices
 ///   of these plans take none
+/// @param onlyForPlan the plan for which it was granted, or 0. That plan has the only use from the
+///   start, so no other change can take one
 public record GuardOverride(
     long id,
     List<String> rules,
@@ -33,7 +35,8 @@ public record GuardOverride(
     int usesLeft,
     Change granted,
     @Since(Feature.OVERRIDES_FOR_ENACTORS) boolean forEnactors,
-    @Since(Feature.OVERRIDES_FOR_ENACTORS) List<Long> plans) {
+    @Since(Feature.OVERRIDES_FOR_ENACTORS) List<Long> plans,
+    @Since(Feature.OVERRIDES_FOR_PLANS) long onlyForPlan) {
 
   /// When an override without an end expires.
   public static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");
@@ -42,6 +45,29 @@ public record GuardOverride(
     rules = rules.stream().sorted().distinct().toList();
     endpoints = endpoints.stream().sorted().distinct().toList();
     plans = List.copyOf(plans);
+  }
+
+  /// An override that is not tied to one plan.
+  public GuardOverride(
+      long id,
+      List<String> rules,
+      List<DomainName> endpoints,
+      Instant expiresAt,
+      int usesLeft,
+      Change granted,
+      boolean forEnactors,
+      List<Long> plans) {
+    this(id, rules, endpoints, expiresAt, usesLeft, granted, forEnactors, plans, 0);
+  }
+
+  /// This override with its only use given to the plan of `generation`.
+  public GuardOverride tiedTo(long generation) {
+    return new GuardOverride(
+        id, rules, endpoints, expiresAt, 0, granted, true, List.of(generation), generation);
+  }
+
+  public boolean isForOnePlan() {
+    return onlyForPlan != 0;
   }
 
   public boolean lifts(String rule, DomainName endpoint) {

@@ -22,6 +22,8 @@ import java.util.OptionalInt;
 /// @param bothFamilies see [Families]; `false` switches it off where the zone has it on
 /// @param allowedNetworks see [AllowedNetworks]; in order, none twice
 /// @param changeWindow makes `maxEndpointsChangedPercent` a budget for this much time
+/// @param changeFloor how many endpoints may change even if they are more than that share; 1 if it
+///   is absent
 public record GuardSettings(
     OptionalInt minAddresses,
     OptionalInt maxRemovalPercent,
@@ -30,13 +32,17 @@ public record GuardSettings(
     Optional<TtlRange> ttlRange,
     Optional<Boolean> bothFamilies,
     Optional<List<Network>> allowedNetworks,
-    @Since(Feature.CHANGE_BUDGET) Optional<Duration> changeWindow) {
+    @Since(Feature.CHANGE_BUDGET) Optional<Duration> changeWindow,
+    @Since(Feature.CHANGE_FLOOR) OptionalInt changeFloor) {
 
   /// The greatest number of networks in one setting.
   public static final int MAX_NETWORKS = 256;
 
   /// The greatest number of addresses that can be asked for.
   public static final int MAX_MIN_ADDRESSES = 1_000;
+
+  /// The highest floor of a zone's share.
+  public static final int MAX_CHANGE_FLOOR = 1_000;
 
   public static final GuardSettings NONE =
       new GuardSettings(
@@ -68,11 +74,42 @@ public record GuardSettings(
         Optional.empty());
   }
 
+  /// Settings with the default floor.
+  public GuardSettings(
+      OptionalInt minAddresses,
+      OptionalInt maxRemovalPercent,
+      Optional<VelocityLimit> velocity,
+      OptionalInt maxEndpointsChangedPercent,
+      Optional<TtlRange> ttlRange,
+      Optional<Boolean> bothFamilies,
+      Optional<List<Network>> allowedNetworks,
+      Optional<Duration> changeWindow) {
+    this(
+        minAddresses,
+        maxRemovalPercent,
+        velocity,
+        maxEndpointsChangedPercent,
+        ttlRange,
+        bothFamilies,
+        allowedNetworks,
+        changeWindow,
+        OptionalInt.empty());
+  }
+
   public GuardSettings {
     changeWindow.ifPresent(window -> VelocityLimit.checkWindow(MaxEndpointsChanged.RULE, window));
     if (changeWindow.isPresent() && maxEndpointsChangedPercent.isEmpty()) {
       throw new IllegalArgumentException(
           "%s has a window, but no share".formatted(MaxEndpointsChanged.RULE));
+    }
+    if (changeFloor.isPresent() && maxEndpointsChangedPercent.isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s has a floor, but no share".formatted(MaxEndpointsChanged.RULE));
+    }
+    if (changeFloor.orElse(1) < 1 || changeFloor.orElse(1) > MAX_CHANGE_FLOOR) {
+      throw new IllegalArgumentException(
+          "the floor of %s is %d; it must be from 1 to %d"
+              .formatted(MaxEndpointsChanged.RULE, changeFloor.getAsInt(), MAX_CHANGE_FLOOR));
     }
     Percent.check(MaxRemoval.RULE, maxRemovalPercent);
     Percent.check(MaxEndpointsChanged.RULE, maxEndpointsChangedPercent);
@@ -128,6 +165,7 @@ public record GuardSettings(
         ttlRange.or(() -> zone.ttlRange),
         bothFamilies.or(() -> zone.bothFamilies),
         allowedNetworks.or(() -> zone.allowedNetworks),
-        changeWindow.or(() -> zone.changeWindow));
+        changeWindow.or(() -> zone.changeWindow),
+        changeFloor.isPresent() ? changeFloor : zone.changeFloor);
   }
 }

@@ -5,8 +5,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// Limits the share of a zone's answering endpoints that one plan or one command may change. With a
-/// window, the same share is also a budget for all changes within that time. A single endpoint may
-/// always change. New endpoints do not count, nor do those whose contents stay the same.
+/// window, the same share is also a budget for all changes within that time. New endpoints do not
+/// count, nor do those whose contents stay the same.
+///
+/// The share has a floor, which is one endpoint unless the zone sets another. A fifth of a zone of
+/// nine names is one name, so without a higher floor each edit of two names would need an override.
 public final class MaxEndpointsChanged {
 
   public static final String RULE = "max-endpoints-changed";
@@ -17,15 +20,17 @@ public final class MaxEndpointsChanged {
   /// @param answering how many there are
   public static Optional<Guard.Violation> judge(GuardSettings zone, int changed, int answering) {
     int percent = zone.maxEndpointsChangedPercent().orElse(100);
-    if (changed <= 1 || !Percent.exceeds(changed, answering, percent)) {
+    if (changed <= budget(zone, answering)) {
       return Optional.empty();
     }
-    return Optional.of(new Guard.Violation.TooManyChanged(percent, changed, answering));
+    return Optional.of(
+        new Guard.Violation.TooManyChanged(percent, changed, answering, zone.changeFloor()));
   }
 
-  /// How many endpoints may change within one window.
-  public static int budget(int percent, int answering) {
-    return Math.max(1, (int) ((long) percent * answering / 100));
+  /// How many endpoints may change at once, and within one window.
+  public static int budget(GuardSettings zone, int answering) {
+    long share = (long) zone.maxEndpointsChangedPercent().orElse(100) * answering / 100;
+    return Math.max(zone.changeFloor().orElse(1), (int) share);
   }
 
   /// Checks the budget, for a change that has passed [#judge].
@@ -38,13 +43,14 @@ public final class MaxEndpointsChanged {
     }
     Duration window = zone.changeWindow().get();
     int percent = zone.maxEndpointsChangedPercent().orElseThrow();
-    int allowed = budget(percent, answering);
+    int allowed = budget(zone, answering);
     int spent = usage.within(window, now);
     if (spent + endpoints <= allowed) {
       return Optional.empty();
     }
     Instant fitsAt = usage.whenDownTo(allowed - endpoints, window, now);
     return Optional.of(
-        new Guard.Violation.OverBudget(percent, window, endpoints, spent, answering, fitsAt));
+        new Guard.Violation.OverBudget(
+            percent, window, endpoints, spent, answering, fitsAt, zone.changeFloor()));
   }
 }

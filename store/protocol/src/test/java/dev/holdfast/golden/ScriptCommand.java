@@ -314,7 +314,8 @@ final class ScriptCommand {
         names(words.get(2)),
         words.get(4).equals("ever") ? Limits.WITHOUT_END : duration(4),
         number(6),
-        words.contains("enactors"));
+        words.contains("enactors") || words.contains("plan"),
+        words.contains("plan") ? number(words.indexOf("plan") + 1) : 0);
   }
 
   private static RecordSet nameServer() {

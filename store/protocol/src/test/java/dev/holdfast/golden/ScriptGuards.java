@@ -24,7 +24,8 @@ final class ScriptGuards {
         value(words, "families").map("on"::equals),
         value(words, "allowed-networks")
             .map(list -> Arrays.stream(list.split(",")).map(Network::of).toList()),
-        value(words, "within").map(ScriptCommand::duration));
+        value(words, "within").map(ScriptCommand::duration),
+        number(words, "floor"));
   }
 
   private static OptionalInt number(List<String> words, String guard) {

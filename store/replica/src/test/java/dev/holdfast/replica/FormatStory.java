@@ -88,6 +88,9 @@ final class FormatStory {
     if (format >= 8) {
       new FormatEightStory(this).run();
     }
+    if (has(Feature.OVERRIDES_FOR_PLANS)) {
+      new GuardsStory(this).run();
+    }
   }
 
   private void zonesAndRecordSets() {

@@ -57,14 +57,16 @@ final class ZoneGuardMachine implements Counterpart<Sender> {
             .withPlan(Source.FILES, first)
             .with(override(NeverEmpty.RULE, List.copyOf(owners.values())))
             .with(override(MaxEndpointsChanged.RULE, List.of(Numbers.APEX)))
-            .withGuards(Optional.empty(), guards((Integer) constants.get("Percent")));
+            .withGuards(
+                Optional.empty(),
+                guards((Integer) constants.get("Percent"), (Integer) constants.get("Floor")));
   }
 
   private static Command override(String rule, List<DomainName> at) {
     return new Command.GrantOverride(List.of(rule), at, InitialState.LASTING, Integer.MAX_VALUE);
   }
 
-  private GuardSettings guards(int percent) {
+  private GuardSettings guards(int percent, int floor) {
     return new GuardSettings(
         OptionalInt.empty(),
         OptionalInt.empty(),
@@ -73,7 +75,8 @@ final class ZoneGuardMachine implements Counterpart<Sender> {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        window);
+        window,
+        floor == 1 ? OptionalInt.empty() : OptionalInt.of(floor));
   }
 
   @Override

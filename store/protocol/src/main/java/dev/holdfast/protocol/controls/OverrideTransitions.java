@@ -4,7 +4,9 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.CleanUpTransitions;
+import dev.holdfast.protocol.plans.PlanLookup;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Limits;
@@ -38,6 +40,11 @@ public final class OverrideTransitions {
     if (unknown.isPresent()) {
       return Transition.refused(state, new Refusal.UnknownGuard(unknown.get(), liftable));
     }
+    if (command.plan() != 0
+        && PlanLookup.sealed(state, command.plan())
+            instanceof PlanLookup.Missing<Plan.Sealed>(Refusal refusal)) {
+      return Transition.refused(state, refusal);
+    }
     TreePMap<Long, GuardOverride> granted = state.overrides();
     if (state.has(Feature.SIZE_LIMITS) && granted.size() >= state.most(Limit.OVERRIDES)) {
       granted = CleanUpTransitions.forgetExpiredOverrides(state).overrides();
@@ -67,6 +74,9 @@ public final class OverrideTransitions {
             change,
             forEnactors,
             List.of());
+    if (command.plan() != 0) {
+      override = override.tiedTo(command.plan());
+    }
     return Transition.of(
         state.with(state.counters().drawingOverride()).withOverrides(granted.plus(id, override)),
         new Outcome.OverrideGranted(id));

@@ -486,14 +486,27 @@ public sealed interface Command {
   /// @param validFor how long the override lasts. An override that only lets DHCP leases end or
   ///   names fail closed may have the value [Limits#WITHOUT_END]
   /// @param forEnactors whether enactments use it without naming it
+  /// @param plan if not 0, the override serves only this sealed plan, and other plans from the same
+  ///   version of the files. These plans together are its one use
   @Stored(9)
   record GrantOverride(
       List<String> rules,
       List<DomainName> endpoints,
       Duration validFor,
       int uses,
-      @Since(Feature.OVERRIDES_FOR_ENACTORS) boolean forEnactors)
+      @Since(Feature.OVERRIDES_FOR_ENACTORS) boolean forEnactors,
+      @Since(Feature.OVERRIDES_FOR_PLANS) long plan)
       implements Command {
+
+    /// An override that is not tied to one plan.
+    public GrantOverride(
+        List<String> rules,
+        List<DomainName> endpoints,
+        Duration validFor,
+        int uses,
+        boolean forEnactors) {
+      this(rules, endpoints, validFor, uses, forEnactors, 0);
+    }
 
     /// An override that only a change that names it can use.
     public GrantOverride(
@@ -503,6 +516,10 @@ public sealed interface Command {
 
     public GrantOverride {
       Limits.checkOverride(rules, endpoints, validFor, uses);
+      if (plan != 0 && (!forEnactors || uses != 1 || validFor.equals(Limits.WITHOUT_END))) {
+        throw new IllegalArgumentException(
+            "an override for one plan is for enactors, has 1 use, and expires");
+      }
     }
   }
 

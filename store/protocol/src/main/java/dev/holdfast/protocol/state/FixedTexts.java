@@ -14,6 +14,7 @@ import dev.holdfast.rollout.RollOutPolicy;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /// The rule, subject, limit and figure of each [Refusal], as the API has them.
@@ -686,10 +687,13 @@ public final class FixedTexts {
               + " % of the addresses removed within "
               + DurationText.text(it.window());
       case Violation.TooManyChanged it ->
-          "at most " + it.percent() + " % of the zone's endpoints changed at once";
+          "at most "
+              + it.percent()
+              + " % of the zone's endpoints changed at once"
+              + orFloor(it.floor());
       case Violation.OverBudget it ->
-          "at most %d %% of the zone's endpoints changed within %s"
-              .formatted(it.percent(), DurationText.text(it.window()));
+          "at most %d %% of the zone's endpoints changed within %s%s"
+              .formatted(it.percent(), DurationText.text(it.window()), orFloor(it.floor()));
       case Violation.StageFull it ->
           "at most %d endpoints changed in stage %d of %d"
               .formatted(it.room(), it.stage(), it.stages());
@@ -769,5 +773,9 @@ public final class FixedTexts {
 
   private static String joined(List<?> values) {
     return values.stream().map(Object::toString).collect(Collectors.joining(", "));
+  }
+
+  private static String orFloor(OptionalInt floor) {
+    return floor.isPresent() ? " (floor " + floor.getAsInt() + ")" : "";
   }
 }

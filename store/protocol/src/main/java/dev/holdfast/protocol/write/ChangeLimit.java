@@ -101,7 +101,7 @@ final class ChangeLimit {
   void addRetirement(EndpointUpdate update) {
     if (isDirect
         && update.zone().limitsChanges()
-        && ReturningSets.onlyDeletes(update)
+        && ReturningSets.onlyDeletes(state, update)
         && exempt.add(update.owner())) {
       retired.merge(update.zone().name(), 1, Integer::sum);
     }

@@ -53,16 +53,23 @@ final class ContentRules {
   }
 
   /// The first rule that forbids the contents of `proposal`.
-  Optional<Refusal> refusal(Proposal proposal) {
-    return refusal(proposal.update().before(), proposal.update().contents(), proposal.holds());
+  ///
+  /// @param needed records the overrides that this name needs, because a later check may refuse it
+  Optional<Refusal> refusal(Proposal proposal, OverrideUse needed) {
+    return refusal(
+        proposal.update().before(),
+        proposal.update().contents(),
+        proposal.holds(),
+        state.has(Feature.SINGLE_CHARGES) ? needed : overrides);
   }
 
   /// The first rule that forbids a name to change to `contents`.
   Optional<Refusal> refusal(NameState name, RecordSets contents) {
-    return refusal(name, contents, false);
+    return refusal(name, contents, false, overrides);
   }
 
-  private Optional<Refusal> refusal(NameState name, RecordSets contents, boolean holds) {
+  private Optional<Refusal> refusal(
+      NameState name, RecordSets contents, boolean holds, OverrideUse needed) {
     DomainName apex = name.zone().orElseThrow().name();
     if (contents.has(RecordType.CNAME) && name.owner().equals(apex)) {
       return Optional.of(new Refusal.CnameAtApex(name.owner()));
@@ -70,19 +77,19 @@ final class ContentRules {
     if (holds) {
       return Optional.empty();
     }
-    if (voidsSignatures(name, contents)) {
+    if (voidsSignatures(name, contents, needed)) {
       return Optional.of(new Refusal.VoidsSignatures(name.owner(), apex));
     }
     Optional<Refusal> tooLarge =
         state.has(Feature.SIZE_LIMITS) ? tooLarge(name, contents) : Optional.empty();
     return tooLarge.isPresent()
         ? tooLarge
-        : VariantRules.refusal(state, writer, name, contents, overrides);
+        : VariantRules.refusal(state, writer, name, contents, needed);
   }
 
   /// Signatures that were made elsewhere fit only the zone as it was signed, so any other change
   /// voids them. A caller gives the signatures up by deleting those at the apex.
-  private boolean voidsSignatures(NameState name, RecordSets contents) {
+  private boolean voidsSignatures(NameState name, RecordSets contents, OverrideUse needed) {
     Zone zone = name.zone().orElseThrow();
     if (!state.has(Feature.SIGNED_IMPORTS) || !isSignedElsewhere(zone)) {
       return false;
@@ -92,7 +99,7 @@ final class ContentRules {
     return !givesThemUp
         && !replacesThem
         && !hasOutdatedSignatures(zone)
-        && !overrides.lift(Guards.SIGNED_ZONE, zone.name());
+        && !needed.lift(Guards.SIGNED_ZONE, zone.name());
   }
 
   private boolean isSignedElsewhere(Zone zone) {

@@ -174,7 +174,7 @@ public final class LiveWriter {
     OverrideUse needed = overrides.fork();
     Optional<Refusal> invalid =
         contentRules
-            .refusal(proposal)
+            .refusal(proposal, needed)
             .or(() -> rejected.refusal(proposal))
             .or(() -> proposals.unchecked(proposal))
             .or(() ->

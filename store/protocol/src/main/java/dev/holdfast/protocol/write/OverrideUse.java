@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /// The overrides that a command brings, and which of them it needed. A command uses an override at
@@ -110,10 +111,17 @@ public final class OverrideUse {
         && brought.stream().anyMatch(it -> !it.hasEnd() && it.endsLease(NeverEmpty.RULE, endpoint));
   }
 
-  /// As [#lift], but without the overrides for enactors.
+  /// As [#lift], but only by an override that was granted for this very change: one that the
+  /// command names, or one for its plan.
   boolean liftByOwn(String rule, DomainName endpoint) {
     Optional<GuardOverride> own =
-        brought.stream().filter(it -> !it.forEnactors() && it.lifts(rule, endpoint)).findFirst();
+        Stream.concat(
+                brought.stream().filter(it -> !it.forEnactors()),
+                offered.stream()
+                    .flatMap(all -> all.at(endpoint).stream())
+                    .filter(GuardOverride::isForOnePlan))
+            .filter(it -> it.lifts(rule, endpoint))
+            .findFirst();
     own.ifPresent(it -> used.add(it.id()));
     return own.isPresent();
   }

@@ -27,6 +27,7 @@ import java.util.TreeMap;
 /// whether the addition will follow, so it charges the deletion and refunds it afterwards.
 final class Refunds {
 
+  private final State state;
   private final Instant now;
   private final boolean isDirect;
   private final ChangeLimit limit;
@@ -35,6 +36,7 @@ final class Refunds {
 
   /// @param zones with the writes of the command, and with all that it takes from budgets
   Refunds(State state, Writer writer, ChangeLimit limit, RetirementLimit retirements, Zones zones) {
+    this.state = state;
     this.now = state.clock();
     this.isDirect = writer instanceof Writer.Direct;
     this.limit = limit;
@@ -99,7 +101,7 @@ final class Refunds {
       return Optional.empty();
     }
     Optional<DomainName> retirement = retirements.payerOf(update);
-    boolean onlyDeletes = ReturningSets.onlyDeletes(update);
+    boolean onlyDeletes = ReturningSets.onlyDeletes(state, update);
     boolean tookZoneBudget = onlyDeletes && retirement.isEmpty() && limit.charges(update.zone());
     boolean tookVelocity = onlyDeletes && update.before().settings().velocity().isPresent();
     return retirement.isPresent() || tookZoneBudget || tookVelocity

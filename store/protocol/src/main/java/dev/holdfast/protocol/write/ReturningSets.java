@@ -2,9 +2,11 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.BudgetCharges.DeletedSet;
 import dev.holdfast.endpoint.BudgetCharges.Deletion;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.plan.PlanDigest;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -80,9 +82,15 @@ final class ReturningSets {
     return PlanDigest.extend(PlanDigest.EMPTY, DomainName.ROOT, RecordSets.of(set.withTtl(0)));
   }
 
-  static boolean onlyDeletes(EndpointUpdate update) {
+  /// Whether `update` takes record sets away, and changes nothing else. An ALIAS is wanted for both
+  /// address families, also for one that its target lacks and that thus has no record set.
+  static boolean onlyDeletes(State state, EndpointUpdate update) {
     return changedTypes(update).stream()
-        .allMatch(type -> update.before().contents().has(type) && !update.contents().has(type));
+        .allMatch(type ->
+            !update.contents().has(type)
+                && (update.before().contents().has(type)
+                    || (state.has(Feature.SINGLE_CHARGES)
+                        && !update.after().live().wanted().has(type))));
   }
 
   private static List<RecordType> changedTypes(EndpointUpdate update) {

@@ -149,9 +149,7 @@ public final class OverviewService extends OverviewServiceGrpc.OverviewServiceIm
     guards
         .changeWindow()
         .ifPresent(window -> {
-          int allowed =
-              MaxEndpointsChanged.budget(
-                  guards.maxEndpointsChangedPercent().orElseThrow(), zone.answering());
+          int allowed = MaxEndpointsChanged.budget(guards, zone.answering());
           summary
               .getBudgetBuilder()
               .setAllowed(allowed)

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /// The cause of a refusal and its values, as the API has them. Both are taken from the refusal's
@@ -59,6 +60,7 @@ final class RefusalFields {
   private static void add(String name, Object value, Map<String, String> fields) {
     switch (value) {
       case Optional<?> maybe -> maybe.ifPresent(present -> add(name, present, fields));
+      case OptionalInt maybe -> maybe.ifPresent(present -> add(name, present, fields));
       case Guard.Violation violation -> addComponents(violation, fields);
       case Freeze(Area area, var by) -> {
         add("area", area, fields);
