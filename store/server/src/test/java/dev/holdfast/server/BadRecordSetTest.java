@@ -119,7 +119,7 @@ class BadRecordSetTest {
                 .build()),
         badPut(
             "record_sets[1]",
-            "record_sets[0] already",
+            "already in record_sets[0]",
             set("api.example.", "A", "192.0.2.1"),
             set("API.example", "A", "192.0.2.2")),
         badPut(

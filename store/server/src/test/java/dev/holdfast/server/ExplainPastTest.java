@@ -155,7 +155,7 @@ class ExplainPastTest {
             "cname:",
             "answers with 192.0.2.2, and not with 192.0.2.1",
             "!check: 192.0.2.1 was down at T: refused.",
-            "failover:",
+            "fail-over:",
             "last-edit: Plan");
     assertThat(ExplainTest.text(explain("db.example.", outage)))
         .contains("192.0.2.9", "commit aaaaaaaa by Ada: Move the shop");

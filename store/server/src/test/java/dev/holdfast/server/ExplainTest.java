@@ -212,7 +212,7 @@ class ExplainTest {
             "!step: fallback-pool",
             "!check: 192.0.2.1 is down since T (TCP port 80): refused.",
             "!check: 192.0.2.2 is down since T (TCP port 80): timed out.",
-            "failover:",
+            "fail-over:",
             "last-edit: Plan",
             "next:");
     assertThat(shop.getNames(1).getValuesList())
