@@ -112,6 +112,18 @@ tests:
           - exp_labels: {severity: ticket, instance: n1}
             exp_annotations: {summary: The journal of n1 loses entries, runbook: runbook.md#HoldfastJournalFailing}
 
+  - name: the copy of a journal fails, and another one only while a member restarts
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_journal_copy_failing{instance="n1"}', values: '0x5 1x40'}
+      - {series: 'holdfast_journal_copy_failing{instance="n2"}', values: '0x35 1x10'}
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: HoldfastJournalCopyFailing
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: n1 cannot copy the journal from the other members, runbook: runbook.md#HoldfastJournalCopyFailing}
+
   - name: a snapshot fails
     interval: 1m
     input_series:

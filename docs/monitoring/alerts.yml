@@ -132,6 +132,14 @@ groups:
           summary: 'The journal of {{ $labels.instance }} loses entries'
           runbook: runbook.md#HoldfastJournalFailing
 
+      - alert: HoldfastJournalCopyFailing
+        expr: holdfast_journal_copy_failing == 1
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} cannot copy the journal from the other members'
+          runbook: runbook.md#HoldfastJournalCopyFailing
+
       # Only the leader counts, because a node that is cut off sees all reports expire.
       - alert: HoldfastNamesFailing
         expr: >-

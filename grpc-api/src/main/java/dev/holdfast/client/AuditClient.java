@@ -33,4 +33,14 @@ public final class AuditClient {
   public ReadJournalResponse journal(ReadJournalRequest request) {
     return calls.read(AuditServiceGrpc.getReadJournalMethod(), request);
   }
+
+  /// Reads one page of the journal at the node with this address, without a retry.
+  ///
+  /// @throws io.grpc.StatusRuntimeException if that node fails, or runs a release without a journal
+  public ReadJournalResponse journal(String address, ReadJournalRequest request) {
+    return calls
+        .nodes()
+        .at(address)
+        .call(AuditServiceGrpc.getReadJournalMethod(), request, calls.options().deadline());
+  }
 }

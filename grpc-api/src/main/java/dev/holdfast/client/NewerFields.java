@@ -84,6 +84,7 @@ final class NewerFields {
           field("OpenPlanRequest.states_definitions", ANY),
           field("PlannedEndpoint.pools", ANY),
           field("PreviewPlanRequest.files", ANY),
+          field("ReadJournalRequest.line", ANY),
           field("ReportEnactmentRequest.delay", ANY),
           field("ReportPlannerRequest.git_clone", ANY),
           field("ReportPlannerRequest.knows_sources", ANY),

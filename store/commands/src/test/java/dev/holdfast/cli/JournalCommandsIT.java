@@ -6,13 +6,17 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.Node;
 import dev.holdfast.server.TestCluster;
+import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.wanted.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -137,6 +141,77 @@ class JournalCommandsIT {
                 .contains("the journal cannot be written"));
     assertThat(cluster.leader().currentMetrics()).contains("\nholdfast_journal_failing 1.0\n");
     start(cluster);
+  }
+
+  /// The members with a journal are learners, because a removed voter would end this process.
+  @Test
+  void aMemberStaysUntilAnotherHasCopiedItsJournalOrTheCommandSaysWhatIsLost(@TempDir Path data)
+      throws IOException {
+    TestNodeFile voter =
+        TestNodeFile.single()
+            .with("journal.max_size", "off")
+            .with("replication.snapshot_changes", 100)
+            .with("replication.log_kept", "0B")
+            .with("replication.log_segment", "64KiB");
+    start(TestCluster.start(voter));
+    done("records", "put", WWW, "5", "A", "192.0.2.66");
+    Path obstacle = data.resolve("n3/journal/copy.data.tmp/file");
+    TestNodeFile old = learner("n2", voter);
+    TestNodeFile next = learner("n3", voter);
+    try (Node _ = Node.start(old.load(data))) {
+      done("cluster", "add", "--config", old.write(data).toString());
+      writeUntilTheLogIsCut();
+      try (Node _ = Node.start(next.load(data))) {
+        Files.createDirectories(obstacle);
+        done("cluster", "add", "--config", next.write(data).toString());
+        await()
+            .atMost(TestTimeouts.WAIT)
+            .pollInterval(Duration.ofMillis(500))
+            .until(() -> done("status"), it -> it.contains("WARNING: Node n3 cannot copy"));
+
+        Cli early = Cli.at(cluster.grpcAddresses(), "cluster", "remove", "n2", "--wait", "1s");
+        assertThat(early.exitCode()).isOne();
+        assertThat(early.err())
+            .containsSubsequence("Only the journal of n2 has", "was not removed", "--skip-journal");
+
+        Files.delete(obstacle);
+        Files.deleteIfExists(obstacle.getParent());
+        assertThat(Cli.at(cluster.grpcAddresses(), "cluster", "remove", "n2").succeeded().err())
+            .doesNotContain("loses");
+        assertThat(done("audit", WWW)).contains("+ 5 A 192.0.2.66").doesNotContain("Gap");
+        assertThat(Cli.at(cluster.grpcAddresses(), "cluster", "remove", "n3").succeeded().err())
+            .containsSubsequence("Only the journal of n3 has", "(1 to ", "the cluster loses");
+      }
+    }
+  }
+
+  private static TestNodeFile learner(String id, TestNodeFile voter) {
+    TestNodeFile.Member first = voter.members().getFirst();
+    return TestNodeFile.of(id, List.of(first, TestNodeFile.Member.onFreePorts(id, first.host())))
+        .with("initialise", false)
+        .with("join", true);
+  }
+
+  /// A node that joins afterwards gets a snapshot.
+  private void writeUntilTheLogIsCut() {
+    try (HoldfastClient client = cluster.client("ada")) {
+      for (int i = 0; i < 220; i++) {
+        PutRecordSetsRequest.Builder put = PutRecordSetsRequest.newBuilder();
+        var set = put.addRecordSetsBuilder().setName("t." + ZONE).setType("TXT").setTtlSeconds(5);
+        for (int value = 0; value < 10; value++) {
+          set.addValues("%0200d".formatted(10 * i + value));
+        }
+        client.recordSets().put(put.build());
+      }
+    }
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .ignoreExceptions()
+        .until(() -> {
+          try (Stream<Path> files = Files.walk(cluster.leader().config().dataDirectory())) {
+            return files.noneMatch(it -> it.getFileName().toString().startsWith("log_0-"));
+          }
+        });
   }
 
   private void flap(int host) {

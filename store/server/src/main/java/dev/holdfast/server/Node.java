@@ -41,7 +41,9 @@ import dev.holdfast.server.expiry.ExpiryMonitor;
 import dev.holdfast.server.expiry.RecentCallers;
 import dev.holdfast.server.http.HttpPort;
 import dev.holdfast.server.http.Pages;
+import dev.holdfast.server.journal.AuditService;
 import dev.holdfast.server.journal.Journal;
+import dev.holdfast.server.journal.JournalCopy;
 import dev.holdfast.server.memory.MemoryRelease;
 import dev.holdfast.server.metrics.BackendMeter;
 import dev.holdfast.server.metrics.CallMeter;
@@ -207,7 +209,6 @@ public final class Node implements AutoCloseable {
     changes.beginAt(replica.applied().state().revision());
     closing.add(changes::end);
     journal.begin(replica.applied().state());
-    JournalMeter.bind(journal, metrics.registry());
     WatchRegistry watches = closing.add(WatchRegistry.of(changes));
     ReplicaMeter.bind(replica, metrics.registry());
     StoreMeter.bind(replica, metrics.registry());
@@ -230,6 +231,14 @@ public final class Node implements AutoCloseable {
                 currentMembers::addresses,
                 nodeTls.toNodes(),
                 Map.of(config.self().grpc().toString(), addresses.grpcFromHere())));
+    JournalCopy journalCopy =
+        closing.add(
+            new JournalCopy(
+                journal,
+                () -> AuditService.peersToCopyFrom(replica.standing(), currentMembers.get(), peers),
+                () -> replica.applied().state().audit()));
+    JournalMeter.bind(journal, journalCopy, metrics.registry());
+    journalCopy.start();
     RateLimit rateLimit = config.dns().limits().rateLimit();
     Supplier<Zones> zones = Secondaries.zones(config, replica);
     Optional<TrafficLists> traffic =
@@ -258,6 +267,7 @@ public final class Node implements AutoCloseable {
             watches,
             audit,
             journal,
+            journalCopy,
             backends,
             lostPlanners,
             updateReports,

@@ -117,7 +117,7 @@ public final class AuditText {
           case CAUSE_OVERLOAD -> "changes came faster than the node could write them";
           case CAUSE_NOT_WRITTEN -> "the node could not write them";
           case CAUSE_DAMAGED -> "their file is damaged or was deleted";
-          case CAUSE_RESTORED -> "the cluster was restored from a backup";
+          case CAUSE_RESTORED -> "the cluster was restored from a backup in that time";
         };
     return "Gap%s: entries %d to %d are missing, because %s."
         .formatted(time, gap.getFirstSequence(), gap.getLastSequence(), cause);

@@ -1,6 +1,8 @@
 package dev.holdfast.cli.cluster;
 
+import dev.holdfast.contract.Plural;
 import dev.holdfast.v1.Alarm;
+import dev.holdfast.v1.JournalCopyStatus;
 import dev.holdfast.v1.StatusResponse;
 import java.util.List;
 import java.util.TreeMap;
@@ -18,7 +20,19 @@ final class AlarmText {
         + warnings("CLOCK", answers, StatusResponse::getClockWarning)
         + warnings("MEMORY", answers, StatusResponse::getHeapWarning)
         + warnings("JOURNAL", answers, StatusResponse::getJournalWarning)
+        + warnings("JOURNAL", answers, AlarmText::journalCopy)
         + diverged(answers);
+  }
+
+  private static String journalCopy(StatusResponse status) {
+    JournalCopyStatus copy = status.getJournalCopy();
+    String entries = Plural.format("%d {entry|entries}", copy.getMissingEntries());
+    if (!copy.getProblem().isEmpty()) {
+      return "it cannot copy %s from the other members: %s".formatted(entries, copy.getProblem());
+    }
+    return copy.getMissingEntries() == 0
+        ? ""
+        : "it has yet to copy up to %s from the other members".formatted(entries);
   }
 
   /// Each alarm once, though every node reports the alarms of all.

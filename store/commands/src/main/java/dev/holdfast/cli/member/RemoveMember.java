@@ -1,11 +1,14 @@
 package dev.holdfast.cli.member;
 
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.Durations;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.Membership;
 import dev.holdfast.v1.RemoveMemberRequest;
+import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// Removes a member.
@@ -14,7 +17,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Removes a member from the cluster permanently.",
       "Its id cannot be used again. The node does not have to be running. If it is the"
-          + " leader, it first transfers the leadership to another voter."
+          + " leader, it first transfers the leadership to another voter.",
+      "While only this member has some entries of the journal, the command waits until another"
+          + " member has copied them. If none can, it says which entries are lost."
     },
     footer = {"  holdfast cluster remove n3 --reason 'its disk is gone'"})
 final class RemoveMember extends MemberCommand {
@@ -24,8 +29,20 @@ final class RemoveMember extends MemberCommand {
 
   @Mixin private IfConfiguration expected = new IfConfiguration();
 
+  @Option(
+      names = "--wait",
+      converter = Durations.class,
+      paramLabel = "TIME",
+      description = "How long to wait for the other members to copy the journal. Default: 10m.")
+  private Duration timeout = Duration.ofMinutes(10);
+
+  @Mixin private JournalHandover journal = new JournalHandover();
+
   @Override
-  void change(HoldfastClient client, Console console) {
+  void change(HoldfastClient client, Console console) throws InterruptedException {
+    Membership seen = client.membership().members();
+    long version = expected.version(seen);
+    journal.await(client, console, seen, id, System.nanoTime() + timeout.toNanos());
     Membership after =
         client
             .membership()
@@ -33,7 +50,7 @@ final class RemoveMember extends MemberCommand {
                 RemoveMemberRequest.newBuilder()
                     .setHeader(header())
                     .setNodeId(id)
-                    .setIfVersion(expected.version(client.membership().members()))
+                    .setIfVersion(version)
                     .build());
     console.show(
         after, () -> "%s is no longer a member.\n\n%s".formatted(id, MembersText.of(after)));

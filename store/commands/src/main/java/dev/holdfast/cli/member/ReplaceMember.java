@@ -25,6 +25,8 @@ import picocli.CommandLine.Parameters;
           + " adds that node, makes it a voter when it has caught up, and then removes the old"
           + " member permanently. If the old member does not answer, the command removes it before"
           + " the new node becomes a voter.",
+      "While only the old member has some entries of the journal, the command waits until another"
+          + " member has copied them. If none can, it says which entries are lost.",
       "If the command is interrupted, run it again. It continues where it stopped."
     },
     footer = {
@@ -52,8 +54,11 @@ final class ReplaceMember extends MemberCommand {
       names = "--wait",
       converter = Durations.class,
       paramLabel = "TIME",
-      description = "How long to wait for the new member to catch up. Default: 10m.")
+      description =
+          "How long to wait for the new member to catch up and to copy the journal. Default: 10m.")
   private Duration timeout = Duration.ofMinutes(10);
+
+  @Mixin private JournalHandover journal = new JournalHandover();
 
   @Override
   void change(HoldfastClient client, Console console) throws InterruptedException {
@@ -93,6 +98,7 @@ final class ReplaceMember extends MemberCommand {
         }
         case PROMOTE -> promote(client, console, seen, request.getNodeId(), deadline);
         case REMOVE -> {
+          journal.await(client, console, seen, old, deadline);
           console.note("Removing %s.".formatted(old));
           remove(client, seen);
         }

@@ -24,6 +24,7 @@ import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.expiry.ExpiryMonitor;
 import dev.holdfast.server.journal.Journal;
+import dev.holdfast.server.journal.JournalCopy;
 import dev.holdfast.server.privatezone.PrivateZoneMonitor;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.translation.control.FreezeMessages;
@@ -55,6 +56,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
       String version,
       String commit,
       Journal journal,
+      JournalCopy journalCopy,
       PrivateZoneMonitor privateZones,
       UpdateReports updates,
       Supplier<Map<String, Long>> dnsReplies,
@@ -112,6 +114,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
     clock(replica.clock(), status);
     replica.heapWarning().ifPresent(status::setHeapWarning);
     node.journal().warning().ifPresent(status::setJournalWarning);
+    node.journalCopy().status().ifPresent(status::setJournalCopy);
     if (CallerInterceptor.identity() instanceof Identity.Node
         || Permissions.mayRead(state, CallerInterceptor.name(), Area.store())) {
       node.privateZones().addTo(status);

@@ -1,5 +1,7 @@
 package dev.holdfast.server.explain;
 
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
 import dev.holdfast.contract.JournalOrder;
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.mapping.DefinitionMessages;
@@ -148,13 +150,23 @@ final class PastRecords {
     }
   }
 
+  /// The state knows nothing of the changes that a restore has lost, so it proves nothing for their
+  /// time.
   private boolean isUnchanged(DomainName name) {
-    return state
-        .zones()
-        .at(name)
-        .endpoint()
-        .filter(it -> !it.live().change().at().isAfter(time))
-        .isPresent();
+    return gaps.values().stream().noneMatch(this::hasLostTheTime)
+        && state
+            .zones()
+            .at(name)
+            .endpoint()
+            .filter(it -> !it.live().change().at().isAfter(time))
+            .isPresent();
+  }
+
+  private boolean hasLostTheTime(JournalGap gap) {
+    Timestamp at = TimeMessages.message(time);
+    return gap.getCause() == JournalGap.Cause.CAUSE_RESTORED
+        && Timestamps.compare(gap.getSince(), at) <= 0
+        && (!gap.hasUntil() || Timestamps.compare(at, gap.getUntil()) < 0);
   }
 
   private void readEarlier(Set<DomainName> open) {

@@ -71,10 +71,13 @@ final class Phrases {
   }
 
   static String gap(JournalGap gap) {
-    return "The journal lacks the changes%s until %s"
+    return "The journal lacks the changes%s until %s%s"
         .formatted(
             gap.hasSince() ? " from " + time(gap.getSince()) : "",
-            gap.hasUntil() ? time(gap.getUntil()) : "the present");
+            gap.hasUntil() ? time(gap.getUntil()) : "the present",
+            gap.getCause() == JournalGap.Cause.CAUSE_RESTORED
+                ? ", because the cluster was restored from a backup in that time"
+                : "");
   }
 
   /// Such as `by ada at 2026-01-31T12:00:00Z: maintenance`.

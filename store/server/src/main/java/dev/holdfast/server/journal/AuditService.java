@@ -4,6 +4,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.Identity;
@@ -25,13 +26,18 @@ import dev.holdfast.v1.ReadJournalResponse;
 import dev.holdfast.v1.StreamAuditRequest;
 import dev.holdfast.v1.StreamAuditResponse;
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// Streams the audit log, and reads the journal.
 public final class AuditService extends AuditServiceGrpc.AuditServiceImplBase {
+
+  private static final Duration COPY_TIMEOUT = Duration.ofSeconds(20);
 
   private final Replica replica;
   private final Reads reads;
@@ -134,6 +140,31 @@ public final class AuditService extends AuditServiceGrpc.AuditServiceImplBase {
         .flatMap(id -> peers.channelTo(id, Lane.READS).stream())
         .map(AuditService::member)
         .toList();
+  }
+
+  /// The members from which [JournalCopy] reads. The leader comes last, because it has the most to
+  /// do. A node without a leader, or one that is still joining, may not know all members.
+  public static Optional<List<JournalCopy.Peer>> peersToCopyFrom(
+      ReplicaStatus self, Configuration members, Peers peers) {
+    return self.leader()
+        .filter(leader -> members.member(leader).isPresent())
+        .filter(_ -> members.member(self.node()).isPresent())
+        .map(leader ->
+            members.members().keySet().stream()
+                .filter(id -> !id.equals(self.node()))
+                .sorted(Comparator.comparing(leader::equals))
+                .map(id -> new JournalCopy.Peer(id, request -> readInBulk(peers, id, request)))
+                .toList());
+  }
+
+  /// The connection for bulk changes keeps large pages away from reads and from health reports.
+  private static ReadJournalResponse readInBulk(
+      Peers peers, String id, ReadJournalRequest request) {
+    Channel channel =
+        peers.channelTo(id, Lane.BULK).orElseThrow(Status.UNAVAILABLE::asRuntimeException);
+    return AuditServiceGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(COPY_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+        .readJournal(request);
   }
 
   /// A member that hangs gets only a part of the caller's time, so that the caller still gets a

@@ -40,6 +40,15 @@ record Block(Kind kind, Position first, Position last, long offset, int length, 
           : new Position(log.last(), log.entries().get(log.last()).at().toEpochMilli());
     }
 
+    static Position firstOf(JournalGap gap) {
+      return new Position(gap.getFirstSequence(), Timestamps.toMillis(gap.getSince()));
+    }
+
+    static Position lastOf(JournalGap gap) {
+      return new Position(
+          gap.getLastSequence(), gap.hasUntil() ? Timestamps.toMillis(gap.getUntil()) - 1 : 0);
+    }
+
     /// The next sequence, with the earliest time that it can have.
     Position next() {
       return new Position(sequence + 1, millis);

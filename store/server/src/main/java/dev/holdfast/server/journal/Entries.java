@@ -46,9 +46,9 @@ import java.util.stream.Stream;
 /// may also hold keys and tokens.
 final class Entries {
   /// A large entry has several lines, so that a search by name reads only one of them.
-  private static final int NAMES_PER_LINE = 1_000;
+  static final int NAMES_PER_LINE = 1_000;
 
-  private static final int BYTES_PER_LINE = 32 << 10;
+  static final int BYTES_PER_LINE = 32 << 10;
 
   private record Changed(DomainName name, Optional<Endpoint> before, Optional<Endpoint> after) {}
 

@@ -30,17 +30,23 @@ final class FileSearch {
   private final Query query;
   private final Page page;
   private final JournalGap.Cause causeAtEnd;
+  private final int line;
   private long work;
 
   private FileSearch(Journal journal, ReadJournalRequest request) {
     causeAtEnd =
         journal.isOff() ? JournalGap.Cause.CAUSE_NOT_KEPT : JournalGap.Cause.CAUSE_NOT_WRITTEN;
+    line = request.getLine();
     query = new Query(request);
     page = new Page(request);
   }
 
   /// @param request has its `before_sequence` set
   static ReadJournalResponse page(Journal journal, ReadJournalRequest request) {
+    return journal.betweenInserts(() -> search(journal, request));
+  }
+
+  private static ReadJournalResponse search(Journal journal, ReadJournalRequest request) {
     FileSearch search = new FileSearch(journal, request);
     if (request.getBeforeSequence() - 1 > request.getAfterSequence()) {
       search.searchDirectory(journal.directory(), new Position(request.getBeforeSequence() - 1, 0));
@@ -79,7 +85,7 @@ final class FileSearch {
   private void searchSegment(Segment segment, Position end, JournalGap.Cause ifShort) {
     List<Block> blocks;
     try {
-      blocks = segment.blocks();
+      blocks = segment.blocksUpTo(end);
     } catch (IOException failed) {
       unreadable(segment.index(), segment.first(), end, failed);
       return;
@@ -114,12 +120,16 @@ final class FileSearch {
     try {
       switch (block.kind()) {
         case ENTRIES -> searchEntries(segment, block);
-        case PART -> searchParts(segment, blocks);
-        case GAP -> {
-          JournalGap.Builder gap = JournalGap.newBuilder();
-          PARSER.merge(segment.read(block), gap);
-          query.select(gap.build()).ifPresent(page::add);
+        case PART -> {
+          if (line == 0) {
+            searchParts(segment, blocks);
+          } else if (line <= blocks.size()) {
+            select(segment.read(blocks.get(line - 1)))
+                .map(it -> it.toBuilder().setNamesLeftOut(line < blocks.size()).build())
+                .ifPresent(page::add);
+          }
         }
+        case GAP -> query.select(segment.readGap(block)).ifPresent(page::add);
       }
     } catch (IOException failed) {
       unreadable(segment.data(), block.first(), block.last(), failed);
@@ -160,14 +170,14 @@ final class FileSearch {
         .ifPresent(page::add);
   }
 
-  private Optional<AuditEntry> select(String line) throws IOException {
-    work += line.length();
-    if (!query.mayBeIn(line)) {
+  private Optional<AuditEntry> select(String json) throws IOException {
+    work += json.length();
+    if (!query.mayBeIn(json)) {
       return Optional.empty();
     }
-    work += (long) PARSING_TIMES_SCANNING * line.length();
+    work += (long) PARSING_TIMES_SCANNING * json.length();
     AuditEntry.Builder entry = AuditEntry.newBuilder();
-    PARSER.merge(line, entry);
+    PARSER.merge(json, entry);
     return query.select(entry.build());
   }
 

@@ -12,16 +12,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.StampedLock;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,14 +56,20 @@ public final class Journal implements AutoCloseable {
   /// @param queueBytes how much heap the steps that wait may hold
   /// @param spareBytes returns the free disk space that the store does not need, which may be
   ///   negative
+  /// @param nanos the monotonic clock
   public record Options(
       Path directory,
       Duration maxAge,
       long maxBytes,
       long queueBytes,
       LongSupplier spareBytes,
-      InstantSource clock) {
+      LongSupplier nanos) {
     private static final int PART_OF_HEAP = 16;
+    private static final long MAX_SEGMENT_BYTES = 4 << 20;
+
+    /// A segment has at most this part of the size and of the age, because it is deleted as a
+    /// whole.
+    private static final int SEGMENTS = 64;
 
     /// The journal gives way at a quarter above the limit of the alarm, which ends at a tenth above
     /// it.
@@ -70,7 +81,15 @@ public final class Journal implements AutoCloseable {
           config.journal().maxBytes(),
           Runtime.getRuntime().maxMemory() / PART_OF_HEAP,
           () -> config.dataDirectory().toFile().getUsableSpace() - needed,
-          InstantSource.system());
+          System::nanoTime);
+    }
+
+    long segmentBytes() {
+      return Math.min(MAX_SEGMENT_BYTES, maxBytes / SEGMENTS);
+    }
+
+    long segmentMillis() {
+      return maxAge.toMillis() / SEGMENTS;
     }
   }
 
@@ -80,6 +99,9 @@ public final class Journal implements AutoCloseable {
     /// The entries up to `end` are missing, unless the files have them.
     record Skip(Position end, JournalGap.Cause cause) implements Work {}
   }
+
+  /// A copied segment that waits for the thread, and the result of [JournalWriter#insert].
+  private record Insert(StagedSegment copy, CompletableFuture<Boolean> result) {}
 
   private final Options options;
   private final Thread thread;
@@ -97,6 +119,11 @@ public final class Journal implements AutoCloseable {
   private final AtomicBoolean isStarted = new AtomicBoolean();
   private final AtomicLong awaited = new AtomicLong();
   private final AtomicLong losses = new AtomicLong();
+  private final AtomicLong gapVersion = new AtomicLong();
+  private final Queue<Insert> inserts = new ConcurrentLinkedQueue<>();
+
+  /// An insert moves entries between files, where a concurrent search could miss them.
+  private final StampedLock layout = new StampedLock();
 
   /// The entries up to this sequence are in the files, or will never be.
   private volatile long settled;
@@ -105,7 +132,7 @@ public final class Journal implements AutoCloseable {
   private volatile Position recovered = Position.START;
 
   private volatile Optional<String> failure = Optional.empty();
-  private volatile Instant overloadedAt = Instant.EPOCH;
+  private volatile OptionalLong overloadedNanos = OptionalLong.empty();
   private volatile long startedAt;
   private volatile long bytes;
   private volatile boolean isClosed;
@@ -138,10 +165,20 @@ public final class Journal implements AutoCloseable {
       return;
     }
     start();
+    if (Restore.isLastIn(step.after().audit())) {
+      // The gap is marked when the next entry tells where it ends.
+      return;
+    }
     Position before = Position.lastOf(step.before().audit());
     Position after = Position.lastOf(step.after().audit());
     synchronized (queue) {
       if (before.sequence() > offered.sequence()) {
+        for (Restore restore : Restore.allIn(step.after().audit())) {
+          if (restore.last().sequence() > offered.sequence()) {
+            skip(restore.first().previous(), JournalGap.Cause.CAUSE_SNAPSHOT);
+            skip(restore.last(), JournalGap.Cause.CAUSE_RESTORED);
+          }
+        }
         skip(before, JournalGap.Cause.CAUSE_SNAPSHOT);
       }
       offered = after;
@@ -218,6 +255,7 @@ public final class Journal implements AutoCloseable {
     do {
       next = take();
       next.ifPresent(work -> attempt(() -> carryOut(work)));
+      Optional.ofNullable(inserts.poll()).ifPresent(this::carryOut);
       boolean isAwaited = awaited.get() > settled && taken.sequence() >= awaited.get();
       if (isAwaited || System.nanoTime() - flushedNanos > FLUSH_EVERY.toNanos()) {
         attempt(this::maintain);
@@ -236,12 +274,59 @@ public final class Journal implements AutoCloseable {
     if (writer.isEmpty() || isReplayed(taken)) {
       return;
     }
-    if (taken.sequence() <= recovered.sequence()) {
+    // The end of a restore's gap has a later time than its entry, which proves nothing.
+    boolean hasTimeOfEntry =
+        !(work instanceof Work.Skip skip && skip.cause() == JournalGap.Cause.CAUSE_RESTORED);
+    if (taken.sequence() <= recovered.sequence() && hasTimeOfEntry) {
       putAside();
     }
     switch (work) {
       case Work.Write it -> writer.orElseThrow().add(it.step());
       case Work.Skip it -> markGap(it.cause());
+    }
+  }
+
+  private void carryOut(Insert insert) {
+    if (writer.isPresent()) {
+      long stamp = layout.writeLock();
+      attempt(() -> {
+        insert.result().complete(writer.orElseThrow().insert(insert.copy()));
+        bytes = writer.orElseThrow().totalBytes();
+      });
+      layout.unlockWrite(stamp);
+    }
+    if (!insert.result().isDone()) {
+      insert.result().completeExceptionally(new IOException(failure.orElse("it is not open")));
+    }
+  }
+
+  /// Lets the journal's thread run [JournalWriter#insert], and waits for the result.
+  boolean insert(StagedSegment copy) throws IOException, InterruptedException {
+    Insert insert = new Insert(copy, new CompletableFuture<>());
+    inserts.add(insert);
+    LockSupport.unpark(thread);
+    try {
+      return insert.result().get();
+    } catch (ExecutionException failed) {
+      throw new IOException(failed.getCause().getMessage(), failed);
+    }
+  }
+
+  /// Runs a search of the files, and again if a segment was inserted meanwhile. Only the second run
+  /// can delay the journal's thread.
+  <T> T betweenInserts(Supplier<T> search) {
+    long stamp = layout.tryOptimisticRead();
+    if (stamp != 0) {
+      T found = search.get();
+      if (layout.validate(stamp)) {
+        return found;
+      }
+    }
+    stamp = layout.readLock();
+    try {
+      return search.get();
+    } finally {
+      layout.unlockRead(stamp);
     }
   }
 
@@ -259,6 +344,7 @@ public final class Journal implements AutoCloseable {
   private void open() throws IOException {
     writer = Optional.of(new JournalWriter(options));
     recovered = writer.get().last();
+    gapVersion.incrementAndGet();
   }
 
   private void markGap(JournalGap.Cause cause) throws IOException {
@@ -267,15 +353,16 @@ public final class Journal implements AutoCloseable {
       return;
     }
     if (cause == JournalGap.Cause.CAUSE_OVERLOAD) {
-      if (!wasOverloaded()) {
+      if (!wasOverloadedWithin(LOSS_REPORTED_FOR)) {
         LOG.warn(
             "The journal leaves out entries after {}, because changes come faster than it can write them",
             open.last().sequence());
       }
-      overloadedAt = options.clock().instant();
+      overloadedNanos = OptionalLong.of(options.nanos().getAsLong());
       losses.incrementAndGet();
     }
     open.skipTo(taken, cause);
+    gapVersion.incrementAndGet();
   }
 
   /// Writes the buffered lines and deletes old files. After a failure, it tries to begin again.
@@ -357,6 +444,15 @@ public final class Journal implements AutoCloseable {
     return options.maxBytes() == 0;
   }
 
+  Options options() {
+    return options;
+  }
+
+  /// Grows whenever the files may have got a gap.
+  long gapVersion() {
+    return gapVersion.get();
+  }
+
   Path directory() {
     return options.directory();
   }
@@ -364,14 +460,15 @@ public final class Journal implements AutoCloseable {
   /// Why the journal loses entries, or has lost some in the last minutes.
   public Optional<String> warning() {
     return failure.or(() ->
-        wasOverloaded()
+        wasOverloadedWithin(LOSS_REPORTED_FOR)
             ? Optional.of(
                 "the journal has left out entries, because changes came faster than it could write them; give the node more CPUs or heap")
             : Optional.empty());
   }
 
-  private boolean wasOverloaded() {
-    return overloadedAt.plus(LOSS_REPORTED_FOR).isAfter(options.clock().instant());
+  boolean wasOverloadedWithin(Duration time) {
+    return overloadedNanos.stream()
+        .anyMatch(it -> options.nanos().getAsLong() - it < time.toNanos());
   }
 
   /// How often the journal has begun to lose entries.

@@ -7,6 +7,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.journal.Block.Position;
 import dev.holdfast.server.translation.cluster.AuditMessages;
+import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.JournalGap;
 import dev.holdfast.v1.ReadJournalRequest;
@@ -52,27 +53,80 @@ public final class JournalReader implements JournalPages {
     // A node that is behind must report the rest as a gap to the node that asks.
     long last = request.getOwnFilesOnly() ? asked : Math.min(asked, newest);
     ReadJournalRequest bounded = request.toBuilder().setBeforeSequence(last + 1).build();
-    ReadJournalResponse own = FileSearch.page(journal, bounded);
-    ReadJournalResponse all =
-        request.getOwnFilesOnly() || own.getGapsCount() == 0
-            ? own
-            : new Filling(now.audit(), bounded).filled(own, others.get());
-    return all.toBuilder().setNewestSequence(newest).build();
+    ReadJournalResponse page =
+        request.getOwnFilesOnly()
+            ? FileSearch.page(journal, bounded)
+            : filled(now.audit(), bounded);
+    return page.toBuilder().setNewestSequence(newest).setLine(request.getLine()).build();
+  }
+
+  private ReadJournalResponse filled(AuditLog audit, ReadJournalRequest request) {
+    ReadJournalRequest widened = widened(request, audit);
+    ReadJournalResponse own = FileSearch.page(journal, widened);
+    return own.getGapsCount() == 0 && widened.equals(request)
+        ? own
+        : new Filling(audit, request, widened).filled(own, others.get());
+  }
+
+  /// Release 0.4.0 has ended the gap of a restore at the backup's time. To find such a gap in the
+  /// files, a search from a time that the restore has lost must begin at the backup.
+  private static ReadJournalRequest widened(ReadJournalRequest request, AuditLog audit) {
+    if (!request.hasSince()) {
+      return request;
+    }
+    return Restore.allIn(audit).stream()
+        .filter(it -> it.covers(Timestamps.toMillis(request.getSince())))
+        .findFirst()
+        .map(it -> request.toBuilder().setSince(Timestamps.fromMillis(it.first().millis())).build())
+        .orElse(request);
+  }
+
+  /// Makes `request` one for these sequences in the files of another member.
+  static ReadJournalRequest.Builder ofOwnFiles(
+      ReadJournalRequest.Builder request, long first, long last) {
+    return request
+        .setAfterSequence(first - 1)
+        .setBeforeSequence(last + 1)
+        .setOwnFilesOnly(true)
+        .setRead(ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL));
+  }
+
+  /// `inner` with the cause of `outer`, and with the closer times of the two. A gap that either
+  /// knows as that of a restore keeps this cause and its end.
+  static JournalGap within(JournalGap outer, JournalGap inner) {
+    JournalGap.Builder gap = inner.toBuilder();
+    if (Timestamps.compare(outer.getSince(), inner.getSince()) > 0) {
+      gap.setSince(outer.getSince());
+    }
+    if (inner.getCause() == JournalGap.Cause.CAUSE_RESTORED) {
+      return gap.build();
+    }
+    if (outer.hasUntil()
+        && (outer.getCause() == JournalGap.Cause.CAUSE_RESTORED
+            || !inner.hasUntil()
+            || Timestamps.compare(outer.getUntil(), inner.getUntil()) < 0)) {
+      gap.setUntil(outer.getUntil());
+    }
+    return gap.setCause(outer.getCause()).build();
   }
 
   /// Fills the gaps of one page.
   private static final class Filling {
     private final AuditLog audit;
+    private final List<Restore> restores;
     private final ReadJournalRequest request;
     private final Query query;
     private final Page page;
     private final Set<Member> silent = new HashSet<>();
 
-    Filling(AuditLog audit, ReadJournalRequest request) {
+    /// @param asked decides what the page gets
+    /// @param request is sent to the members, and may begin at an earlier time
+    Filling(AuditLog audit, ReadJournalRequest asked, ReadJournalRequest request) {
       this.audit = audit;
+      this.restores = Restore.allIn(audit);
       this.request = request;
-      this.query = new Query(request);
-      this.page = new Page(request);
+      this.query = new Query(asked);
+      this.page = new Page(asked);
     }
 
     ReadJournalResponse filled(ReadJournalResponse own, List<Member> members) {
@@ -81,8 +135,14 @@ public final class JournalReader implements JournalPages {
     }
 
     private void copy(ReadJournalResponse from, Consumer<JournalGap> gaps) {
-      JournalOrder.forEach(from, request.getNewestFirst(), page::add, gaps);
+      JournalOrder.forEach(from, request.getNewestFirst(), this::add, gaps);
       page.endBehind(from.getContinueFrom(), from.getContinueFrom());
+    }
+
+    private void add(AuditEntry entry) {
+      if (query.isInTime(entry)) {
+        page.add(entry);
+      }
     }
 
     private void fill(JournalGap gap, List<Member> members) {
@@ -107,31 +167,14 @@ public final class JournalReader implements JournalPages {
       try {
         return Optional.of(
             member.read(
-                request.toBuilder()
-                    .setAfterSequence(gap.getFirstSequence() - 1)
-                    .setBeforeSequence(gap.getLastSequence() + 1)
+                ofOwnFiles(request.toBuilder(), gap.getFirstSequence(), gap.getLastSequence())
                     .setLimit(page.remaining())
-                    .setOwnFilesOnly(true)
-                    .setRead(ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL))
                     .build()));
       } catch (StatusRuntimeException failed) {
         LOG.debug("A member cannot fill a gap of the journal: {}", failed.getStatus());
         silent.add(member);
         return Optional.empty();
       }
-    }
-
-    /// `inner` with the cause of `outer`, and with the closer times of the two.
-    private static JournalGap within(JournalGap outer, JournalGap inner) {
-      JournalGap.Builder gap = inner.toBuilder().setCause(outer.getCause());
-      if (Timestamps.compare(outer.getSince(), inner.getSince()) > 0) {
-        gap.setSince(outer.getSince());
-      }
-      if (outer.hasUntil()
-          && (!inner.hasUntil() || Timestamps.compare(outer.getUntil(), inner.getUntil()) < 0)) {
-        gap.setUntil(outer.getUntil());
-      }
-      return gap.build();
     }
 
     /// The audit log lacks the changes of its entries. A search for changes learns only the times
@@ -165,14 +208,14 @@ public final class JournalReader implements JournalPages {
       if (first > last) {
         return;
       }
-      JournalGap.Builder kept =
-          within(gap, position(first, first - 1).gapTo(position(last, last + 1), gap.getCause()))
-              .toBuilder();
-      // Only a restore leaves a hole in the audit log.
-      if (first > audit.oldest().orElse(Long.MAX_VALUE) && !audit.entries().containsKey(first)) {
-        kept.setCause(JournalGap.Cause.CAUSE_RESTORED);
+      JournalGap kept =
+          within(
+              gap,
+              position(first, first - 1)
+                  .gapTo(position(last, last + 1), JournalGap.Cause.CAUSE_UNSPECIFIED));
+      for (JournalGap piece : query.ordered(Restore.split(kept, restores))) {
+        query.select(piece).ifPresent(page::add);
       }
-      query.select(kept.build()).ifPresent(page::add);
     }
 
     /// `sequence` with its time, or else with that of its neighbour.

@@ -1,47 +1,39 @@
 package dev.holdfast.server.journal;
 
-import com.google.protobuf.util.Timestamps;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.journal.Block.Position;
+import dev.holdfast.server.journal.BlockEncoder.Encoded;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.JournalGap;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.LongStream;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
+import java.util.concurrent.TimeUnit;
 
-/// Appends lines to the newest segment, and deletes old segments. One thread uses it, and opens a
-/// new one after any failure.
+/// Appends lines to the newest segment, inserts copied segments, and deletes old ones. One thread
+/// uses it, and opens a new one after any failure.
 ///
-/// It never syncs, so that it cannot delay the syncs of the log. After a crash, the replay of the
-/// log brings the lost entries again.
+/// It never syncs what it appends, so that it cannot delay the syncs of the log. After a crash, the
+/// replay of the log brings the lost entries again.
+///
+/// The age of a segment comes from the times of the later entries, which are the store's, and from
+/// the monotonic clock since the newest one. Neither the wall clock nor the times of files count.
+/// Even the store's time can leap, because nodes trust their clocks at startup. Such a leap looks
+/// like a pause between two entries, so a pause counts for at most an eighth of the maximum age.
+/// With 90 days, a restart with a clock that is a year ahead thus ages the journal by 11 days.
 final class JournalWriter {
-  private static final int BLOCK_BYTES = 128 << 10;
-  private static final long MAX_SEGMENT_BYTES = 4 << 20;
-
-  /// A segment has at most this part of the size and of the age, because it is deleted as a whole.
-  private static final int SEGMENTS = 64;
+  private static final int MAX_AGE_TIMES_MAX_PAUSE = 8;
 
   private final Journal.Options options;
-  private final Deque<Segment> segments;
-  private final JsonLines lines = new JsonLines();
-  private final Set<String> ancestors = new HashSet<>();
-  private LongStream.Builder keys = LongStream.builder();
-  private Position firstInBlock = Position.START;
-  private Position last = Position.START;
+  private final List<Segment> segments;
+  private final BlockEncoder encoder;
   private boolean isWithinEntry;
   private long totalBytes;
+  private long appendedNanos;
 
   /// Repairs the end of the journal, and continues there.
   JournalWriter(Journal.Options options) throws IOException {
@@ -49,16 +41,22 @@ final class JournalWriter {
     if (!Files.isDirectory(options.directory())) {
       Files.createDirectory(options.directory());
     }
-    segments = new ArrayDeque<>(Segment.allIn(options.directory()));
-    while (!segments.isEmpty() && last.equals(Position.START)) {
-      segments.getLast().repair().ifPresentOrElse(end -> last = end, segments::removeLast);
+    segments = new ArrayList<>(Segment.allIn(options.directory()));
+    Optional<Position> last = Optional.empty();
+    while (!segments.isEmpty() && last.isEmpty()) {
+      last = segments.getLast().repair();
+      if (last.isEmpty()) {
+        segments.removeLast();
+      }
     }
-    totalBytes = segments.stream().mapToLong(Segment::bytes).sum();
+    encoder = new BlockEncoder(last.orElse(Position.START), this::append);
+    appendedNanos = options.nanos().getAsLong();
+    countBytes();
   }
 
   /// The last entry that was added or lies in a marked gap.
   Position last() {
-    return last;
+    return encoder.last();
   }
 
   long totalBytes() {
@@ -70,102 +68,41 @@ final class JournalWriter {
     Optional<PlainPut> plain = PlainPut.of(step);
     if (plain.isEmpty()) {
       Entries.write(step, this);
-      return;
-    }
-    begin(Position.lastOf(step.after().audit()));
-    plain.get().print(lines);
-    addKeys(List.of(plain.get().name()));
-    if (lines.size() >= BLOCK_BYTES) {
-      flush();
+    } else {
+      encoder.add(Position.lastOf(step.after().audit()), plain.get());
     }
   }
 
   /// @param isWhole false if another line of the same entry follows
   void add(AuditEntry line, boolean isWhole) throws IOException {
-    if (!isWhole) {
-      flush();
-    }
-    begin(new Position(line.getSequence(), Timestamps.toMillis(line.getAt())));
-    lines.add(line);
-    line.getChangesList().forEach(it -> addKeys(it.getNamesList()));
-    line.getMentionsList().forEach(it -> addKeys(it.getNamesList()));
-    if (line.getEnactedPlan() != 0) {
-      keys.add(KeyFilter.ofPlan(line.getEnactedPlan()));
-    }
-    if (!isWhole) {
-      write(Block.Kind.PART);
-    } else if (isWithinEntry || lines.size() >= BLOCK_BYTES) {
-      flush();
-    }
-  }
-
-  private void begin(Position entry) {
-    last = entry;
-    if (lines.size() == 0) {
-      firstInBlock = entry;
-    }
-  }
-
-  private void addKeys(List<String> names) {
-    for (String name : names) {
-      keys.add(KeyFilter.ofName(name));
-      for (String above = parent(name); ancestors.add(above); above = parent(above)) {
-        keys.add(KeyFilter.ofAncestor(above));
-      }
-    }
-  }
-
-  /// The root is its own parent. An escaped dot only leads to a needless key.
-  private static String parent(String name) {
-    String rest = name.substring(name.indexOf('.') + 1);
-    return rest.isEmpty() ? "." : rest;
+    encoder.add(line, isWhole);
   }
 
   /// Marks the entries after the last one, up to and including `end`, as missing.
   void skipTo(Position end, JournalGap.Cause cause) throws IOException {
-    flush();
-    firstInBlock = last.next();
-    last = end;
-    lines.add(firstInBlock.gapTo(end, cause));
-    write(Block.Kind.GAP);
+    encoder.add(last().next().gapTo(end, cause), cause == JournalGap.Cause.CAUSE_RESTORED);
   }
 
   void flush() throws IOException {
-    if (lines.size() > 0) {
-      write(Block.Kind.ENTRIES);
-    }
+    encoder.flush();
   }
 
-  private void write(Block.Kind kind) throws IOException {
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (OutputStream out = new FastGzip(packed)) {
-      lines.moveTo(out);
-    }
-    if (segments.isEmpty() || (!isWithinEntry && isFinished(segments.getLast()))) {
-      segments.add(new Segment(options.directory(), firstInBlock));
+  private void append(Encoded block) throws IOException {
+    if (segments.isEmpty() || (!isWithinEntry && isFinished(segments.getLast(), block.last()))) {
+      segments.add(new Segment(options.directory(), block.first()));
     }
     Segment segment = segments.getLast();
-    Block block =
-        new Block(
-            kind,
-            firstInBlock,
-            last,
-            segment.data().toFile().length(),
-            packed.size(),
-            KeyFilter.of(keys.build().toArray()));
-    append(segment.data(), packed.toByteArray());
-    append(segment.index(), block.encoded());
-    keys = LongStream.builder();
-    ancestors.clear();
-    isWithinEntry = kind == Block.Kind.PART;
-    while (totalBytes > options.maxBytes() && segments.size() > 1) {
-      deleteOldest();
-    }
+    byte[] record = block.at(segment.data().toFile().length()).encoded();
+    append(segment.data(), block.bytes());
+    append(segment.index(), record);
+    isWithinEntry = block.kind() == Block.Kind.PART;
+    appendedNanos = options.nanos().getAsLong();
+    trimToSize();
   }
 
-  private boolean isFinished(Segment segment) {
-    return segment.bytes() >= Math.min(MAX_SEGMENT_BYTES, options.maxBytes() / SEGMENTS)
-        || last.millis() - segment.first().millis() > options.maxAge().toMillis() / SEGMENTS
+  private boolean isFinished(Segment segment, Position next) {
+    return segment.bytes() >= options.segmentBytes()
+        || next.millis() - segment.first().millis() > options.segmentMillis()
         || !Files.exists(segment.data());
   }
 
@@ -174,13 +111,64 @@ final class JournalWriter {
     totalBytes += bytes.length;
   }
 
+  /// Puts `copy` in the place of the end of a gap, or of a whole gap.
+  ///
+  /// The segment that has the gap is split. Its blocks behind the gap become a segment of their
+  /// own, then the copy appears, and only then is the old segment cut. A segment ends where the
+  /// next one begins, whatever else it contains, so a crash between the steps loses nothing.
+  ///
+  /// @return whether the journal's limits leave room for entries before `copy`
+  boolean insert(StagedSegment copy) throws IOException {
+    flush();
+    long first = copy.first().sequence();
+    long last = copy.last().sequence();
+    List<Segment> present = Segment.allIn(options.directory());
+    int count = (int) present.stream().filter(it -> it.first().sequence() <= first).count();
+    if (count == 0) {
+      return false;
+    }
+    Segment split = present.get(count - 1);
+    long end =
+        count == present.size() ? last().sequence() : present.get(count).first().sequence() - 1;
+    List<Block> blocks =
+        split.blocks().stream().filter(it -> it.first().sequence() <= end).toList();
+    List<Block> head = blocks.stream().filter(it -> it.first().sequence() < first).toList();
+    List<Encoded> tail = new ArrayList<>();
+    for (Block block : blocks) {
+      if (block.first().sequence() > last) {
+        tail.add(split.encoded(block));
+      }
+    }
+    if (!tail.isEmpty()) {
+      try (StagedSegment rest = StagedSegment.write(options.directory(), "split", tail)) {
+        rest.publish();
+      }
+    }
+    Segment inserted = copy.publish();
+    if (!head.isEmpty()) {
+      split.cutBehind(head);
+    } else if (!split.equals(inserted)) {
+      split.delete();
+    }
+    segments.clear();
+    segments.addAll(Segment.allIn(options.directory()));
+    countBytes();
+    trimToSize();
+    trim();
+    return !segments.isEmpty() && segments.getFirst().first().sequence() < first;
+  }
+
+  private void trimToSize() throws IOException {
+    while (totalBytes > options.maxBytes() && segments.size() > 1) {
+      deleteOldest();
+    }
+  }
+
   /// Deletes the segments that are too old, and as many more as the store needs space for.
   ///
   /// @return whether there is space for the journal
   boolean trim() throws IOException {
-    long oldestMillis = options.clock().millis() - options.maxAge().toMillis();
-    while (!segments.isEmpty()
-        && segments.getFirst().data().toFile().lastModified() < oldestMillis) {
+    for (int expired = countExpired(); expired > 0; expired--) {
       deleteOldest();
     }
     // Some file systems report freed space late, so it is not measured again after each deletion.
@@ -191,18 +179,30 @@ final class JournalWriter {
     return allowed >= 0;
   }
 
-  /// Counts the rest anew, because an operator may have deleted files too.
-  private void deleteOldest() throws IOException {
-    segments.removeFirst().delete();
-    totalBytes = segments.stream().mapToLong(Segment::bytes).sum();
+  /// The number of segments whose last entry is older than the maximum age.
+  private int countExpired() {
+    long maxMillis = options.maxAge().toMillis();
+    long ageMillis = TimeUnit.NANOSECONDS.toMillis(options.nanos().getAsLong() - appendedNanos);
+    long endMillis = last().millis();
+    int count = segments.size();
+    while (count > 0 && ageMillis <= maxMillis) {
+      count--;
+      long beginMillis = segments.get(count).first().millis();
+      if (beginMillis > 0) {
+        ageMillis += Math.clamp(endMillis - beginMillis, 0, maxMillis / MAX_AGE_TIMES_MAX_PAUSE);
+        endMillis = beginMillis;
+      }
+    }
+    return count;
   }
 
-  private static final class FastGzip extends GZIPOutputStream {
-    private static final int BUFFER_BYTES = 16 << 10;
+  private void deleteOldest() throws IOException {
+    segments.removeFirst().delete();
+    countBytes();
+  }
 
-    FastGzip(OutputStream out) throws IOException {
-      super(out, BUFFER_BYTES);
-      def.setLevel(Deflater.BEST_SPEED);
-    }
+  /// Counts anew, because an operator may have deleted files too.
+  private void countBytes() {
+    totalBytes = segments.stream().mapToLong(Segment::bytes).sum();
   }
 }

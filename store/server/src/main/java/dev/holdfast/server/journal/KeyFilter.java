@@ -10,6 +10,9 @@ final class KeyFilter {
   private static final int SPARE_BYTES = 8;
   private static final int PROBES = 8;
 
+  /// The only key of a gap whose entries no member has. Other gaps have no key.
+  static final long FINAL_GAP = ofName("final gap");
+
   private KeyFilter() {}
 
   /// The 64-bit FNV-1a hash.

@@ -120,10 +120,14 @@ final class Query {
                 .build());
   }
 
+  boolean isInTime(AuditEntry entry) {
+    return Timestamps.compare(entry.getAt(), since) >= 0
+        && Timestamps.compare(entry.getAt(), until) <= 0;
+  }
+
   /// `entry` with only the requested names, if it matches.
   Optional<AuditEntry> select(AuditEntry entry) {
-    if (Timestamps.compare(entry.getAt(), since) < 0
-        || Timestamps.compare(entry.getAt(), until) > 0
+    if (!isInTime(entry)
         || (request.getPlan() != 0 && request.getPlan() != entry.getEnactedPlan())
         || !words.stream().allMatch(word -> hasWord(entry, word))) {
       return Optional.empty();

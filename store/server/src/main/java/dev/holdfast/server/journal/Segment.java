@@ -1,6 +1,8 @@
 package dev.holdfast.server.journal;
 
+import com.google.protobuf.util.JsonFormat;
 import dev.holdfast.server.journal.Block.Position;
+import dev.holdfast.v1.JournalGap;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -24,7 +26,8 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /// One file of the journal, and its index. The file is a series of gzip members, one for each
-/// [Block], which `zcat` reads as one text. Lines count only once the index has their block.
+/// [Block], which `zcat` reads as one text. Lines count only once the index has their block, and
+/// only up to the sequence at which the next segment begins.
 ///
 /// @param first is in the names of both files, so that a search need not open them all
 record Segment(Path directory, Position first) {
@@ -82,13 +85,37 @@ record Segment(Path directory, Position first) {
     return blocks;
   }
 
-  /// @throws IOException also if the checksum of the lines is wrong
-  String read(Block block) throws IOException {
+  /// The blocks that count if the next segment begins after `end`. A gap whose end has been copied
+  /// is shortened.
+  List<Block> blocksUpTo(Position end) throws IOException {
+    return blocks().stream()
+        .filter(it -> it.first().sequence() <= end.sequence())
+        .map(it ->
+            it.kind() == Block.Kind.GAP && it.last().sequence() > end.sequence()
+                ? new Block(it.kind(), it.first(), end, it.offset(), it.length(), it.keys())
+                : it)
+        .toList();
+  }
+
+  BlockEncoder.Encoded encoded(Block block) throws IOException {
     byte[] packed = new byte[block.length()];
     try (RandomAccessFile file = new RandomAccessFile(data().toFile(), "r")) {
       file.seek(block.offset());
       file.readFully(packed);
     }
+    return new BlockEncoder.Encoded(
+        block.kind(), block.first(), block.last(), block.keys(), packed);
+  }
+
+  JournalGap readGap(Block block) throws IOException {
+    JournalGap.Builder gap = JournalGap.newBuilder();
+    JsonFormat.parser().ignoringUnknownFields().merge(read(block), gap);
+    return block.first().gapTo(block.last(), gap.getCause());
+  }
+
+  /// @throws IOException also if the checksum of the lines is wrong
+  String read(Block block) throws IOException {
+    byte[] packed = encoded(block).bytes();
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(packed), packed.length)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -106,9 +133,14 @@ record Segment(Path directory, Position first) {
       delete();
       return Optional.empty();
     }
-    truncate(index(), blocks.stream().mapToLong(Block::indexBytes).sum());
-    truncate(data(), blocks.getLast().offset() + blocks.getLast().length());
+    cutBehind(blocks);
     return Optional.of(blocks.getLast().last());
+  }
+
+  /// @param kept the first blocks, at least one
+  void cutBehind(List<Block> kept) throws IOException {
+    truncate(index(), kept.stream().mapToLong(Block::indexBytes).sum());
+    truncate(data(), kept.getLast().offset() + kept.getLast().length());
   }
 
   private boolean isIntact(Block block) throws IOException {

@@ -4,6 +4,7 @@ import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_ENACTOR;
 import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_NODE;
 import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_PLANNER;
 import static dev.holdfast.v1.Severity.SEVERITY_CRITICAL;
+import static dev.holdfast.v1.Severity.SEVERITY_NOTICE;
 import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 
 import dev.holdfast.backend.Reporter;
@@ -21,6 +22,7 @@ import dev.holdfast.server.translation.plan.TargetMessages;
 import dev.holdfast.v1.Alarm;
 import dev.holdfast.v1.Claim;
 import dev.holdfast.v1.Concern;
+import dev.holdfast.v1.JournalCopyStatus;
 import dev.holdfast.v1.Participant;
 import dev.holdfast.v1.Severity;
 import dev.holdfast.v1.StatusResponse;
@@ -95,6 +97,23 @@ record Participants(Viewer viewer, Concerns concerns) {
     concerns.add(CONCERN_KIND_NODE, severity, title).setCause(cause).setNextStep(nextStep);
   }
 
+  private void addJournalCopy(String id, JournalCopyStatus copy) {
+    String entries = Plural.format("%d {entry|entries} of the journal", copy.getMissingEntries());
+    if (!copy.getProblem().isEmpty()) {
+      addNode(
+          SEVERITY_WARNING,
+          "Node %s cannot copy %s from the other members".formatted(id, entries),
+          copy.getProblem(),
+          "The node keeps trying. Until then, only other members may have these entries.");
+    } else if (copy.getMissingEntries() > 0) {
+      addNode(
+          SEVERITY_NOTICE,
+          "Node %s has yet to copy up to %s from the other members".formatted(id, entries),
+          "It has joined or was away, and copies in the background.",
+          "");
+    }
+  }
+
   private Participant lost(String id) {
     addNode(
         SEVERITY_WARNING,
@@ -127,6 +146,7 @@ record Participants(Viewer viewer, Concerns concerns) {
           status.getJournalWarning(),
           "Check the node's disk and its log.");
     }
+    addJournalCopy(id, status.getJournalCopy());
     if (status.hasFailedEntry()) {
       addNode(
           SEVERITY_CRITICAL,

@@ -35,6 +35,7 @@ import dev.holdfast.server.expiry.ExpiryMonitor;
 import dev.holdfast.server.explain.ExplainService;
 import dev.holdfast.server.journal.AuditService;
 import dev.holdfast.server.journal.Journal;
+import dev.holdfast.server.journal.JournalCopy;
 import dev.holdfast.server.journal.JournalPages;
 import dev.holdfast.server.journal.JournalReader;
 import dev.holdfast.server.overview.LostPlanners;
@@ -112,6 +113,7 @@ public final class Services {
       WatchRegistry watches,
       AuditSignal audit,
       Journal journal,
+      JournalCopy journalCopy,
       BackendHistory backends,
       LostPlanners lostPlanners,
       UpdateReports updates,
@@ -219,6 +221,7 @@ public final class Services {
         node.version(),
         node.commit(),
         node.journal(),
+        node.journalCopy(),
         node.privateZones(),
         node.updates(),
         node.dnsReplies(),

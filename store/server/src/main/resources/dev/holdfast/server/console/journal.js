@@ -15,7 +15,7 @@ const GAP_CAUSES = {
   CAUSE_OVERLOAD: 'changes came faster than the node could write them',
   CAUSE_NOT_WRITTEN: 'the node has not written them, for example on a full disk',
   CAUSE_DAMAGED: 'a file of the journal is damaged or was deleted',
-  CAUSE_RESTORED: 'the cluster was restored from a backup',
+  CAUSE_RESTORED: 'the cluster was restored from a backup in that time',
 };
 
 const SELECTIONS = {

@@ -9,10 +9,14 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.Timestamps;
 import dev.holdfast.access.Principal;
+import dev.holdfast.collection.RecentValues;
 import dev.holdfast.contract.JournalOrder;
+import dev.holdfast.contract.TimeMessages;
+import dev.holdfast.dns.subnet.GeoIpTable;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.Restoration;
+import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
@@ -25,10 +29,15 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.server.explain.Explanation;
 import dev.holdfast.server.translation.cluster.AuditMessages;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AuditEntry;
+import dev.holdfast.v1.ExplainRequest;
+import dev.holdfast.v1.ExplainResponse;
 import dev.holdfast.v1.JournalChange;
+import dev.holdfast.v1.JournalCopyStatus;
+import dev.holdfast.v1.JournalGap;
 import dev.holdfast.v1.NameContents;
 import dev.holdfast.v1.ReadJournalRequest;
 import dev.holdfast.v1.ReadJournalResponse;
@@ -41,6 +50,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -289,7 +299,219 @@ class JournalTest {
     assertThat(read(all())).containsExactly("1", "2-1000 CAUSE_RESTORED", "1001");
 
     put("a", 1);
-    assertThat(read(about("a"))).containsExactly("1-1001 CAUSE_SNAPSHOT", "1002");
+    assertThat(read(about("a")))
+        .containsExactly("1-1 CAUSE_SNAPSHOT", "2-1001 CAUSE_RESTORED", "1002");
+  }
+
+  @Test
+  void theGapOfARestoreLastsUntilTheFirstEntryOfTheNewCluster() {
+    put("a", 1);
+    Instant backup = now;
+    restore();
+    Instant lost = backup.plusSeconds(3_600);
+    ReadJournalRequest.Builder fromLost = all().setSince(TimeMessages.message(lost));
+
+    assertThat(read(fromLost)).containsExactly("3-1001 CAUSE_RESTORED");
+    assertThat(explain("a", lost).getUncertain()).isTrue();
+
+    now = backup.plus(Duration.ofDays(1));
+    put("b", 1);
+    Instant first = now;
+    now = now.plusSeconds(60);
+    put("b", 2);
+
+    assertThat(read(fromLost)).containsExactly("3-1001 CAUSE_RESTORED", "1003", "1004");
+    assertThat(page(fromLost).getGaps(0).getUntil())
+        .isEqualTo(TimeMessages.message(first.plusMillis(1)));
+    assertThat(explain("a", lost).getSummary()).startsWith("The journal does not show");
+    assertThat(explain("a", lost).getWarnings(0)).contains("restored from a backup");
+    assertThat(explain("a", backup.minusMillis(1)).getUncertain()).isTrue();
+    assertThat(explain("a", first.plusSeconds(1)).getSummary())
+        .contains("A answered with 192.0.2.1");
+
+    state = state.with(new AuditLog(RecentValues.empty(), state.audit().last()));
+    assertThat(explain("a", lost).getUncertain()).as("without the audit log").isTrue();
+  }
+
+  @Test
+  void theGapOfARestoreIsLongerThanTheFilesOfAnEarlierReleaseSay() throws IOException {
+    put("a", 1);
+    Instant lost = now.plusSeconds(3_600);
+    restore();
+    journal.close();
+    JournalWriter earlier = new JournalWriter(options("earlier"));
+    earlier.skipTo(Block.Position.lastOf(state.audit()), JournalGap.Cause.CAUSE_SNAPSHOT);
+    journal = open("earlier");
+    now = now.plus(Duration.ofDays(1));
+    put("b", 1);
+
+    assertThat(explain("a", lost).getUncertain()).isTrue();
+    copy(journal);
+    state = state.with(new AuditLog(RecentValues.empty(), state.audit().last()));
+    assertThat(explain("a", lost).getUncertain()).as("without the audit log").isTrue();
+    assertThat(data).isDirectoryNotContaining("glob:**/journal-until-*");
+  }
+
+  @Test
+  void aLeapOfTheStoresTimeOrOfTheTimesOfFilesDeletesNothing() throws IOException {
+    put("a", 1);
+    restart(log);
+    now = now.plus(Duration.ofDays(365));
+    put("a", 2);
+    journal.awaitWritten(3);
+    for (Segment segment : segments()) {
+      Files.setLastModifiedTime(segment.data(), FileTime.fromMillis(1_000));
+    }
+    restart(log);
+    put("a", 3);
+    assertThat(read(about("a"))).containsExactly("2", "3", "4");
+
+    for (int i = 0; i < 17; i++) {
+      now = now.plus(Duration.ofDays(5));
+      put("b", i);
+      journal.awaitWritten(state.audit().last());
+    }
+    journal.close();
+    assertThat(read(about("a"))).containsExactly("1-2 CAUSE_NOT_KEPT", "3", "4");
+  }
+
+  @Test
+  void aNewNodeCopiesTheSameLinesFromWhicheverMemberHasThemAndOnlyOnce() throws IOException {
+    put("a", 1);
+    putMany(2_500);
+    now = now.plus(Duration.ofDays(2));
+    IntStream.range(2, 6).forEach(i -> put("a", i));
+    List<String> whole = lines();
+    try (Journal early = open("early");
+        Journal late = open("late")) {
+      join(late, log.subList(4, 7));
+      early.add(log.get(1));
+      early.add(log.get(2));
+      early.add(log.get(3));
+      join(early, log.subList(6, 7));
+      becomeNewNode();
+
+      assertThat(copy(journal)).isEmpty();
+    }
+    others.replaceAll(_ -> JournalTest::silent);
+
+    assertThat(lines().subList(1, whole.size())).isEqualTo(whole.subList(1, whole.size()));
+    assertThat(read(about("n2499"))).containsExactly("1-1 CAUSE_SNAPSHOT", "3");
+    journal.close();
+    journal = open("new");
+    put("a", 9);
+    assertThat(copy(journal)).isEmpty();
+    assertThat(read(about("a")))
+        .containsExactly("1-1 CAUSE_SNAPSHOT", "2", "4", "5", "6", "7", "8");
+  }
+
+  @Test
+  void anInterruptedCopyIsReportedAndResumesAfterARestart() throws IOException {
+    for (int i = 0; i < 6; i++) {
+      now = now.plus(Duration.ofDays(2));
+      put("a", i);
+    }
+    List<String> whole = lines();
+    try (Journal old = open("old")) {
+      join(old, log);
+      JournalReader.Member member = others.getFirst();
+      others.set(
+          0,
+          request ->
+              request.getBeforeSequence() > 5
+                  ? member.read(request.toBuilder().setLimit(1).build())
+                  : silent(request));
+      journal.close();
+      journal = open("new");
+      List.of(log.getFirst(), log.getLast()).forEach(journal::add);
+
+      JournalCopyStatus failing = copy(journal).orElseThrow();
+
+      assertThat(failing.getMissingEntries()).isEqualTo(3);
+      assertThat(failing.getProblem()).startsWith("n0 does not answer");
+      assertThat(read(about("a").setOwnFilesOnly(true)))
+          .containsExactly("2-4 CAUSE_SNAPSHOT", "5", "6", "7");
+      journal.close();
+      journal = open("new");
+      journal.add(log.getLast());
+      others.set(0, member);
+      assertThat(copy(journal)).isEmpty();
+    }
+    assertThat(lines()).isEqualTo(whole);
+  }
+
+  @Test
+  void aCrashInTheMiddleOfAnInsertShowsNoEntryTwice() throws IOException {
+    IntStream.range(0, 5).forEach(i -> put("a", i));
+    List<String> whole = lines();
+    try (Journal old = open("old")) {
+      join(old, log);
+      journal.close();
+      journal = open("new");
+      List.of(log.get(0), log.get(1), log.get(4), log.get(5)).forEach(journal::add);
+      journal.awaitWritten(6);
+      Segment split = segments().getFirst();
+      byte[] lines = Files.readAllBytes(split.data());
+      byte[] index = Files.readAllBytes(split.index());
+      copy(journal);
+      journal.close();
+      Files.write(split.data(), lines);
+      Files.write(split.index(), index);
+      assertThat(read(all().setOwnFilesOnly(true))).containsExactly("1", "2", "3", "4", "5", "6");
+
+      segments().get(1).delete();
+      assertThat(read(all().setOwnFilesOnly(true)))
+          .containsExactly("1", "2", "3-4 CAUSE_SNAPSHOT", "5", "6");
+      journal = open("new");
+      journal.add(log.getLast());
+      assertThat(copy(journal)).isEmpty();
+    }
+    assertThat(lines()).isEqualTo(whole);
+  }
+
+  @Test
+  void theCopyKeepsTheNewestEntriesThatFitAndThenEnds() throws IOException {
+    for (int i = 0; i < 30; i++) {
+      now = now.plus(Duration.ofDays(2));
+      put("a", i);
+    }
+    try (Journal old = open("old")) {
+      join(old, log);
+      maxBytes = 4_000;
+      becomeNewNode();
+
+      assertThat(copy(journal)).isEmpty();
+    }
+
+    assertThat(segments().stream().mapToLong(Segment::bytes).sum()).isBetween(3_000L, maxBytes);
+    assertThat(read(about("a").setOwnFilesOnly(true)))
+        .endsWith("29", "30", "31")
+        .first()
+        .asString()
+        .matches("1-\\d+ CAUSE_NOT_KEPT");
+  }
+
+  @Test
+  void aLargeEntryComesFromAMemberOfAnEarlierReleaseWholeOrNotAtAll() {
+    putMany(2_500);
+    put(IntStream.range(0, 20_000).mapToObj(i -> "m".repeat(55) + i), 1);
+    put("a", 1);
+    try (Journal old = open("old")) {
+      join(old, log);
+      JournalReader.Member upgraded = others.getFirst();
+      others.set(0, request -> upgraded.read(request.toBuilder().clearLine().build()));
+      becomeNewNode();
+
+      assertThat(copy(journal).orElseThrow().getProblem())
+          .startsWith("n0 cannot send all names of entry 3; upgrade n0");
+      assertThat(read(about("n999").setOwnFilesOnly(true)))
+          .containsExactly("2", "3-3 CAUSE_SNAPSHOT");
+      assertThat(page(all().setOwnFilesOnly(true)).getEntries(1).getNamesLeftOut()).isTrue();
+
+      others.set(0, upgraded);
+      assertThat(copy(journal)).isEmpty();
+      assertThat(read(about("m".repeat(55) + 9_999).setOwnFilesOnly(true))).containsExactly("3");
+    }
   }
 
   @Test
@@ -403,6 +625,47 @@ class JournalTest {
         .forEach(journal::add);
   }
 
+  private void restore() {
+    journal.close();
+    state = Restoration.of(state, 1_000, "ada", "");
+    journal = open("restored");
+    journal.add(new Replica.Step(state, state, List.of()));
+    journal.begin(state);
+  }
+
+  /// Continues with a node that has got all but the last entry in a snapshot.
+  private void becomeNewNode() {
+    journal.close();
+    journal = open("new");
+    journal.add(log.getLast());
+  }
+
+  /// Makes one attempt to copy from `others`, and returns what is left.
+  private Optional<JournalCopyStatus> copy(Journal into) {
+    into.awaitWritten(state.audit().last());
+    List<JournalCopy.Peer> peers =
+        IntStream.range(0, others.size())
+            .mapToObj(i -> new JournalCopy.Peer("n" + i, others.get(i)))
+            .toList();
+    JournalCopy copy = new JournalCopy(into, () -> Optional.of(peers), () -> state.audit());
+    assertThatCode(copy::attempt).doesNotThrowAnyException();
+    return copy.status();
+  }
+
+  private static ReadJournalResponse silent(ReadJournalRequest request) {
+    throw Status.UNAVAILABLE.withDescription(request.toString()).asRuntimeException();
+  }
+
+  private ExplainResponse explain(String label, Instant time) {
+    var query =
+        dev.holdfast.server.explain.Query.of(
+            ExplainRequest.newBuilder().setName(label + ".example.").setType("A").build(),
+            GeoIpTable.none());
+    return new Explanation(state, "ada", query)
+        .ofPast(new JournalReader(journal, () -> others), time)
+        .build();
+  }
+
   private void join(Journal other, List<Replica.Step> steps) {
     steps.forEach(other::add);
     others.add(
@@ -420,7 +683,7 @@ class JournalTest {
         maxBytes,
         queueBytes,
         () -> spareBytes.getAsLong(),
-        () -> Instant.now().plus(ahead));
+        () -> System.nanoTime() + ahead.toNanos());
   }
 
   private void restart(List<Replica.Step> replayed) {

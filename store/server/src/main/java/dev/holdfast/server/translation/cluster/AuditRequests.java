@@ -25,6 +25,13 @@ public final class AuditRequests {
     Field.of("before_sequence").number(request.getBeforeSequence(), 0, Long.MAX_VALUE);
     Field.of("limit").number(request.getLimit(), 0, Limits.PAGE_SIZE_MAX);
     Field.of("words").count(request.getWordsCount(), 0, MAX_WORDS, "words");
+    Field.of("line").number(request.getLine(), 0, Integer.MAX_VALUE);
+    if (request.getLine() != 0
+        && (request.getNamesCount() + request.getWordsCount() > 0
+            || !request.getUnder().isEmpty())) {
+      throw Field.of("line")
+          .invalid("cannot be combined with names, under or words; leave them out");
+    }
     Instant since = Times.instant(Field.of("since"), request.getSince());
     Instant until = Times.instant(Field.of("until"), request.getUntil());
     if (request.hasSince() && request.hasUntil() && until.isBefore(since)) {
