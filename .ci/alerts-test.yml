@@ -343,6 +343,7 @@ tests:
       - {series: 'holdfast_drift_names{instance="n1", cause="files-behind"}', values: '0x15 1x15'}
       - {series: 'holdfast_drift_names{instance="n1", cause="files-not-live"}', values: '1x30'}
       - {series: 'holdfast_planner_earlier_release{instance="n1", planner="p1"}', values: '1x1500'}
+      - {series: 'holdfast_planner_clone_lag_seconds{instance="n1", planner="p2"}', values: '0+60x30'}
     alert_rule_test:
       - {eval_time: 20m, alertname: HoldfastDrift, exp_alerts: []}
       - eval_time: 20m
@@ -359,6 +360,14 @@ tests:
             exp_annotations:
               summary: 'The newest plan files of a zone are not fully applied'
               runbook: runbook.md#HoldfastFilesNotLive
+      - {eval_time: 10m, alertname: HoldfastCloneBehind, exp_alerts: []}
+      - eval_time: 20m
+        alertname: HoldfastCloneBehind
+        exp_alerts:
+          - exp_labels: {severity: ticket, planner: p2}
+            exp_annotations:
+              summary: 'The clone of planner p2 has fetched a commit, but has not moved to it'
+              runbook: runbook.md#HoldfastCloneBehind
       - {eval_time: 23h, alertname: HoldfastPlannerOfEarlierRelease, exp_alerts: []}
       - eval_time: 25h
         alertname: HoldfastPlannerOfEarlierRelease

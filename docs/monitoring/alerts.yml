@@ -254,6 +254,13 @@ groups:
           summary: 'The store refuses the plan files of a planner: {{ $labels.cause }}'
           runbook: runbook.md#HoldfastPlannerHasOtherFiles
 
+      - alert: HoldfastCloneBehind
+        expr: min by (job, planner) (holdfast_planner_clone_lag_seconds) > 900
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The clone of planner {{ $labels.planner }} has fetched a commit, but has not moved to it'
+          runbook: runbook.md#HoldfastCloneBehind
+
       - alert: HoldfastFilesNotLive
         expr: min by (job) (holdfast_drift_names{cause="files-not-live"}) > 0
         for: 15m

@@ -106,6 +106,7 @@ final class Samples {
                   POLICY.formatted("GATE_KIND_APPROVAL"),
                   POLICY.formatted("GATE_KIND_HTTP gate_url: " + GATE),
                   POLICY.formatted("GATE_KIND_PROMETHEUS gate_query: 'up' gate_url: " + GATE))),
+          entry("SetSourceBranch", List.of("source: '$headed' branch: 'main'")),
           entry("SignZone", List.of("zone: '$zone'", "zone: '$zone' ksk " + KEY)),
           entry("StageRecordSets", List.of("generation: $open " + PLANNED)),
           entry(
@@ -126,6 +127,7 @@ final class Samples {
       Map.ofEntries(
           entry("AliasRecordSet.type", List.of("'AAAA'")),
           entry("BackendCheck.interval_millis", List.of("1000")),
+          entry("BranchCheck.compared_with", List.of("'%s'".formatted("b".repeat(16)))),
           entry("CancelRolloverRequest.zone", List.of("'$signed'")),
           entry("Comparison.type", List.of("'A'", "'DS'")),
           entry("ConfirmDsRequest.zone", List.of("'$signed'")),

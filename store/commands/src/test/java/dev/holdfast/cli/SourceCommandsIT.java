@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.server.TestSource;
+import dev.holdfast.v1.GitCommit;
 import dev.holdfast.v1.HeadExtent;
 import dev.holdfast.v1.OfferedZone;
+import dev.holdfast.v1.PlannerClone;
 import dev.holdfast.v1.VersionOffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import org.junit.jupiter.api.AutoClose;
@@ -49,6 +52,48 @@ class SourceCommandsIT {
     Cli rejected = run("drift --wait ccccccc --source back --for 2m");
     assertThat(rejected.exitCode()).isOne();
     assertThat(rejected.out()).contains("has gone back from it");
+  }
+
+  @Test
+  void setsAndShowsTheProductionBranch() {
+    TestSource source = source("branches");
+    source.report("b1", PlannerClone.newBuilder().setBranch("master"), "branches.");
+    source.offerOn("master", "b1", "a", files("branches.", 1));
+    assertThat(done("source list --source branches"))
+        .contains("commit aaaaaaaa on master by Ada")
+        .containsPattern("branches +master +commit aaaaaaaa");
+
+    assertThat(done("source branch branches main")).contains("is now main, and no longer master");
+    assertThat(done("source branch branches main")).contains("is already main");
+    assertThat(run("source branch branches a:b").err()).contains("the name of a branch");
+    assertThat(run("source branch missing main").err()).contains("no source missing");
+
+    source.report(
+        "b1",
+        PlannerClone.newBuilder()
+            .setBranch("master")
+            .setFetchedCommit(GitCommit.newBuilder().setId(TestSource.id('b'))),
+        "branches.");
+    assertThat(done("drift"))
+        .contains(
+            "has checked out the branch master, but the production branch of source branches is main",
+            "has not moved to the fetched commit bbbbbbbb",
+            "branches (main)");
+  }
+
+  @Test
+  void acceptsAVersionOfAZoneWithoutAHead() {
+    TestSource source = source("headless");
+    Stream.of("h1", "h2")
+        .forEach(it -> source.report(it, PlannerClone.newBuilder().setBranch("main")));
+    source.offerOn("idea", "h1", "a", files("headless.", 1));
+    assertThat(done("source list --source headless")).containsPattern("h1.* contested");
+
+    assertThat(done("source accept headless --reason test"))
+        .contains("in headless.: commit aaaaaaaa on idea");
+    source.offerOn("idea", "h1", "a", files("headless.", 1));
+    assertThat(done("source list --source headless"))
+        .containsPattern("fully applied .* commit aaaaaaaa on idea");
   }
 
   @Test

@@ -45,6 +45,7 @@ import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.FindSourceRequest;
 import dev.holdfast.v1.ForgetSourceRequest;
 import dev.holdfast.v1.GetOverviewRequest;
+import dev.holdfast.v1.GitCommit;
 import dev.holdfast.v1.HeadExtent;
 import dev.holdfast.v1.HeadState;
 import dev.holdfast.v1.ListDriftRequest;
@@ -55,6 +56,7 @@ import dev.holdfast.v1.ListSourceNamesRequest;
 import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PlannerClone;
 import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.ReportedZone;
@@ -135,6 +137,66 @@ class SourcesTest {
         .extracting(DriftEntry::getDetail)
         .asString()
         .contains("outvoted");
+  }
+
+  @Test
+  void saysWhyAVersionIsNotOfTheProductionBranch() {
+    Stream.of("p1", "p2", "p3")
+        .forEach(it -> dns.report(it, PlannerClone.newBuilder().setBranch("main"), ZONE));
+    dns.offerOn("main", "p1", "a", files(ZONE, 1));
+    dns.offerOn("idea", "p2", "ab", files(ZONE, 2), files(OTHER, 2));
+    dns.offerOn("main", "p3", "a", files(ZONE, 3).setEdited(true).setHadHead(true));
+
+    String stray =
+        "The planner has commit bbbbbbbb on idea by Ada: Move the shop; source dns is at commit aaaaaaaa on main by Ada: Move the shop; the planner's commit is not on the production branch main";
+    assertThat(entries())
+        .allMatch(it -> it.getCause() == DRIFT_CAUSE_FILES_CONTESTED)
+        .allMatch(it -> it.getNextStep().contains("back to the production branch"))
+        .extracting(DriftEntry::getName, DriftEntry::getDetail)
+        .containsExactly(
+            tuple(ZONE, stray),
+            tuple(
+                ZONE,
+                "The planner has commit aaaaaaaa on main (edited) by Ada: Move the shop; source dns is at commit aaaaaaaa on main by Ada: Move the shop; the files are edited in the planner's clone"),
+            tuple(OTHER, stray));
+    assertThat(dns.stub().listHeads(ListHeadsRequest.getDefaultInstance()).getHeadsList())
+        .extracting(SourceHead::getZone, SourceHead::hasVersion, it -> it.getBranch().getName())
+        .containsExactly(tuple(ZONE, true, "main"), tuple(OTHER, false, "main"));
+
+    pass(2);
+    assertThat(dns.stub().listHeads(ListHeadsRequest.getDefaultInstance()).getHeadsList())
+        .extracting(SourceHead::getZone)
+        .containsExactly(ZONE);
+  }
+
+  @Test
+  void anOutdatedCommitIsShownBesideTheLaterHeadOfAnotherZone() {
+    dns.offer("p1", "a", files(ZONE, 1));
+    dns.offer("p1", "abc", files(OTHER, 3));
+    dns.offer("p2", "ab", files(ZONE, 2));
+
+    assertThat(entries())
+        .extracting(DriftEntry::getCause, DriftEntry::getDetail)
+        .containsExactly(
+            tuple(
+                DRIFT_CAUSE_FILES_BEHIND,
+                "The planner has commit bbbbbbbb by Ada: Move the shop; source dns is at commit cccccccc by Ada: Move the shop"));
+  }
+
+  @Test
+  void showsACloneThatHasNotMovedToAFetchedCommit() {
+    PlannerClone.Builder clone =
+        PlannerClone.newBuilder()
+            .setFetchedCommit(GitCommit.newBuilder().setId(TestSource.id('b')))
+            .setFetchedSince(TimeMessages.message(one.replica().clock().now()));
+    dns.report("p1", clone, ZONE);
+    assertThat(overview()).doesNotContain("fetched commit");
+
+    pass(2);
+    dns.report("p1", clone, ZONE);
+    assertThat(overview()).contains("The clone of planner p1 has not moved to a fetched commit");
+    assertThat(one.node().currentMetrics())
+        .containsPattern("holdfast_planner_clone_lag_seconds\\{planner=\"p1[^}]*} [1-9]\\d\\d\\.0");
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.PlanFiles;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlanSource;
+import dev.holdfast.v1.PlannerClone;
 import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.SealPlanRequest;
@@ -44,10 +45,26 @@ public record TestSource(Channel channel, String name, String subject) {
 
   /// Joins the source, and reports these zones.
   public void report(String planner, String... zones) {
-    join(planner);
-    var report = ReportPlannerRequest.newBuilder().setPlanner(planner).setKnowsSources(true);
+    report(ReportPlannerRequest.newBuilder().setPlanner(planner), zones);
+  }
+
+  public void report(String planner, PlannerClone.Builder clone, String... zones) {
+    report(ReportPlannerRequest.newBuilder().setPlanner(planner).setGitClone(clone), zones);
+  }
+
+  private void report(ReportPlannerRequest.Builder report, String... zones) {
+    join(report.getPlanner());
     Stream.of(zones).forEach(zone -> report.addZonesBuilder().setName(zone));
-    PlannerServiceGrpc.newBlockingStub(channel).reportPlanner(report.build());
+    PlannerServiceGrpc.newBlockingStub(channel).reportPlanner(report.setKnowsSources(true).build());
+  }
+
+  /// Offers a version as a client that knows branches, and whose commit descends from the last one
+  /// of the production branch.
+  public void offerOn(String branch, String planner, String history, OfferedZone.Builder... zones) {
+    VersionOffer.Builder offer = version(planner, history, zones);
+    offer.getCheckoutBuilder().setBranch(branch);
+    offer.getBranchCheckBuilder().setAncestry(CommitAncestry.COMMIT_ANCESTRY_AFTER);
+    offer(offer);
   }
 
   private long join(String planner) {

@@ -6,12 +6,16 @@ import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.source.SourceText;
+import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.source.Checkout;
 import dev.holdfast.v1.DriftCount;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.ListDriftResponse;
+import dev.holdfast.v1.PlannerClone;
 import dev.holdfast.v1.PlannerState;
 import dev.holdfast.v1.SourceSummary;
 import java.util.ArrayList;
@@ -98,7 +102,8 @@ public final class DriftText {
     Table table = Table.of("SOURCE", "FULLY APPLIED IN", "VERSION");
     sources.forEach(it ->
         table.row(
-            it.getFiles().getSource(),
+            it.getFiles().getSource()
+                + (it.getBranch().isEmpty() ? "" : " (%s)".formatted(it.getBranch())),
             it.getLiveZoneCount() + " of " + Texts.counted(it.getZoneCount(), "zone"),
             SourceText.of(it.getFiles())));
     return table.isEmpty() ? "" : "\n\n" + table;
@@ -189,6 +194,9 @@ public final class DriftText {
     if (!planner.getTrouble().isEmpty()) {
       notes.add("Planner %s reports: %s".formatted(name, planner.getTrouble()));
     }
+    if (!planner.getSilent()) {
+      notes.addAll(cloneNotes(name, planner));
+    }
     if (planner.getUnlistedCount() > 0) {
       notes.add(
           "The report of planner %s is full and leaves out %s."
@@ -200,6 +208,39 @@ public final class DriftText {
               .formatted(name, Texts.counted(planner.getMissedCount(), "difference")));
     }
     return notes.stream();
+  }
+
+  private static List<String> cloneNotes(String name, PlannerState planner) {
+    PlannerClone clone = planner.getGitClone();
+    List<String> notes = new ArrayList<>();
+    if (!clone.getBranch().isEmpty()
+        && !planner.getSourceBranch().isEmpty()
+        && !clone.getBranch().equals(planner.getSourceBranch())) {
+      notes.add(
+          "Planner %s %s %s, but the production branch of source %s is %s.\n  %s If the source has the wrong branch, run: holdfast source branch %s '%s'"
+              .formatted(
+                  name,
+                  clone.getStrict() ? "runs with --branch" : "has checked out the branch",
+                  clone.getBranch(),
+                  planner.getSource(),
+                  planner.getSourceBranch(),
+                  clone.getStrict()
+                      ? "Correct its option."
+                      : "Check out the production branch in its clone.",
+                  planner.getSource(),
+                  clone.getBranch().replace("'", "'\\''")));
+    }
+    if (clone.hasFetchedCommit()) {
+      notes.add(
+          "Since %s, the clone of planner %s has not moved to the fetched %s\n  %s"
+              .formatted(
+                  Times.print(clone.getFetchedSince()),
+                  name,
+                  Checkout.of(VersionMessages.commit(Field.FROM_NODE, clone.getFetchedCommit()))
+                      .text(false),
+                  DriftMessages.NOT_MOVED));
+    }
+    return notes;
   }
 
   private static String orDash(String text) {

@@ -41,8 +41,8 @@ import picocli.CommandLine.Parameters;
     })
 final class AcceptVersion extends ClusterCommand {
 
-  /// So many fit into one request even with the longest names and subjects.
-  private static final int ZONES_PER_CALL = 500;
+  /// So many fit into one request even with the longest names, branches and subjects.
+  private static final int ZONES_PER_CALL = 400;
 
   @Parameters(paramLabel = "SOURCE", description = "The name of the source.")
   private String source = "";

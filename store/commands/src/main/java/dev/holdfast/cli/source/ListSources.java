@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "list",
     description = {
       "Lists the version that each source has in each zone.",
-      "It also shows whether that version is fully applied, and which planners have another one."
+      "It also shows whether that version is fully applied, which planners have another one, and the production branch of each source."
     },
     footer = {"  holdfast source list", "  holdfast source list eu.example. --output json"})
 final class ListSources extends ClusterCommand {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
       "Shows and controls which version of the plan files the store follows.",
       "A source is one team's plan files. For each zone and source, the store keeps the head, which is the version that it has accepted last. It takes plans only from that version or a newer one."
     },
-    subcommands = {ListSources.class, AcceptVersion.class, ForgetSource.class},
+    subcommands = {ListSources.class, AcceptVersion.class, SetBranch.class, ForgetSource.class},
     footer = {
       "  holdfast source list",
       "  holdfast source accept dns --reason 'the history was rewritten'"

@@ -4,14 +4,19 @@ import dev.holdfast.backend.Reporter;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.HeadMessages;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.source.Branch;
+import dev.holdfast.source.Checkout;
 import dev.holdfast.v1.PlanFiles;
 import dev.holdfast.v1.PlannerCopy;
 import dev.holdfast.v1.SourceHead;
 import dev.holdfast.v1.VersionStanding;
 import dev.holdfast.v1.ZoneVersion;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Prints versions and heads.
@@ -59,7 +64,22 @@ public final class SourceText {
                   Times.print(copy.getSince()),
                   of(copy.getVersion())));
     }
-    return table + (others.isEmpty() ? "" : "\n\nPlanners with other versions:\n" + others);
+    return table
+        + branches(heads)
+        + (others.isEmpty() ? "" : "\n\nPlanners with other versions:\n" + others);
+  }
+
+  private static String branches(List<SourceHead> heads) {
+    Map<String, Branch> bySource = new LinkedHashMap<>();
+    heads.forEach(head ->
+        HeadMessages.branch(head.getBranch()).ifPresent(it -> bySource.put(head.getSource(), it)));
+    Table table = Table.of("SOURCE", "PRODUCTION BRANCH", "LAST ACCEPTED FROM IT");
+    bySource.forEach((source, branch) ->
+        table.row(
+            source,
+            branch.name(),
+            branch.last().map(it -> Checkout.of(it).text(false)).orElse("-")));
+    return table.isEmpty() ? "" : "\n\n" + table;
   }
 
   static boolean isOtherVersion(PlannerCopy copy) {

@@ -58,6 +58,12 @@ public final class PreviousFormat {
     if (record instanceof StateRecord.Request && NewFields.formatOf(record, _ -> 0) > format) {
       return Optional.empty();
     }
+    // An earlier release would take a placeholder for a head. Planners report their copies again.
+    if (record instanceof StateRecord.SourceHead it
+        && it.head().isPlaceholder()
+        && !Feature.BRANCHES.isIn(format)) {
+      return Optional.empty();
+    }
     // A key without its limit could write everything, so the whole key is left out.
     if (record instanceof StateRecord.Credential(var token) && !holds(format, token)) {
       return Optional.empty();

@@ -313,6 +313,7 @@ public final class StateHeap {
 
   private static long source(Source source) {
     return HeapSizes.ITEM
+        + (source.branch().isPresent() ? VERSION : 0)
         + SMALL_ITEM
             * (source.files().names().size()
                 + source.retired().size()

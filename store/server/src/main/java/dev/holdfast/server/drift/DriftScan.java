@@ -29,6 +29,7 @@ import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.server.translation.plan.RetirementMessages;
 import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.server.translation.refusal.RefusalText;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Membership;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.v1.DriftCause;
@@ -521,6 +522,7 @@ public final class DriftScan {
       case OfSource(_, _, SourceDrift.Finding finding) ->
           message
               .setDetail(finding.detail())
+              .setNextStep(finding.isOffBranch() ? DriftMessages.OFF_BRANCH : message.getNextStep())
               .setPlanner(Reporter.of(finding.planner()).planner())
               .setSource(finding.stored().source())
               .setGeneration(finding.generation());
@@ -766,6 +768,13 @@ public final class DriftScan {
                         .sources()
                         .membershipOf(planner.getKey())
                         .map(Membership::source)
+                        .orElse(""))
+                .setSourceBranch(
+                    state
+                        .sources()
+                        .membershipOf(planner.getKey())
+                        .flatMap(it -> heads.branchOf(it.source()))
+                        .map(Branch::name)
                         .orElse(""))
                 .setEarlierRelease(
                     HeadScan.isOfEarlierRelease(state, planner.getKey(), planner.getValue()))

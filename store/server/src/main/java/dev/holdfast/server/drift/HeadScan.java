@@ -13,16 +13,20 @@ import dev.holdfast.protocol.sources.VersionOrder;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
+import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Sources;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.HeadState;
 import dev.holdfast.v1.SourceHead;
 import dev.holdfast.v1.SourceSummary;
 import dev.holdfast.zone.Zone;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -64,7 +68,7 @@ public final class HeadScan {
     }
   }
 
-  /// With the longest texts, these take less than 1 MiB.
+  /// With the longest texts, these take less than 2 MiB.
   private static final int MAX_SUMMARIES = 1_000;
 
   private final State state;
@@ -93,6 +97,19 @@ public final class HeadScan {
         && (member == null || status.reportedAt().isAfter(member.joinedAt()));
   }
 
+  /// How long a planner's clone has been behind a commit that it has fetched. The start is a
+  /// reading of the planner's clock, which may be ahead.
+  public static Duration cloneLag(PlannerStatus status, Instant now) {
+    return status
+        .summary()
+        .gitClone()
+        .filter(it -> it.fetched().isPresent() && !status.isSilent(now))
+        .flatMap(PlannerStatus.Clone::fetchedSince)
+        .filter(now::isAfter)
+        .map(since -> Duration.between(since, now))
+        .orElse(Duration.ZERO);
+  }
+
   State state() {
     return state;
   }
@@ -117,7 +134,11 @@ public final class HeadScan {
   /// zones.
   public NavigableSet<Place> places() {
     NavigableSet<Place> places = new TreeSet<>();
-    state.sources().all().forEach(it -> places.add(new Place(it.source(), Optional.of(it.zone()))));
+    state
+        .sources()
+        .all()
+        .filter(this::isListed)
+        .forEach(it -> places.add(new Place(it.source(), Optional.of(it.zone()))));
     state
         .planners()
         .byKey()
@@ -136,6 +157,17 @@ public final class HeadScan {
         .forEach(it -> places.add(new Place(it, Optional.empty())));
     places.removeIf(it -> !it.zone().map(this::isWanted).orElse(zone.isEmpty()));
     return places;
+  }
+
+  /// A placeholder outlasts the stray checkout for which it was made.
+  private boolean isListed(SourceZone stored) {
+    return !stored.head().isPlaceholder()
+        || stored.head().copies().stream()
+            .anyMatch(it -> VersionOrder.isReporting(state, stored, it.planner()));
+  }
+
+  Optional<Branch> branchOf(String source) {
+    return Optional.ofNullable(state.sources().byName().get(source)).flatMap(Source::branch);
   }
 
   /// A team with a role for only a suffix of a zone sees the heads that have names under that
@@ -191,9 +223,19 @@ public final class HeadScan {
         .orElse(HeadState.HEAD_STATE_LIVE);
   }
 
-  /// A planner with a copy has files from before their removal.
-  private static boolean hasFilesAgain(SourceZone stored, String planner) {
-    return stored.head().copyOf(planner).isEmpty();
+  /// A planner with a copy has files from before their removal, or from another branch. But a
+  /// commit of the production branch may have added the zone, and wait because its file is edited.
+  private boolean hasFilesAgain(SourceZone stored, String planner) {
+    return stored
+        .head()
+        .copyOf(planner)
+        .map(copy ->
+            (copy.standing() == VersionComparison.CONTESTED
+                    || copy.standing() == VersionComparison.OUTVOTED)
+                && branchOf(stored.source())
+                    .filter(it -> it.name().equals(copy.version().checkout().branch()))
+                    .isPresent())
+        .orElse(true);
   }
 
   /// The planners of the source that are at work in the zone.
@@ -247,18 +289,21 @@ public final class HeadScan {
             .setZone(place.zone().map(DomainName::toString).orElse(""))
             .setState(stateOf(place));
     find(place).ifPresent(stored -> addHead(stored, message));
+    branchOf(place.source()).map(HeadMessages::message).ifPresent(message::setBranch);
     return message.build();
   }
 
   private void addHead(SourceZone stored, SourceHead.Builder message) {
     Head head = stored.head();
-    message
-        .setVersion(VersionMessages.message(head.version()))
-        .setAcceptedAt(TimeMessages.message(head.by().at()))
-        .setGeneration(head.plan())
-        .setNameCount(stored.names().size())
-        .setLeftCount(stored.marks().size())
-        .setMixed(head.progress().isMixed());
+    if (!head.isPlaceholder()) {
+      message
+          .setVersion(VersionMessages.message(head.version()))
+          .setAcceptedAt(TimeMessages.message(head.by().at()))
+          .setGeneration(head.plan())
+          .setNameCount(stored.names().size())
+          .setLeftCount(stored.marks().size())
+          .setMixed(head.progress().isMixed());
+    }
     head.accepted()
         .filter(it -> !it.isSameAs(head.version()))
         .map(VersionMessages::message)
@@ -290,6 +335,7 @@ public final class HeadScan {
         .map(group ->
             SourceSummary.newBuilder()
                 .setFiles(VersionMessages.message(group.getKey()))
+                .setBranch(branchOf(group.getKey().source()).map(Branch::name).orElse(""))
                 .setZoneCount(group.getValue().size())
                 .setLiveZoneCount(
                     (int)

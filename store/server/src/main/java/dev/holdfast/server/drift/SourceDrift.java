@@ -3,6 +3,7 @@ package dev.holdfast.server.drift;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Version;
@@ -29,13 +30,15 @@ final class SourceDrift {
 
   /// @param planner its key; empty if the finding is about the head itself
   /// @param generation of the plan that waits, or 0
+  /// @param isOffBranch whether the planner has an edit, or a commit of another branch
   record Finding(
       SourceZone stored,
       String planner,
       Instant since,
       DriftCause cause,
       long generation,
-      String detail) {}
+      String detail,
+      boolean isOffBranch) {}
 
   private final HeadScan heads;
   private final State state;
@@ -65,23 +68,59 @@ final class SourceDrift {
                                 copy.since(),
                                 cause,
                                 0,
-                                detail(stored, copy)))
+                                detail(stored, copy),
+                                offBranch(stored, copy).isPresent()))
                         .stream()));
   }
 
-  private static String detail(SourceZone stored, Head.Copy copy) {
-    Version head = stored.head().version();
-    String versions =
-        head.checkout().isOrdered() || copy.version().checkout().isOrdered()
-            ? "The planner has %s; source %s is at %s"
-                .formatted(copy.version().text(), stored.source(), head.text())
-            : "The planner's files differ from those that source %s got at %s, and neither version has a commit or number"
-                .formatted(
-                    stored.source(), stored.head().by().at().truncatedTo(ChronoUnit.SECONDS));
-    return versions
+  private String detail(SourceZone stored, Head.Copy copy) {
+    return versions(stored, copy.version())
+        + offBranch(stored, copy).map(it -> "; " + it).orElse("")
         + (copy.standing() == VersionComparison.OUTVOTED
-            ? "; the planner is outvoted, so its files are refused even if all other planners stop"
+            ? "; the planner is outvoted, so its files do not pass even if it is left alone"
             : "");
+  }
+
+  private String versions(SourceZone stored, Version own) {
+    Optional<Version> head = ComparedHead.of(state, stored, own.checkout());
+    if (head.isEmpty() || (stored.head().isPlaceholder() && !own.checkout().isOrdered())) {
+      return "The planner has %s; source %s has no version of this zone yet"
+          .formatted(own.text(), stored.source());
+    }
+    return head.get().checkout().isOrdered() || own.checkout().isOrdered()
+        ? "The planner has %s; source %s is at %s"
+            .formatted(own.text(), stored.source(), head.get().text())
+        : "The planner's files differ from those that source %s got at %s, and neither have a commit or number"
+            .formatted(stored.source(), stored.head().by().at().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  /// Why a version does not pass as a commit of the production branch. An old commit would not pass
+  /// on any branch, and a planner of release 0.4.0 does not know its branch.
+  private Optional<String> offBranch(SourceZone stored, Head.Copy copy) {
+    Version own = copy.version();
+    boolean knowsItsBranch =
+        Optional.ofNullable(state.planners().byKey().get(copy.planner()))
+            .map(it -> it.summary().gitClone().isPresent())
+            .orElse(true);
+    if (!knowsItsBranch
+        || own.checkout().number() > 0
+        || copy.standing() == VersionComparison.BEHIND
+        || copy.standing() == VersionComparison.NOT_COMPARABLE) {
+      return Optional.empty();
+    }
+    return heads
+        .branchOf(stored.source())
+        .map(Branch::name)
+        .flatMap(branch -> {
+          if (own.checkout().commit().isEmpty()) {
+            return Optional.of("the files are in no commit of the production branch " + branch);
+          }
+          if (!own.checkout().branch().equals(branch)) {
+            return Optional.of("the planner's commit is not on the production branch " + branch);
+          }
+          return Optional.of("the files are edited in the planner's clone")
+              .filter(_ -> own.isEdited());
+        });
   }
 
   /// @param isExplained whether the entry of some name shows why a head is not fully applied
@@ -115,7 +154,8 @@ final class SourceDrift {
         plan.map(Plan.Sealed::generation).orElse(0L),
         "%s%s; source %s is at %s"
             .formatted(
-                DriftMessages.text(why), example, stored.source(), stored.head().version().text()));
+                DriftMessages.text(why), example, stored.source(), stored.head().version().text()),
+        false);
   }
 
   /// The head has only the revisions of its last plan and its last doubt. If the audit log no

@@ -92,6 +92,7 @@ record PastFacts(PastRecords records, Route.Hop hop, FactCollector findings) {
             ? Checkout.of(
                     new Commit(
                         commit.getId(), Instant.EPOCH, commit.getAuthor(), commit.getSubject()))
+                .on(entry.getBranch())
                 .text(false)
             : edit.getReason();
     EditFacts.describe(

@@ -200,7 +200,8 @@ final class Entries {
         .flatMap(PlanOrigin::sourceFiles)
         .map(SourceFiles::checkout)
         .filter(it -> it.commit().isPresent())
-        .ifPresent(it -> head.setCommit(VersionMessages.message(it).getCommit()));
+        .ifPresent(
+            it -> head.setCommit(VersionMessages.message(it).getCommit()).setBranch(it.branch()));
   }
 
   private JournalChange.Builder change(Alike alike, Changed example) {

@@ -58,6 +58,10 @@ public final class PlannerMeter {
         "holdfast.planner.earlier.release",
         "1 if the planner is of an earlier release, so that its zones are not protected against outdated plan files. Otherwise 0",
         (status, planner, state) -> HeadScan.isOfEarlierRelease(state, planner, status) ? 1 : 0);
+    meter.gauge(
+        "holdfast.planner.clone.lag.seconds",
+        "How long the planner's git clone has had a fetched commit of its branch without moving to it. Otherwise 0",
+        (status, _, state) -> HeadScan.cloneLag(status, state.clock()).toSeconds());
     metrics.beforeScrape(meter::read);
   }
 

@@ -18,6 +18,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.MemberReports;
 import dev.holdfast.server.drift.HeadScan;
 import dev.holdfast.server.translation.Advice;
+import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.server.translation.plan.TargetMessages;
 import dev.holdfast.v1.Alarm;
 import dev.holdfast.v1.Claim;
@@ -27,6 +28,7 @@ import dev.holdfast.v1.Participant;
 import dev.holdfast.v1.Severity;
 import dev.holdfast.v1.StatusResponse;
 import dev.holdfast.v1.Target;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,9 @@ import java.util.TreeSet;
 /// The nodes, planners and enactors. Each method also adds the concerns about those that it
 /// returns.
 record Participants(Viewer viewer, Concerns concerns) {
+
+  /// Each pull fetches first and moves afterwards, and that needs nobody.
+  private static final Duration USUAL_PULL = Duration.ofMinutes(1);
 
   /// In log entries. The nodes do not report at the same moment.
   private static final int USUAL_LAG = 1_000;
@@ -292,6 +297,17 @@ record Participants(Viewer viewer, Concerns concerns) {
           .setCause(viewer.seesAll() ? status.summary().trouble() : "")
           .setNextStep("Read the planner's log.");
       return of(name, "in trouble", false);
+    }
+    Duration lag = HeadScan.cloneLag(status, viewer.now());
+    if (lag.compareTo(USUAL_PULL) >= 0) {
+      concerns
+          .add(
+              CONCERN_KIND_PLANNER,
+              SEVERITY_WARNING,
+              "The clone of planner %s has not moved to a fetched commit".formatted(name))
+          .setSince(TimeMessages.message(viewer.now().minus(lag)))
+          .setCause("The planner still has the files of an earlier commit.")
+          .setNextStep(DriftMessages.NOT_MOVED);
     }
     return of(name, "reporting", true);
   }

@@ -70,6 +70,11 @@ function zones({ zones: listed = [], zoneCount = 0 }) {
   return div({}, shown.map(zone => div({}, zoneLink(zone))), others > 0 && `and ${others} more; 'holdfast drift --output json' lists them`);
 }
 
+const cloneNotes = ({ gitClone: { branch, fetchedCommit, fetchedSince } = {}, sourceBranch }) => div({},
+  branch && sourceBranch && branch !== sourceBranch && div({}, `It follows the branch ${branch}, but the production branch is ${sourceBranch}.`),
+  fetchedCommit && div({}, `Its clone has not moved to the fetched ${version({ checkout: { commit: fetchedCommit } })} (`, when(fetchedSince),
+    "). Run 'git status' and 'git pull --ff-only' there."));
+
 const planner = report => [
   report.planner + (report.caller ? ` (${report.caller})` : ''),
   report.silent ? badge('bad', 'stuck or gone') : report.trouble ? badge('bad', 'in trouble') : badge('good', 'reporting'),
@@ -79,11 +84,12 @@ const planner = report => [
     report.silent && div({}, "Restart it. If it has stopped for good, remove it with 'holdfast drift --forget PLANNER'."),
     report.earlierRelease && div({}, 'It is of an earlier release, so its zones are not protected against outdated plan files. Upgrade it.'),
     report.trouble && div({}, report.trouble),
+    !report.silent && cloneNotes(report),
     report.missedCount && div({}, `Differences that only its full reconciliation found: ${report.missedCount}.`)),
 ];
 
-const source = ({ files, zoneCount, liveZoneCount = 0 }) =>
-  [files.source, `${liveZoneCount} of ${counted(zoneCount, 'zone')}`, version(files) || 'files without a commit or number'];
+const source = ({ files, branch, zoneCount, liveZoneCount = 0 }) =>
+  [files.source + (branch ? ` (${branch})` : ''), `${liveZoneCount} of ${counted(zoneCount, 'zone')}`, version(files) || 'files without a commit or number'];
 
 function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [], sources = [] }) {
   const total = (counts.causes || []).reduce((sum, { count }) => sum + Number(count), 0);

@@ -98,8 +98,8 @@ export const journalTable = (journal, error, caption, columns, rows, empty) => l
 export const author = ({ caller, planAuthor }) => (planAuthor && planAuthor !== caller
   ? [planAuthor, div({ class: 'quiet' }, `enacted by ${caller}`)] : caller);
 
-export function reasonOf({ reason, commit, planReason: given }) {
-  const ofPlan = planReason({ files: { checkout: { commit } }, reason: given });
+export function reasonOf({ reason, commit, branch, planReason: given }) {
+  const ofPlan = planReason({ files: { checkout: { commit, branch } }, reason: given });
   return ofPlan ? [ofPlan, reason && reason !== given && div({ class: 'quiet' }, `enacted with the reason: ${reason}`)] : inWholeSeconds(reason);
 }
 

@@ -67,8 +67,8 @@ function subject(text) {
 }
 
 // The commit or number of some plan files, in the words of the store. It is empty if they have neither.
-export const version = ({ checkout: { commit, number } = {}, edited } = {}) => (commit
-  ? `commit ${commit.id.slice(0, 8)}${edited ? ' (edited)' : ''} by ${commit.author || ''}: ${commit.subject || ''}`
+export const version = ({ checkout: { commit, number, branch } = {}, edited } = {}) => (commit
+  ? `commit ${commit.id.slice(0, 8)}${branch ? ` on ${branch}` : ''}${edited ? ' (edited)' : ''} by ${commit.author || ''}: ${commit.subject || ''}`
   : number ? `version ${number}` : '');
 
 // A planner gives the commit as the reason of its plan, but a person may give another reason.

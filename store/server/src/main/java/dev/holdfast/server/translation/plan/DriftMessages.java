@@ -5,6 +5,7 @@ import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rejection.Rejection;
 import dev.holdfast.v1.DriftCause;
@@ -19,6 +20,15 @@ import java.util.stream.Stream;
 public final class DriftMessages {
   private static final String ACCEPT =
       "run 'holdfast source accept SOURCE --planner PLANNER --reason TEXT'.";
+
+  /// The next step for a planner that has an edit, or a commit of another branch.
+  public static final String OFF_BRANCH =
+      "Commit and merge the change, or bring the planner's clone back to the production branch; 'git status' in the clone shows how it differs. If the source has the wrong branch, run 'holdfast source branch SOURCE BRANCH'. If this planner's files must go live as they are, "
+          + ACCEPT;
+
+  /// The next step for a clone that has not moved to a fetched commit.
+  public static final String NOT_MOVED =
+      "Run 'git status' and 'git pull --ff-only' in its clone to see what stops the pull.";
 
   private DriftMessages() {}
 
@@ -125,7 +135,9 @@ public final class DriftMessages {
   public static PlannerState.Builder planner(
       String key, PlannerStatus status, Stream<DomainName> zones, Instant now) {
     Reporter reporter = Reporter.of(key);
-    return PlannerState.newBuilder()
+    PlannerState.Builder message = PlannerState.newBuilder();
+    status.summary().gitClone().map(PlannerMessages::message).ifPresent(message::setGitClone);
+    return message
         .setPlanner(reporter.planner())
         .setCaller(reporter.caller())
         .setReportedAt(TimeMessages.message(status.reportedAt()))
