@@ -90,6 +90,7 @@ spec:
           image: __IMAGE__
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           # List the networks of your backends. A backend outside of them is not checked, and so does not fail over.
+          # If /plans is a git clone and not the ConfigMap, add: --branch, main
           args: [planner, /plans, --name, $(POD), --source, plans, --check-networks, "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16"]
           env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           envFrom: [{configMapRef: {name: holdfast-callers}}]

@@ -59,9 +59,9 @@ class WorkflowEndToEnd {
               server,
               "/etc/holdfast/ca.crt",
               "",
-              "${{ github.event.pull_request.head.sha }}",
+              "${{ github.event.workflow_run.head_sha }}",
               prepare("git -C dns rev-parse request"),
-              "${{ github.event.number }}",
+              "${{ github.event.workflow_run.pull_requests[0].number }}",
               "7",
               "${{ secrets.HOLDFAST_READER_TOKEN }}",
               prepare("cat reader.token"),
@@ -75,6 +75,8 @@ class WorkflowEndToEnd {
           .as("%s", review)
           .contains("pr comment 7 --body-file", "+ 60 A 192.0.2.9")
           .doesNotContain("not newer");
+      // The merge of the preview becomes that of the pull request.
+      prepare("git -C dns pull -q --ff-only ../checkout main && git -C checkout fetch -q");
 
       try (var _ =
           Program.of(
@@ -104,11 +106,13 @@ class WorkflowEndToEnd {
     Workflow own = workflows.getLast();
     assertThat(check.document().toString()).doesNotContain("secrets.", "vars.");
     assertThat(check.job("check").get("runs-on")).isEqualTo("ubuntu-latest");
-    assertThat(own.part("on").keySet()).isEqualTo(Set.of("pull_request_target", "push"));
+    assertThat(own.part("on").keySet()).isEqualTo(Set.of("workflow_run", "push"));
+    assertThat(((Map<?, ?>) own.part("on").get("workflow_run")).get("workflows"))
+        .isEqualTo(List.of(check.document().get("name")));
     assertThat(own.part("jobs").keySet())
         .map(it -> own.job(it.toString()).get("if").toString())
         .containsExactly(
-            "github.event_name == 'pull_request_target' && github.event.pull_request.head.repo.full_name == github.repository",
+            "github.event.workflow_run.event == 'pull_request' && github.event.workflow_run.head_repository.full_name == github.repository && github.event.workflow_run.pull_requests[0].base.ref == 'main'",
             "github.event_name == 'push'");
 
     Distribution.copyProduct(directory.resolve("product"));
