@@ -64,6 +64,14 @@ class ConfigCommandsTest {
   }
 
   @Test
+  void createGivesThePlannersTheirBranch() {
+    Path target = directory.resolve("git");
+    Cli.run("config", "create", "--cluster=c", "--directory=" + target, "--branch=main", "n1=::1")
+        .succeeded();
+    assertThat(target.resolve("n1/planner.env")).content().contains(" --branch main'");
+  }
+
+  @Test
   void createRefusesWhatWouldNotWork() {
     String there = directory.toString();
     assertThat(

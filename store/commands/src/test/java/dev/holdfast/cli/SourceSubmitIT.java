@@ -168,17 +168,69 @@ class SourceSubmitIT {
         .succeeded();
     dns.git("checkout", "-q", "main");
     assertThat(submit("--enact").exitCode()).isOne();
+    assertThat(as("job", "plan", "submit", dns.zones(), "--enact").exitCode()).isOne();
     assertThat(live("www")).contains("192.0.2.1");
   }
 
   @Test
-  void withoutASourceOldFilesGoLiveWithAWarning() throws Exception {
+  void theMainBranchGoesOnAfterTheSquashMergeOfADeployedBranch() throws Exception {
+    dns.git("checkout", "-qb", "request");
+    commit(hosts(2, "www old"));
+    submit("--enact").succeeded();
+    dns.git("checkout", "-q", "main");
+    dns.git("merge", "-q", "--squash", "request");
+    commit(hosts(3, "www old"));
+    assertThat(diff()).doesNotContain("not newer");
+    submit("--enact").succeeded();
+    for (String outdated : List.of("request", first)) {
+      dns.git("checkout", "-q", outdated);
+      assertThat(submit("--enact").err()).contains("are behind");
+    }
+    assertThat(live("www")).contains("192.0.2.3");
+  }
+
+  @Test
+  void aJobWithABranchSubmitsOnlyCleanCommitsOfThatBranch() throws Exception {
+    dns.write(zone, OTHERS + hosts(2, "www old"));
+    assertThat(submit("--branch", "main").err()).contains("differ from commit " + first);
+    dns.git("checkout", "-qb", "request");
+    String request = dns.commit("Move www");
+    Cli refused = as("job", "plan", "submit", dns.zones(), "--branch", "main");
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.err()).contains("commit %s is not on it".formatted(request));
+    assertThat(submit("--branch", "main", "--files-number", "7").exitCode()).isEqualTo(2);
+    dns.git("checkout", "-qB", "main");
+    submit("--branch", "main", "--enact").succeeded();
+    assertThat(live("www")).contains("192.0.2.2");
+  }
+
+  @Test
+  void filesInAnUnreadableRepositoryPassOnlyInASourceWithoutCommits() throws Exception {
+    Files.writeString(dns.root().resolve(".git/HEAD"), "nonsense");
+    String added = "new." + zone;
+    String file = dns.write(added, hosts(7, "www")).file(added).toString();
+    assertThat(as("job", "plan", "submit", file, "--source", source).err())
+        .contains("the git repository cannot be read", "cannot be compared");
+    assertThat(
+            as("job", "plan", "submit", file, "--source", source + "-plain", "--enact")
+                .succeeded()
+                .err())
+        .contains("Warning: the files count as unversioned");
+    assertThat(live("www.new")).contains("192.0.2.7");
+  }
+
+  @Test
+  void withoutASourceAnOutdatedCommitIsRefusedUnlessItGoesBack() throws Exception {
     String newest = commit(hosts(2, "www old"));
     submit("--enact").succeeded();
     assertThat(as("job", "plan", "submit", dns.zones(), "--enact").succeeded().err())
         .doesNotContain("Warning");
     dns.git("checkout", "-q", first);
-    assertThat(as("job", "plan", "submit", dns.zones(), "--enact").succeeded().err())
+    Cli repeated = as("job", "plan", "submit", dns.zones(), "--enact");
+    assertThat(repeated.exitCode()).isOne();
+    assertThat(repeated.err()).contains("are behind", first, newest, "add --go-back");
+    assertThat(live("www")).contains("192.0.2.2");
+    assertThat(as("job", "plan", "submit", dns.zones(), "--enact", "--go-back").succeeded().err())
         .contains("Warning", first, newest);
     assertThat(live("www")).contains("192.0.2.1");
   }

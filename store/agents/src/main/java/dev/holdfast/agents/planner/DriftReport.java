@@ -37,6 +37,7 @@ final class DriftReport {
   private final Map<DomainName, Drift> listed = new HashMap<>();
   private final Map<DomainName, Drift> unlisted = new HashMap<>();
   private SortedTable<DomainName, DirectoryContents.Zone> zones = SortedTable.empty();
+  private SortedTable<DomainName, String> unpublished = SortedTable.empty();
   private long missed;
 
   /// The names and zones of which the store has an outdated entry.
@@ -69,7 +70,12 @@ final class DriftReport {
     }
   }
 
-  synchronized void zones(SortedTable<DomainName, DirectoryContents.Zone> present) {
+  /// @param problems why files that have no problem of their own are not published
+  synchronized void zones(
+      SortedTable<DomainName, DirectoryContents.Zone> present,
+      SortedTable<DomainName, String> problems) {
+    unpublished.differences(problems, (zone, _, _) -> unsentZones.add(zone));
+    unpublished = problems;
     zones.differences(
         present,
         (zone, was, is) -> {
@@ -90,8 +96,8 @@ final class DriftReport {
   ///
   /// @param trouble of the whole planner; empty if there is none
   /// @return whether it has sent one
-  boolean send(String trouble) {
-    Optional<Command.ReportPlanner> part = nextPart(trouble);
+  boolean send(PlannerStatus.Clone clone, String trouble) {
+    Optional<Command.ReportPlanner> part = nextPart(clone, trouble);
     if (part.isEmpty()) {
       return false;
     }
@@ -107,9 +113,11 @@ final class DriftReport {
     return true;
   }
 
-  private synchronized Optional<Command.ReportPlanner> nextPart(String trouble) {
+  private synchronized Optional<Command.ReportPlanner> nextPart(
+      PlannerStatus.Clone clone, String trouble) {
     listWhatFits();
-    var summary = new PlannerStatus.Summary(trouble, unlisted.size(), missed, true);
+    var summary =
+        new PlannerStatus.Summary(trouble, unlisted.size(), missed, true, Optional.of(clone));
     if (sent.isEmpty()) {
       unsentNames.addAll(listed.keySet());
       unsentZones.addAll(zones.keySet());
@@ -124,7 +132,11 @@ final class DriftReport {
     for (DomainName zone : take(unsentZones)) {
       Optional.ofNullable(zones.get(zone))
           .ifPresentOrElse(
-              files -> present.add(new Command.ReportedZone(zone, files.problem().orElse(""))),
+              files ->
+                  present.add(
+                      new Command.ReportedZone(
+                          zone,
+                          files.problem().orElseGet(() -> unpublished.getOrDefault(zone, "")))),
               () -> gone.add(zone));
     }
     List<Command.ReportedDrift> drifts = new ArrayList<>();

@@ -2,9 +2,13 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.directory.DirectoryContents;
 import dev.holdfast.agents.directory.FilesHistory;
+import dev.holdfast.agents.git.UnreadableRepositoryException;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.protocol.sources.PlannerHeads;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.FilesSample;
@@ -22,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -63,6 +68,10 @@ import org.slf4j.LoggerFactory;
 /// nothing. Without heads, B would restore the old address, and the two planners would undo each
 /// other's plans until B pulls.
 ///
+/// Each version carries the branch that its commit is on. A strict planner *withholds* the zones
+/// whose files are no clean commit of its branch: they have no version, as if their commit were not
+/// known, and the planner reports why.
+///
 /// The rules for comparing versions are in the store, which applies them again in the write, like a
 /// compare-and-swap on the head. So an outdated view here leads only to a refused offer.
 public final class FollowedHeads {
@@ -98,6 +107,16 @@ public final class FollowedHeads {
   /// The zones that may need an offer.
   private final Set<FollowedZone> unoffered = byName();
 
+  /// The checkouts of the files, each with its branch. The value is empty while the repository has
+  /// not answered.
+  private final Map<Checkout, Optional<Checkout>> labels = new HashMap<>();
+
+  private CloneBranches branches;
+  private volatile SortedTable<DomainName, String> withheld = SortedTable.empty();
+  private volatile PlannerStatus.Clone clone;
+  private Optional<Instant> lagsSince = Optional.empty();
+  private volatile boolean hasIncomparableZone;
+  private Checkout announced = Checkout.NONE;
   private FilesInForce files = FilesInForce.NONE;
   private volatile Optional<Membership> membership = Optional.empty();
   private volatile Optional<String> refusal = Optional.empty();
@@ -120,6 +139,10 @@ public final class FollowedHeads {
       WorkQueue toPropose) {
     this.planner = planner;
     this.history = history;
+    this.branches = new CloneBranches(history, planner.branch(), Optional.empty());
+    this.clone =
+        new PlannerStatus.Clone(
+            planner.branch(), branches.isStrict(), Optional.empty(), Optional.empty());
     this.store = store;
     this.clock = clock;
     this.toPropose = toPropose;
@@ -137,18 +160,104 @@ public final class FollowedHeads {
         .zones()
         .differences(next.directory().zones(), (zone, _, _) -> takeFilesOf(zone));
     before.digest().byZone().differences(next.digest().byZone(), (zone, _, _) -> takeFilesOf(zone));
+    if (labels.size() > 1) {
+      Set<Checkout> used = new HashSet<>();
+      next.directory().zones().values().forEach(it -> it.checkout().ifPresent(used::add));
+      labels.keySet().retainAll(used);
+    }
   }
 
   private void takeFilesOf(DomainName name) {
     FilesDigest.OfZone entries = files.digest().of(name);
-    changing(name)
-        .takeFiles(
-            Optional.ofNullable(files.directory().zones().get(name))
-                .filter(DirectoryContents.Zone::isRead)
-                .flatMap(it ->
-                    it.checkout()
-                        .map(checkout -> new Version(entries.sum(), checkout, it.isEdited()))),
-            entries);
+    Optional<Version> version =
+        Optional.ofNullable(files.directory().zones().get(name))
+            .filter(DirectoryContents.Zone::isRead)
+            .flatMap(it ->
+                it.checkout()
+                    .flatMap(plain -> labels.computeIfAbsent(plain, this::label))
+                    .map(checkout -> new Version(entries.sum(), checkout, it.isEdited())));
+    Optional<String> objection =
+        version.flatMap(it -> branches.objection(it.checkout(), it.isEdited()));
+    changing(name).takeFiles(version.filter(_ -> objection.isEmpty()), entries);
+    if (!objection.equals(Optional.ofNullable(withheld.get(name)))) {
+      withheld = objection.map(it -> withheld.plus(name, it)).orElseGet(() -> withheld.minus(name));
+      objection
+          .filter(_ -> withheld.size() <= LOGGED_ZONES)
+          .ifPresent(it -> log.warn("Nothing is proposed for zone {}: {}.", name, it));
+    }
+  }
+
+  /// The directory reports a repository that gives no answer, so a planner only has to wait.
+  private Optional<Checkout> label(Checkout plain) {
+    try {
+      return Optional.of(branches.labelled(plain));
+    } catch (UnreadableRepositoryException unanswered) {
+      if (isSubmission()) {
+        throw unanswered;
+      }
+      return Optional.empty();
+    }
+  }
+
+  /// Notices a fetch, a push or a checkout that has changed no plan file. Call this between plans,
+  /// because it may withhold zones.
+  void followClone() {
+    hasIncomparableZone =
+        refused.stream().anyMatch(it -> it.comparison() == VersionComparison.NOT_COMPARABLE);
+    relabel();
+    String named = branches.named();
+    Optional<Commit> fetched = named.isEmpty() ? Optional.empty() : fetched(named);
+    lagsSince = fetched.map(_ -> lagsSince.orElseGet(clock::instant));
+    // Every pull fetches before it moves, and that must not cost a report.
+    Optional<Commit> overdue =
+        fetched.filter(_ -> !clock.instant().isBefore(lagsSince.orElseThrow().plus(USUAL_LAG)));
+    clone =
+        new PlannerStatus.Clone(
+            named, branches.isStrict(), overdue, overdue.flatMap(_ -> lagsSince));
+  }
+
+  private Optional<Commit> fetched(String branch) {
+    try {
+      return labels.keySet().stream().anyMatch(it -> it.commit().isPresent())
+          ? history.fetched(branch)
+          : Optional.empty();
+    } catch (UnreadableRepositoryException _) {
+      return clone.fetched();
+    }
+  }
+
+  private void relabel() {
+    Map<Checkout, Optional<Checkout>> before = Map.copyOf(labels);
+    labels.replaceAll((plain, known) -> label(plain).or(() -> known));
+    if (!labels.equals(before)) {
+      files.directory().zones().keySet().forEach(this::takeFilesOf);
+    }
+  }
+
+  private void takeBranch(Optional<Branch> next) {
+    Optional<Branch> before = branches.ofSource();
+    if (!next.equals(before)) {
+      branches = branches.with(next);
+      unjudged.addAll(refused);
+      if (!next.map(Branch::name).equals(before.map(Branch::name))) {
+        unjudged.addAll(zones.values());
+        refused.forEach(FollowedZone::reportAgain);
+        // The labels of a strict planner do not depend on the source.
+        if (!branches.isStrict()) {
+          relabel();
+        }
+      }
+    }
+  }
+
+  /// Why each withheld zone is withheld. Any thread may call it.
+  SortedTable<DomainName, String> withheld() {
+    return withheld;
+  }
+
+  /// Any thread may call it.
+  PlannerStatus.Clone cloneStatus() {
+    return clone;
   }
 
   private FollowedZone changing(DomainName name) {
@@ -257,9 +366,10 @@ public final class FollowedHeads {
       membership = Optional.empty();
       return;
     }
+    takeBranch(read.branch());
     for (HeadStatus head : read.changed()) {
       FollowedZone zone = changing(head.zone());
-      headCount += zone.head().isEmpty() ? 1 : 0;
+      headCount += zone.isStored() ? 0 : 1;
       zone.takeHead(Optional.of(head));
     }
     if (base == 0) {
@@ -304,6 +414,7 @@ public final class FollowedHeads {
               zone.head().get().version().text());
         }
         zone.takeComparison(comparison, clock.instant());
+        announce(zone);
         if (comparison.mayPlan()) {
           admit(zone);
         } else {
@@ -311,6 +422,19 @@ public final class FollowedHeads {
         }
         unjudged.remove(zone);
       }
+    }
+  }
+
+  /// A head may have come before the source had a branch, or from another branch that was then
+  /// merged by a fast-forward. The report of one zone makes it the last commit of the branch.
+  private void announce(FollowedZone zone) {
+    Version own = zone.version().orElseThrow();
+    if (zone.comparison() == VersionComparison.AT_HEAD
+        && !own.isEdited()
+        && !own.checkout().equals(announced)
+        && branches.isAfterLast(own.checkout())) {
+      announced = own.checkout();
+      zone.reportAgain();
     }
   }
 
@@ -349,7 +473,9 @@ public final class FollowedHeads {
             .filter(zone ->
                 !unjudged.contains(zone)
                     && (zone.version().isEmpty()
-                        ? refused.isEmpty() && !files.directory().zones().isEmpty()
+                        ? refused.isEmpty()
+                            && withheld.isEmpty()
+                            && !files.directory().zones().isEmpty()
                         : !(zone.mayPlan() && zone.hasUnsettled(toPropose::has))))
             .toList();
     attempt(() -> byCheckout(due, Offer.MAX_ZONES).forEach(this::send));
@@ -376,7 +502,7 @@ public final class FollowedHeads {
     if (own.size() != 1) {
       return List.of();
     }
-    Checkout checkout = own.getFirst();
+    Checkout checkout = labels.get(own.getFirst()).orElseThrow();
     List<FollowedZone> lacking =
         zones.values().stream()
             .filter(zone ->
@@ -403,7 +529,15 @@ public final class FollowedHeads {
   }
 
   private boolean hasLostFiles(FollowedZone zone) {
-    return !files.directory().zones().containsKey(zone.name()) && zone.hasLostFiles();
+    return !files.directory().zones().containsKey(zone.name())
+        && zone.hasLostFiles()
+        && !(branches.isStrict() && isOwn(zone.head().orElseThrow().version().checkout()));
+  }
+
+  /// Whether some of the planner's files have this commit or number. A zone that is missing beside
+  /// the commit of its own head was deleted only in the work tree.
+  private boolean isOwn(Checkout checkout) {
+    return labels.keySet().stream().anyMatch(it -> it.key().equals(checkout.key()));
   }
 
   private void send(List<FollowedZone> group) {
@@ -545,7 +679,8 @@ public final class FollowedHeads {
         base,
         checkout,
         isNewHead ? checkout.commit().map(history::ancestors).orElse(List.of()) : List.of(),
-        parts);
+        parts,
+        Optional.of(branches.check(checkout, isOwn(checkout))));
   }
 
   /// Records whether a name keeps its zone from being fully planned.
@@ -612,12 +747,19 @@ public final class FollowedHeads {
     return membership.map(Membership::source).orElse("");
   }
 
+  /// An unreadable repository is no trouble for plain files that merely lie within it.
+  private Optional<String> repositoryTrouble() {
+    return history.unreadable().filter(_ -> hasIncomparableZone);
+  }
+
   Optional<String> trouble() {
-    return refusal.or(() ->
-        membership
-            .filter(it -> !it.isCertain())
-            .map(it ->
-                "The plan files share only some names with source %s, so no name is retired. Restart the planner with --source %s if they are the same team's files, or else with a new name."
-                    .formatted(it.source(), it.source())));
+    return refusal
+        .or(this::repositoryTrouble)
+        .or(() ->
+            membership
+                .filter(it -> !it.isCertain())
+                .map(it ->
+                    "The plan files share only some names with source %s, so no name is retired. Restart the planner with --source %s if they are the same team's files, or else with a new name."
+                        .formatted(it.source(), it.source())));
   }
 }

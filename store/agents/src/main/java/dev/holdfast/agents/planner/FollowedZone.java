@@ -31,8 +31,17 @@ public final class FollowedZone {
   /// The files and the head to which `added` and `left` belong.
   private record Listed(long digest, long movedAt) {}
 
+  private record Reported(Version version, VersionComparison comparison) {}
+
   private final DomainName name;
   private Optional<HeadStatus> head = Optional.empty();
+
+  /// Whether the store has a head, or a placeholder in which it keeps refused versions.
+  private boolean isStored;
+
+  /// The version that was reported last, with its comparison.
+  private Optional<Reported> reported = Optional.empty();
+
   private Optional<Version> version = Optional.empty();
   private FilesDigest.OfZone files = FilesDigest.OfZone.EMPTY;
   private VersionComparison comparison = VersionComparison.HEAD_MOVED;
@@ -96,11 +105,21 @@ public final class FollowedZone {
   }
 
   void takeHead(Optional<HeadStatus> next) {
-    head = next;
-    if (next.isEmpty()) {
+    isStored = next.isPresent();
+    head = next.filter(it -> it.edition() > 0);
+    reported = reported.filter(_ -> next.isPresent());
+    if (head.isEmpty()) {
       agreed = Optional.empty();
       listed = Optional.empty();
     }
+  }
+
+  boolean isStored() {
+    return isStored;
+  }
+
+  void reportAgain() {
+    hasReported = false;
   }
 
   void takeComparison(VersionComparison next, Instant now) {
@@ -242,18 +261,22 @@ public final class FollowedZone {
   /// @param lateSince a planner that has been behind since before this time reports it
   boolean needsReport(Instant lateSince) {
     if (version.isEmpty()
-        || head.isEmpty()
         || comparison == VersionComparison.FORBIDDEN
         || comparison == VersionComparison.HEAD_MOVED) {
       return false;
     }
     Version own = version.get();
-    Optional<Head.Copy> stored = head.get().ownCopy();
+    if (head.isEmpty()) {
+      // A store before format 9 keeps no such report, so it must not be repeated until it appears.
+      return !comparison.mayPlan()
+          && !(hasReported && reported.equals(Optional.of(new Reported(own, comparison))));
+    }
+    Optional<Head.Copy> copy = head.get().ownCopy();
     if (!hasReported) {
       return true;
     }
-    if (stored.isPresent()) {
-      return !stored.get().version().isSameAs(own) || stored.get().standing() != comparison;
+    if (copy.isPresent()) {
+      return !copy.get().version().isSameAs(own) || copy.get().standing() != comparison;
     }
     if (comparison == VersionComparison.AT_HEAD) {
       return own.isEdited() || own.checkout().commit().isEmpty();
@@ -277,6 +300,7 @@ public final class FollowedZone {
   /// Records an offer that the store has accepted at `revision`.
   void accepted(Offer.OfZone offered, Set<DomainName> planned, long base, long revision) {
     hasReported = true;
+    reported = version.map(it -> new Reported(it, comparison));
     hasReportedLoss = version.isEmpty();
     offered
         .move()

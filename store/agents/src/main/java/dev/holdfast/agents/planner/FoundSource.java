@@ -6,7 +6,9 @@ import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.mapping.Field;
+import dev.holdfast.mapping.HeadMessages;
 import dev.holdfast.mapping.VersionMessages;
+import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Membership;
@@ -18,8 +20,10 @@ import dev.holdfast.v1.PreviewedFiles;
 import dev.holdfast.v1.ReadOptions;
 import io.grpc.Status;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,9 +34,11 @@ import java.util.Set;
 public record FoundSource(Optional<Membership> membership, List<PreviewedFiles> described) {
 
   /// @param named the source that the user has named
+  /// @param branch the value of `--branch`, or the empty text
   public static FoundSource of(
       HoldfastClient client,
       Optional<String> named,
+      String branch,
       DirectoryContents files,
       FilesHistory history,
       ReadOptions read) {
@@ -65,11 +71,15 @@ public record FoundSource(Optional<Membership> membership, List<PreviewedFiles> 
             List.of(PreviewedFiles.newBuilder().setSource(named.orElse("")).build()))
         : new FoundSource(
             Optional.of(new Membership(found.getSource(), found.getCertain())),
-            described(found, files, history));
+            described(
+                found,
+                files,
+                new CloneBranches(history, branch, HeadMessages.branch(found.getBranch()))));
   }
 
   private static List<PreviewedFiles> described(
-      FindSourceResponse found, DirectoryContents files, FilesHistory history) {
+      FindSourceResponse found, DirectoryContents files, CloneBranches branches) {
+    Map<Checkout, Checkout> labels = new HashMap<>();
     FilesDigest digest = FilesDigest.NONE.next(files.contents());
     List<PreviewedFiles.Builder> parts = new ArrayList<>();
     parts.add(PreviewedFiles.newBuilder().setSource(found.getSource()).setDigest(digest.whole()));
@@ -78,6 +88,7 @@ public record FoundSource(Optional<Membership> membership, List<PreviewedFiles> 
         .zones()
         .forEach((name, zone) ->
             zone.checkout()
+                .map(it -> labels.computeIfAbsent(it, branches::labelled))
                 .ifPresent(checkout -> {
                   if (parts.getLast().getZonesCount() == Limits.NAMES_PER_CALL) {
                     parts.add(PreviewedFiles.newBuilder());
@@ -101,7 +112,7 @@ public record FoundSource(Optional<Membership> membership, List<PreviewedFiles> 
               .addAncestriesBuilder()
               .setOwn(own.id())
               .setHead(head.id())
-              .setAncestry(VersionMessages.message(history.ancestry(own, head)));
+              .setAncestry(VersionMessages.message(branches.history().ancestry(own, head)));
         }
       }
     }

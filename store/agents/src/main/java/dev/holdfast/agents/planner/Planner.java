@@ -186,6 +186,7 @@ public final class Planner {
   /// @return whether more work is waiting
   public boolean followFiles() throws InterruptedException {
     takeInFiles();
+    heads.followClone();
     if (mustWaitForFormat()) {
       return false;
     }
@@ -256,8 +257,9 @@ public final class Planner {
         zones = zones.plus(zone, new DirectoryContents.Zone(false, Optional.empty()));
       }
     }
-    report.zones(zones);
+    report.zones(zones, heads.withheld());
     return report.send(
+        heads.cloneStatus(),
         Stream.of(
                 Optional.of(OLD_FORMAT).filter(_ -> waitsForFormat),
                 read.problem(),

@@ -34,10 +34,11 @@ public final class PlannerLoop implements AutoCloseable {
   /// one that is gone. A plan of a million names takes about a minute.
   static final Duration STUCK_AFTER = Duration.ofMinutes(3);
 
-  /// The planner only measures intervals. With the machine's clock, a step back would suspend its
-  /// repairs and reports for as long as the step.
-  private static final InstantSource ELAPSED_TIME =
-      () -> Instant.EPOCH.plusNanos(System.nanoTime());
+  private static final Instant NANO_ORIGIN = Instant.now().minusNanos(System.nanoTime());
+
+  /// Starts at the machine's time, and ignores its later steps. A step back would otherwise suspend
+  /// the planner's repairs and reports for as long as the step.
+  private static final InstantSource ELAPSED_TIME = () -> NANO_ORIGIN.plusNanos(System.nanoTime());
 
   private static final Logger log = LoggerFactory.getLogger(PlannerLoop.class);
 
@@ -89,10 +90,25 @@ public final class PlannerLoop implements AutoCloseable {
       HealthChecks checks,
       List<InetSocketAddress> resolvers,
       String source) {
+    this(client, name, plans, interval, settle, checks, resolvers, source, "");
+  }
+
+  /// @param branch whose clean commits are all that the planner publishes; empty for any files
+  public PlannerLoop(
+      HoldfastClient client,
+      String name,
+      PlanSource plans,
+      Duration interval,
+      Duration settle,
+      HealthChecks checks,
+      List<InetSocketAddress> resolvers,
+      String source,
+      String branch) {
     this(
         new ClusterStore(client),
         name,
         source,
+        branch,
         plans,
         interval,
         settle,
@@ -105,6 +121,7 @@ public final class PlannerLoop implements AutoCloseable {
       PlannerStore store,
       String name,
       String source,
+      String branch,
       PlanSource plans,
       Duration interval,
       Duration settle,
@@ -117,7 +134,7 @@ public final class PlannerLoop implements AutoCloseable {
     String directoryName = String.valueOf(plans.path().getFileName());
     this.planner =
         new Planner(
-            new Planner.Identity(name, directoryName, source),
+            new Planner.Identity(name, directoryName, source, branch),
             directory::poll,
             directory.history(),
             health,

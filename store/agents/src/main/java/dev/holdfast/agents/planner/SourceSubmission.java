@@ -54,12 +54,28 @@ public final class SourceSubmission {
   ///   files
   /// @param resolving puts addresses in place of each ALIAS, because there may be no planner that
   ///   looks them up
+  /// @param branch whose clean commits are all that may be submitted; empty for any files
   public record Request(
       String source,
       String directory,
       Optional<String> reason,
       boolean isWhole,
-      UnaryOperator<PlannedContents> resolving) {
+      UnaryOperator<PlannedContents> resolving,
+      String branch) {
+
+    public Request(
+        String source,
+        String directory,
+        Optional<String> reason,
+        boolean isWhole,
+        UnaryOperator<PlannedContents> resolving) {
+      this(source, directory, reason, isWhole, resolving, "");
+    }
+
+    public Request onBranch(String required) {
+      return new Request(source, directory, reason, isWhole, resolving, required);
+    }
+
     public static Request ofDirectory(String source, String directory) {
       return new Request(source, directory, Optional.empty(), true, UnaryOperator.identity());
     }
@@ -117,7 +133,7 @@ public final class SourceSubmission {
     this.store = store;
     this.heads =
         new FollowedHeads(
-            new Planner.Identity("", request.directory(), request.source()),
+            new Planner.Identity("", request.directory(), request.source(), request.branch()),
             history,
             store.sources(),
             clock,
@@ -137,6 +153,12 @@ public final class SourceSubmission {
     if (!directory.zones().values().stream()
         .allMatch(it -> it.isRead() && it.checkout().isPresent())) {
       throw new IllegalArgumentException("the version of some zone's files is not known");
+    }
+    Optional<String> objection =
+        new CloneBranches(history, request.branch(), Optional.empty())
+            .firstObjection(directory.zones().values());
+    if (objection.isPresent()) {
+      throw new PlannerStore.NotAcceptedException(objection.get() + ".", false);
     }
     return new SourceSubmission(request, directory, history, store, clock).run();
   }

@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.agents.git.TestClone;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.live.LiveZone;
+import dev.holdfast.agents.planfile.layout.PlanSource;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.TestCluster;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Head;
 import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.VersionComparison;
 import dev.holdfast.testing.TestSize;
+import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.PlanState;
 import java.io.IOException;
@@ -45,6 +48,9 @@ class GitPlannersIT {
   @TempDir Path temporary;
   private TestClone origin;
 
+  /// The value of `--branch` for the planners that start next.
+  private String branch = "";
+
   /// A planner with its clone.
   private final class Site {
     private final String name = "site-" + sites.size();
@@ -58,10 +64,13 @@ class GitPlannersIT {
           new PlannerLoop(
               client,
               name,
-              clone.plans(),
+              PlanSource.of(clone.plans()),
               OFTEN,
               Duration.ofMillis(300),
-              new HealthChecks(OFTEN, WAIT_LIMIT));
+              new HealthChecks(OFTEN, WAIT_LIMIT),
+              List.of(),
+              "",
+              branch);
       sites.add(this);
     }
 
@@ -123,14 +132,14 @@ class GitPlannersIT {
     cluster.close();
   }
 
-  private void write(LiveZone target, int address) throws IOException {
-    origin.write(
+  private static void write(TestClone clone, LiveZone target, int address) throws IOException {
+    clone.write(
         "plans/" + target.name() + "yaml",
         "www: {type: A, value: 192.0.2.%d}\n".formatted(address));
   }
 
   private String commit(int address) throws IOException {
-    write(zone, address);
+    write(origin, zone, address);
     return origin.commit("Move www to " + address);
   }
 
@@ -190,7 +199,7 @@ class GitPlannersIT {
   void commitOfOneZoneCostsThreePlannersOnePlanAndOneFurtherMove() throws Exception {
     int zones = TestSize.choose(30, 1_000);
     for (int i = 1; i < zones; i++) {
-      write(LiveZone.create(client), 1);
+      write(origin, LiveZone.create(client), 1);
     }
     start(3);
     await().atMost(WAIT_LIMIT).until(() -> sites.getFirst().heads().size() == zones);
@@ -258,5 +267,67 @@ class GitPlannersIT {
     awaitLive(wrong, 66);
     sites.getLast().pull();
     awaitLive(rewritten, 2);
+  }
+
+  @Test
+  void strayCheckoutAndHalfWrittenFileOfOnePlannerLeaveMainInCharge() throws Exception {
+    Site stray = start(2).getLast();
+    String first = origin.git("rev-parse", "HEAD");
+    awaitBranchAt(first);
+    stray.clone.git("checkout", "-b", "idea");
+    write(stray.clone, zone, 66);
+    stray.clone.commit("An idea");
+    stray.awaitComparison(VersionComparison.CONTESTED);
+    stray.clone.git("checkout", "main");
+    stray.awaitComparison(VersionComparison.AT_HEAD);
+    write(stray.clone, zone, 12);
+    stray.awaitComparison(VersionComparison.CONTESTED);
+    awaitLive(first, 1);
+    publish(123, List.of(sites.getFirst()));
+    assertThat(sealed).hasSize(2);
+
+    LiveZone untracked = LiveZone.create(client);
+    write(stray.clone, untracked, 1);
+    awaitDrift(untracked, "DRIFT_CAUSE_FILES_CONTESTED");
+  }
+
+  @Test
+  void loneStrictPlannerPublishesOnlyPushedCommitsAndReportsTheRest() throws Exception {
+    branch = "main";
+    origin.git("config", "receive.denyCurrentBranch", "updateInstead");
+    Site site = start(1).getFirst();
+    write(site.clone, zone, 2);
+    awaitDrift(zone, "the files differ from commit");
+    String unpushed = site.clone.commit("Move www");
+    awaitDrift(zone, "is not on it");
+    awaitLive(origin.git("rev-parse", "HEAD"), 1);
+    site.clone.git("push");
+    awaitLive(unpushed, 2);
+    await()
+        .atMost(WAIT_LIMIT)
+        .untilAsserted(() -> assertThat(drift(zone)).doesNotContain("--branch"));
+  }
+
+  private void awaitBranchAt(String commit) {
+    await()
+        .atMost(WAIT_LIMIT)
+        .untilAsserted(() ->
+            assertThat(
+                    new ClusterSources(client)
+                        .heads(sites.getFirst().name, "", 0)
+                        .branch()
+                        .flatMap(Branch::last))
+                .hasValueSatisfying(last -> assertThat(last.id()).isEqualTo(commit)));
+  }
+
+  private void awaitDrift(LiveZone target, String part) {
+    await().atMost(WAIT_LIMIT).untilAsserted(() -> assertThat(drift(target)).contains(part));
+  }
+
+  private String drift(LiveZone target) {
+    return client
+        .planners()
+        .drift(ListDriftRequest.newBuilder().setZone(target.name()).build())
+        .toString();
   }
 }

@@ -164,7 +164,15 @@ class PlannerLoopTest {
 
     try (var loop =
         new PlannerLoop(
-            store, name, "", PlanSource.of(directory), OFTEN, Duration.ZERO, health, now::get)) {
+            store,
+            name,
+            "",
+            "",
+            PlanSource.of(directory),
+            OFTEN,
+            Duration.ZERO,
+            health,
+            now::get)) {
       loop.takeSteps();
       fails.set(true);
       loop.takeSteps();

@@ -3,6 +3,7 @@ package dev.holdfast.cli.agent;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.planner.PlannerLoop;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.console.BranchName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  holdfast planner plans/",
+      "  holdfast planner clone/zones --source shop --branch main",
       "  holdfast planner plans/ --every 5s --caller planner-2",
       PlanFileOptions.EXAMPLE
     })
@@ -136,6 +138,14 @@ public final class RunPlanner extends ClusterCommand {
               + " repository or their names.")
   private String source = "";
 
+  @Option(
+      names = "--branch",
+      converter = BranchName.class,
+      paramLabel = "NAME",
+      description =
+          "Publish only clean commits of this git branch, and never go back to an older commit without an operator. Default: also publish edits and other branches, if all running planners of the source have them.")
+  private String branch = "";
+
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
   @Mixin private ResolverOptions resolvers = new ResolverOptions();
 
@@ -146,6 +156,7 @@ public final class RunPlanner extends ClusterCommand {
           "--check-every must be at least %dms"
               .formatted(DefinitionLimits.MIN_INTERVAL.toMillis()));
     }
+    fileOptions.refuseNumberBeside(branch);
     List<Network> networks = networks();
     HealthChecks checks =
         checkAuthority == null
@@ -161,7 +172,8 @@ public final class RunPlanner extends ClusterCommand {
             settle,
             checks,
             resolvers.addresses(),
-            source)) {
+            source,
+            branch)) {
       stateFile.ifPresent(_ ->
           console.note(
               "--state-file has no effect, because the store keeps the version of the plan files."));

@@ -20,12 +20,14 @@ import java.util.stream.Collectors;
 /// @param admin the caller who will set up access
 /// @param directory does not exist yet
 /// @param checkNetworks the networks in which the planners check backends
+/// @param branch of the planners, or the empty text
 record ClusterFiles(
     String cluster,
     Map<String, String> hosts,
     String admin,
     Path directory,
-    List<String> checkNetworks) {
+    List<String> checkNetworks,
+    String branch) {
 
   static final String PROMETHEUS = "prometheus";
 
@@ -64,7 +66,9 @@ record ClusterFiles(
     Map<String, String> options =
         Map.of(
             "planner",
-            "--check-networks " + String.join(",", checkNetworks),
+            "--check-networks "
+                + String.join(",", checkNetworks)
+                + (branch.isEmpty() ? "" : " --branch " + branch),
             "enactor",
             "",
             "backup",

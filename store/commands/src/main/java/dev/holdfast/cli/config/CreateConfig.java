@@ -1,5 +1,6 @@
 package dev.holdfast.cli.config;
 
+import dev.holdfast.cli.console.BranchName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Hosts;
@@ -72,6 +73,14 @@ final class CreateConfig implements Callable<Integer> {
           "The networks of your backends. The planners check no others. Default: ${DEFAULT-VALUE}.")
   private List<String> checkNetworks;
 
+  @Option(
+      names = "--branch",
+      converter = BranchName.class,
+      paramLabel = "NAME",
+      description =
+          "The git branch whose commits the planners publish. Their directory must then be in a clone. Default: none, so that they also publish plain files.")
+  private String branch = "";
+
   @Override
   public Integer call() throws Exception {
     checked(cluster);
@@ -80,6 +89,9 @@ final class CreateConfig implements Callable<Integer> {
       checkNetworks.forEach(Network::of);
     } catch (IllegalArgumentException invalid) {
       throw CommandException.usage("--check-networks: " + invalid.getMessage());
+    }
+    if (branch.contains("'") || branch.contains("\"")) {
+      throw CommandException.usage("--branch: planner.env cannot hold a name with quotes.");
     }
     Map<String, String> hosts = new LinkedHashMap<>();
     for (String node : nodes) {
@@ -99,7 +111,7 @@ final class CreateConfig implements Callable<Integer> {
           "%s exists already, and keys are not overwritten. Choose another --directory."
               .formatted(target));
     }
-    new ClusterFiles(cluster, hosts, admin, target, checkNetworks).write();
+    new ClusterFiles(cluster, hosts, admin, target, checkNetworks, branch).write();
     spec.commandLine()
         .getOut()
         .println(

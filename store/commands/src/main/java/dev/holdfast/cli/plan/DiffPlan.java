@@ -124,7 +124,7 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
     PlanSource source = fileOptions.source(path);
     PlanFileReader reader = new PlanFileReader(client, source);
     PlannedContents files = reader.read();
-    FoundSource found = reader.findSource(sourceName, reading.message(), console::note);
+    FoundSource found = reader.findSource(sourceName, "", reading.message(), console::note);
     if (sourceName.isPresent() && found.membership().isEmpty()) {
       console.note(
           "The store has no source %s that you may read, so the files are shown as its first version. 'holdfast source list' lists the sources."

@@ -8,8 +8,11 @@ import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.HeadMessages;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Version;
+import dev.holdfast.source.VersionComparison;
 import dev.holdfast.v1.DiffPlanResponse;
+import dev.holdfast.v1.OutdatedZone;
 import dev.holdfast.v1.ReadOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +22,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The zones whose files may not replace their heads.
-record OutdatedFiles(String source, List<Refused> zones) {
+///
+/// @param isSuperseded whether a preview has found a commit or number that the source has left
+///   behind, as opposed to an edit or an unknown branch
+record OutdatedFiles(String source, List<Refused> zones, boolean isSuperseded) {
   private static final int CAUSES_SHOWN = 10;
 
   static OutdatedFiles of(DiffPlanResponse diff) {
@@ -31,8 +37,21 @@ record OutdatedFiles(String source, List<Refused> zones) {
                     DomainName.of(it.getZone()),
                     HeadMessages.standing(it.getStanding()),
                     VersionMessages.version(Field.FROM_NODE, it.getOwn()),
-                    Optional.of(VersionMessages.version(Field.FROM_NODE, it.getHead()))))
-            .toList());
+                    Optional.of(it)
+                        .filter(OutdatedZone::hasHead)
+                        .map(zone -> VersionMessages.version(Field.FROM_NODE, zone.getHead()))))
+            .toList(),
+        diff.getOutdatedZonesList().stream().anyMatch(OutdatedFiles::isSuperseded));
+  }
+
+  /// Between two edits of one commit, and between unversioned files, the order is only a guess.
+  private static boolean isSuperseded(OutdatedZone zone) {
+    Checkout own = VersionMessages.version(Field.FROM_NODE, zone.getOwn()).checkout();
+    Checkout head = VersionMessages.version(Field.FROM_NODE, zone.getHead()).checkout();
+    return zone.getRejected()
+        || (HeadMessages.standing(zone.getStanding()) == VersionComparison.BEHIND
+            && own.isOrdered()
+            && !own.key().equals(head.key()));
   }
 
   /// Asks the store, and changes nothing.
@@ -86,7 +105,7 @@ record OutdatedFiles(String source, List<Refused> zones) {
           "cannot be compared with the newest version of source %s. %s"
               .formatted(
                   source,
-                  zone.head().flatMap(it -> it.checkout().commit()).isPresent()
+                  zone.head().filter(it -> it.checkout().number() > 0).isEmpty()
                       ? "Run the command in a git clone, without --files-number."
                       : "Give them a higher number with --files-number.");
       case CONTESTED, OUTVOTED ->

@@ -2,6 +2,7 @@ package dev.holdfast.cli.plan;
 
 import dev.holdfast.agents.planfile.layout.NumberFile;
 import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Seconds;
 import java.nio.file.Path;
 import java.util.OptionalInt;
@@ -70,6 +71,14 @@ public final class PlanFileOptions {
       return NumberFile.parse(text)
           .orElseThrow(
               () -> new TypeConversionException("'%s' is not %s".formatted(text, NumberFile.FORM)));
+    }
+  }
+
+  /// @param branch the value of `--branch`, or the empty text
+  public void refuseNumberBeside(String branch) {
+    if (filesNumber != null && !branch.isEmpty()) {
+      throw CommandException.usage(
+          "--branch orders the files by their commit, and --files-number by a number. Give only one of them.");
     }
   }
 

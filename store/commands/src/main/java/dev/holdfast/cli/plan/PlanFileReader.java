@@ -8,7 +8,10 @@ import dev.holdfast.agents.planfile.PlanDirectory;
 import dev.holdfast.agents.planfile.contents.Delegation;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.agents.planner.CloneBranches;
 import dev.holdfast.agents.planner.FoundSource;
+import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.collection.SortedTable;
@@ -78,7 +81,8 @@ final class PlanFileReader implements Supplier<PlannedContents> {
 
   /// The source of the files that were read last. An unreadable repository only causes a warning,
   /// because the caller does not depend on the order of the files.
-  FoundSource findSource(Optional<String> named, ReadOptions read, Consumer<String> warnings)
+  FoundSource findSource(
+      Optional<String> named, String branch, ReadOptions read, Consumer<String> warnings)
       throws IOException {
 
     try (FilesCheckout checkout = checkout()) {
@@ -86,10 +90,12 @@ final class PlanFileReader implements Supplier<PlannedContents> {
           FoundSource.of(
               client,
               named,
+              branch,
               new DirectoryContents(contents, checkout.zones(), Optional.empty()),
               checkout,
               read);
       problem(checkout)
+          .or(checkout::unreadable)
           .filter(_ -> found.membership().isPresent())
           .ifPresent(it -> warnings.accept(UNCHECKED + it));
       return found;
@@ -98,9 +104,24 @@ final class PlanFileReader implements Supplier<PlannedContents> {
       return FoundSource.of(
           client,
           named,
+          branch,
           new DirectoryContents(contents, SortedTable.empty(), Optional.empty()),
           FilesHistory.NONE,
           read);
+    }
+  }
+
+  /// Ends the command unless the files that were read last are a clean commit of the branch.
+  void requireBranch(String branch) throws IOException {
+    try (FilesCheckout checkout = checkout()) {
+      Optional<String> objection =
+          new CloneBranches(checkout, branch, Optional.empty())
+              .firstObjection(checkout.zones().values());
+      if (objection.isPresent()) {
+        throw CommandException.refused(objection.get() + ".\nNo plan was submitted.");
+      }
+    } catch (UnreadableRepositoryException unreadable) {
+      throw new CommandException(ExitCode.REFUSED, unreadable.getMessage(), unreadable);
     }
   }
 

@@ -39,6 +39,9 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
       if (problem.isPresent()) {
         throw CommandException.refused(problem.get() + "\nNo plan was submitted.");
       }
+      checkout
+          .unreadable()
+          .ifPresent(it -> console.note("Warning: the files count as unversioned. " + it));
       return submit(
           new DirectoryContents(contents, checkout.zones(), Optional.empty()), checkout, goesBack);
     } catch (UnreadableRepositoryException unreadable) {
@@ -53,7 +56,7 @@ record SourceSubmitter(HoldfastClient client, Console console, SourceSubmission.
       accept(result.refused());
       result = attempt(files, history);
     }
-    refuse(new OutdatedFiles(request.source(), result.refused()), result.hasChanged());
+    refuse(new OutdatedFiles(request.source(), result.refused(), false), result.hasChanged());
     if (files.zones().values().stream().anyMatch(it -> !it.checkout().orElseThrow().isOrdered())) {
       console.note(
           "Some files have neither a commit nor a number, so the store refuses only those old versions that it has seen. Commit them to git, or add --files-number.");

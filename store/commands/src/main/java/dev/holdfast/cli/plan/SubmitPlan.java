@@ -2,10 +2,12 @@ package dev.holdfast.cli.plan;
 
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.agents.planner.SourceSubmission;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.console.BranchName;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -18,6 +20,7 @@ import dev.holdfast.mapping.RecordSetMessages;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.source.Membership;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.GetRecordSetsRequest;
@@ -57,7 +60,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  holdfast plan submit eu.example.yaml",
       "  holdfast plan submit plans/ --enact --atomic --reason 'new capacity'",
-      "  holdfast plan submit plans/ --source shop --enact",
+      "  holdfast plan submit plans/ --source shop --branch main --enact",
       "  holdfast plan submit config.yaml --create-zones ns1.example.,ns2.example.",
       PlanFileOptions.EXAMPLE,
       "  gone: []    # deletes the name, which needs an override of never-empty"
@@ -103,14 +106,22 @@ final class SubmitPlan extends ClusterCommand {
       paramLabel = "NAME",
       converter = SourceName.class,
       description =
-          "Submit the files as the next version of this source, which is one team's plan files. A directory must have all files of the source. Default: submit the files whatever their age, and retire no name.")
+          "Submit the files as the next version of this source, which is one team's plan files. A directory must have all files of the source. Default: submit the files as a manual change, unless a source knows their commit as outdated, and retire no name.")
   private Optional<String> sourceName = Optional.empty();
 
   @Option(
       names = "--go-back",
       description =
-          "With --source: accept the files although they are not newer than the source's last version. This needs the role operator.")
+          "Submit the files although they are not newer than their source's last version. With --source, they become that version, which needs the role operator.")
   private boolean goesBack;
+
+  @Option(
+      names = "--branch",
+      converter = BranchName.class,
+      paramLabel = "NAME",
+      description =
+          "Refuse the files unless they are a clean commit of this git branch. Default: also submit edits and other branches.")
+  private String branch = "";
 
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
   @Mixin private ResolverOptions resolvers = new ResolverOptions();
@@ -121,9 +132,7 @@ final class SubmitPlan extends ClusterCommand {
     if (!enact && (atomic || !overrides.ids().isEmpty())) {
       throw CommandException.usage("--atomic and --override need --enact.");
     }
-    if (goesBack && sourceName.isEmpty()) {
-      throw CommandException.usage("--go-back needs --source.");
-    }
+    fileOptions.refuseNumberBeside(branch);
     Progress progress = new Progress(console.err());
     progress.show("reading " + path);
     // Read once before a generation is drawn, so that bad files leave no open plan behind.
@@ -134,11 +143,14 @@ final class SubmitPlan extends ClusterCommand {
     contents.remarks().forEach(remark -> console.note(remark.toString()));
     refuseEmpty(contents);
     String why = reason.orElse("plan files in " + path.getFileName());
+    if (!branch.isEmpty()) {
+      files.requireBranch(branch);
+    }
     if (sourceName.isEmpty()) {
-      warnIfOutdated(client, console, files);
+      checkAge(client, console, files);
     } else if (!nameServers.isEmpty() && !goesBack) {
       // Refused files must not create their zones.
-      SourceSubmitter.refuse(outdated(client, console, files), false);
+      SourceSubmitter.refuse(OutdatedFiles.of(findSource(console, files), client), false);
     }
     if (!nameServers.isEmpty()) {
       createZones(client, console, contents, why);
@@ -167,28 +179,41 @@ final class SubmitPlan extends ClusterCommand {
         console, plan.getGeneration(), enact(client, plan.getGeneration(), why, false));
   }
 
-  private OutdatedFiles outdated(HoldfastClient client, Console console, PlanFileReader files)
-      throws IOException {
-    return OutdatedFiles.of(
-        files.findSource(sourceName, ReadOptions.getDefaultInstance(), console::note), client);
+  private FoundSource findSource(Console console, PlanFileReader files) throws IOException {
+    return files.findSource(sourceName, branch, ReadOptions.getDefaultInstance(), console::note);
   }
 
-  private void warnIfOutdated(HoldfastClient client, Console console, PlanFileReader files)
+  /// Files without `--source` go live as a manual change, which no planner repairs. So a repeated
+  /// job must not get that far.
+  private void checkAge(HoldfastClient client, Console console, PlanFileReader files)
       throws IOException {
+    FoundSource found;
     OutdatedFiles outdated;
     try {
-      outdated = outdated(client, console, files);
+      found = findSource(console, files);
+      outdated = OutdatedFiles.of(found, client);
     } catch (OverLimitException busy) {
       // The previews of others must not hold up a submission.
       console.note(PlanFileReader.UNCHECKED + busy.getMessage());
       return;
     }
-    if (!outdated.zones().isEmpty()) {
-      console.note("Warning: " + String.join("\n", outdated.lines()));
-      console.note(
-          "They are submitted all the same, as a manual change. With --source %s, the store refuses such files."
-              .formatted(outdated.source()));
+    if (outdated.zones().isEmpty()) {
+      return;
     }
+    String lines = String.join("\n", outdated.lines());
+    // The numbers of another team would say nothing about these files.
+    boolean isSameHistory =
+        found.membership().filter(Membership::isCertain).isPresent()
+            || outdated.zones().stream().allMatch(it -> it.own().checkout().commit().isPresent());
+    if (outdated.isSuperseded() && isSameHistory && !goesBack) {
+      throw CommandException.refused(
+          lines
+              + "\nNo plan was submitted. To make these files live all the same, as a manual change, add --go-back.");
+    }
+    console.note("Warning: " + lines);
+    console.note(
+        "They are submitted all the same, as a manual change. With --source %s, the store refuses such files."
+            .formatted(outdated.source()));
   }
 
   private ExitCode submitVersion(
@@ -202,7 +227,8 @@ final class SubmitPlan extends ClusterCommand {
             files.isWhole(),
             new SubmittedFiles(client, resolvers.addresses(), console::note)::resolved);
     SourceSubmission.Result result =
-        new SourceSubmitter(client, console, request).submit(files, contents, goesBack);
+        new SourceSubmitter(client, console, request.onBranch(branch))
+            .submit(files, contents, goesBack);
     ExitCode code = SourceSubmitter.isComplete(result) ? ExitCode.DONE : ExitCode.REFUSED;
     List<Plan> plans =
         result.waiting().stream().flatMap(it -> client.plans().find(it).stream()).toList();

@@ -8,9 +8,11 @@ import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.sources.VersionOrder;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.Offer;
+import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Version;
 import dev.holdfast.source.VersionComparison;
@@ -26,7 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Compares the versions of previewed files with the heads that the caller may read.
 public final class PreviewedVersions {
@@ -43,16 +47,26 @@ public final class PreviewedVersions {
   }
 
   static List<GitCommit> headCommits(State state, String source, Predicate<DomainName> isReadable) {
-    return state
-        .sources()
-        .of(source)
-        .filter(it -> isVisible(it, isReadable))
-        .map(it -> it.head().version().checkout())
-        .filter(it -> it.commit().isPresent())
+    List<Checkout> heads =
+        state
+            .sources()
+            .of(source)
+            .filter(it -> isVisible(it, isReadable))
+            .map(it -> it.head().version().checkout())
+            .toList();
+    Optional<Commit> last =
+        Optional.ofNullable(state.sources().byName().get(source))
+            .filter(_ -> !heads.isEmpty())
+            .flatMap(PreviewedVersions::lastCommit);
+    return Stream.concat(last.stream(), heads.stream().flatMap(it -> it.commit().stream()))
         .distinct()
         .limit(Limits.NAMES_PER_CALL)
-        .map(it -> VersionMessages.message(it).getCommit())
+        .map(it -> VersionMessages.message(Checkout.of(it)).getCommit())
         .toList();
+  }
+
+  private static Optional<Commit> lastCommit(Source source) {
+    return source.branch().flatMap(Branch::last);
   }
 
   public static List<OutdatedZone> outdated(
@@ -64,6 +78,7 @@ public final class PreviewedVersions {
           VersionMessages.ancestry(Field.of("files.ancestries"), one.getAncestry()));
     }
     Field field = Field.of("files.zones");
+    Optional<Source> source = Optional.ofNullable(state.sources().byName().get(files.getSource()));
     Set<DomainName> seen = new HashSet<>();
     List<OutdatedZone> outdated = new ArrayList<>();
     for (PreviewedZone one : files.getZonesList()) {
@@ -72,50 +87,58 @@ public final class PreviewedVersions {
         throw field.invalid("names %s twice".formatted(zone));
       }
       Version own = VersionMessages.version(field.child("version"), one.getVersion());
-      Optional<Version> head =
-          state
-              .sources()
-              .find(files.getSource(), zone)
-              .filter(it -> isVisible(it, isReadable))
-              .map(it -> it.head().version());
-      if (head.isEmpty()) {
-        continue;
-      }
-      Offer.OfZone offered =
-          new Offer.OfZone(
-              zone,
-              own.digest(),
-              own.isEdited(),
-              ancestries.getOrDefault(List.of(id(own), id(head.get())), Checkout.Ancestry.UNKNOWN),
-              false,
-              Optional.empty());
-      // As in every preview, the writer is taken to have all roles.
-      VersionComparison standing =
-          VersionOrder.judge(
-              state,
-              "",
-              new Offer(
-                  files.getSource(),
-                  "",
-                  state.revision(),
-                  own.checkout(),
-                  List.of(),
-                  List.of(offered)),
-              offered);
-      if (OUTDATED.contains(standing)) {
-        outdated.add(
-            OutdatedZone.newBuilder()
-                .setZone(zone.toString())
-                .setStanding(HeadMessages.message(standing))
-                .setOwn(VersionMessages.message(own))
-                .setHead(VersionMessages.message(head.get()))
-                .build());
+      SourceZone stored = state.sources().findOrPlaceholder(files.getSource(), zone);
+      if (source.isPresent() && isVisible(stored, isReadable)) {
+        compare(state, source.get(), stored, own, ancestries).ifPresent(outdated::add);
       }
     }
     return outdated;
   }
 
-  private static String id(Version version) {
-    return version.checkout().commit().map(Commit::id).orElse("");
+  /// Judges the version as that of a job.
+  private static Optional<OutdatedZone> compare(
+      State state,
+      Source source,
+      SourceZone stored,
+      Version own,
+      Map<List<String>, Checkout.Ancestry> ancestries) {
+    Version head = stored.head().version();
+    Optional<Commit> last = lastCommit(source);
+    Function<Optional<Commit>, Checkout.Ancestry> ancestry =
+        other ->
+            ancestries.getOrDefault(
+                List.of(id(own.checkout().commit()), id(other)), Checkout.Ancestry.UNKNOWN);
+    Offer.OfZone offered =
+        new Offer.OfZone(
+            stored.zone(),
+            own.digest(),
+            own.isEdited(),
+            ancestry.apply(head.checkout().commit()),
+            false,
+            Optional.empty());
+    Offer offer =
+        new Offer(source.name(), "", state.revision(), own.checkout(), List.of(), List.of(offered))
+            .with(
+                new Offer.BranchCheck(
+                    last.map(Commit::key).orElse(""), ancestry.apply(last), false, false));
+    // As in every preview, the writer is taken to have all roles.
+    VersionComparison standing = VersionOrder.judge(state, "", offer, offered);
+    if (!OUTDATED.contains(standing)) {
+      return Optional.empty();
+    }
+    OutdatedZone.Builder message =
+        OutdatedZone.newBuilder()
+            .setZone(stored.zone().toString())
+            .setStanding(HeadMessages.message(standing))
+            .setOwn(VersionMessages.message(own))
+            .setRejected(source.rejected().contains(own.checkout().key()));
+    if (!stored.head().isPlaceholder()) {
+      message.setHead(VersionMessages.message(head));
+    }
+    return Optional.of(message.build());
+  }
+
+  private static String id(Optional<Commit> commit) {
+    return commit.map(Commit::id).orElse("");
   }
 }
