@@ -45,6 +45,7 @@ final class NewerFields {
           field("ImportZoneRequest.seal", 8),
           field("ListBackendsRequest.name", 8),
           field("ListDriftRequest.name", 8),
+          field("OpenPlanRequest.atomic", 9),
           field("OpenPlanRequest.files", 8),
           field("SealPlanRequest.offer", 8),
           field("GiveBackRequest.rejected_of_plan", 8),

@@ -93,11 +93,17 @@ final class PlanMutations {
         Mutation.of(
             "an atomic plan enacted in part",
             "EnactPlan",
-            edit("protocol/plans/Enactment.java", "command.mode()", "Command.Mode.INDEPENDENT")),
+            edit(
+                "protocol/plans/Enactment.java",
+                "AtomicPlans.mode(plan, command)",
+                "Command.Mode.INDEPENDENT")),
         Mutation.of(
             "an independent plan held up by one endpoint",
             "EnactPlan",
-            edit("protocol/plans/Enactment.java", "command.mode()", "Command.Mode.ATOMIC")),
+            edit(
+                "protocol/plans/Enactment.java",
+                "AtomicPlans.mode(plan, command)",
+                "Command.Mode.ATOMIC")),
         Mutation.of(
             "a plan enacted whatever was reviewed",
             "EnactPlan",

@@ -31,7 +31,8 @@ public final class PlannerMessages {
             .setPlanner(origin.planner())
             .setFilesVersion(message(origin.files()))
             .setKeepsHandEdits(origin.keepsHandEdits())
-            .setStatesDefinitions(origin.statesDefinitions());
+            .setStatesDefinitions(origin.statesDefinitions())
+            .setAtomic(origin.atomicity().isPresent());
     origin.sourceFiles().map(VersionMessages::message).ifPresent(request::setFiles);
     return request;
   }
@@ -101,7 +102,8 @@ public final class PlannerMessages {
     if (request.getSource() == PlanSource.UNRECOGNIZED) {
       throw Field.of("source").invalid("is not a source that this node knows");
     }
-    boolean needsOrigin = request.getStatesDefinitions() || request.hasFiles();
+    boolean needsOrigin =
+        request.getStatesDefinitions() || request.hasFiles() || request.getAtomic();
     Optional<PlanOrigin.Source> source =
         source(request.getSource())
             .or(() -> Optional.of(PlanOrigin.Source.OTHER).filter(_ -> needsOrigin));
@@ -111,14 +113,15 @@ public final class PlannerMessages {
     return new Command.OpenPlan(
         source.map(stated ->
             new PlanOrigin(
-                stated,
-                planner,
-                files,
-                request.getKeepsHandEdits(),
-                request.getStatesDefinitions(),
-                Optional.of(request.getFiles())
-                    .filter(_ -> request.hasFiles())
-                    .map(it -> VersionMessages.files(Field.of("files"), it)))));
+                    stated,
+                    planner,
+                    files,
+                    request.getKeepsHandEdits(),
+                    request.getStatesDefinitions(),
+                    Optional.of(request.getFiles())
+                        .filter(_ -> request.hasFiles())
+                        .map(it -> VersionMessages.files(Field.of("files"), it)))
+                .atomicIf(request.getAtomic())));
   }
 
   static Optional<PlanOrigin.Source> source(PlanSource message) {
@@ -201,6 +204,8 @@ public final class PlannerMessages {
           DRIFT_CAUSE_FILES_NOT_COMPARABLE,
           DRIFT_CAUSE_FILES_CONTESTED,
           DRIFT_CAUSE_DEAD_ANSWER,
+          DRIFT_CAUSE_ATOMIC_PLAN,
+          DRIFT_CAUSE_NAME_ORDER,
           DRIFT_CAUSE_FILES_NOT_LIVE,
           DRIFT_CAUSE_FROZEN,
           DRIFT_CAUSE_REFUSED_BY_GUARD,

@@ -172,12 +172,13 @@ record Samples(int n) {
 
   PlanOrigin origin() {
     return new PlanOrigin(
-        oneOf(PlanOrigin.Source.values()),
-        "planner-1",
-        new FilesVersion(-1, 2),
-        flag(1),
-        flag(2),
-        Optional.of(new SourceFiles("dns", checkout(), flag(3))).filter(_ -> n > 2));
+            oneOf(PlanOrigin.Source.values()),
+            "planner-1",
+            new FilesVersion(-1, 2),
+            flag(1),
+            flag(2),
+            Optional.of(new SourceFiles("dns", checkout(), flag(3))).filter(_ -> n > 2))
+        .atomicIf(flag(1));
   }
 
   private Checkout checkout() {

@@ -159,7 +159,12 @@ public enum Feature {
 
   /// A refused name takes no use of an override, and the deletion of an ALIAS is charged to one
   /// budget even if its target lacks an address family.
-  SINGLE_CHARGES(9);
+  SINGLE_CHARGES(9),
+
+  /// A plan can be atomic, and the plan of an import goes live only by that import.
+  ATOMIC_PLANS(9),
+  /// A new name waits for its new parent, and for held names from which it would hide a wildcard.
+  PARENTS_FIRST(9);
 
   private final int format;
 

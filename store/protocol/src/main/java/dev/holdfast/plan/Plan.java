@@ -23,6 +23,15 @@ public sealed interface Plan {
     return PlanOrigin.of(stated(), opened());
   }
 
+  /// Whether the plan goes live only as a whole.
+  default boolean isAtomic() {
+    return stated().flatMap(PlanOrigin::atomicity).isPresent();
+  }
+
+  default boolean is(Atomicity status) {
+    return stated().flatMap(PlanOrigin::atomicity).filter(status::equals).isPresent();
+  }
+
   /// The digest of its contents: final once sealed, and kept after cleanup.
   Digest digest();
 
@@ -71,6 +80,10 @@ public sealed interface Plan {
       PlanContents contents,
       Optional<PlanOrigin> stated)
       implements Plan {
+
+    public Sealed with(Atomicity status) {
+      return new Sealed(generation, opened, sealed, contents, Optional.of(origin().with(status)));
+    }
 
     public boolean statesDefinitions() {
       return stated.isPresent() && stated.get().statesDefinitions();

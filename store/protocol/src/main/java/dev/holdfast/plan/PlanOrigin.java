@@ -20,13 +20,15 @@ import java.util.regex.Pattern;
 /// @param statesDefinitions whether its maker knows definitions, so that a name without one is
 ///   static
 /// @param sourceFiles present if the plan moves the heads of a source
+/// @param atomicity present if no part of the plan may go live without the rest
 public record PlanOrigin(
     Source source,
     String planner,
     FilesVersion files,
     boolean keepsHandEdits,
     @Since(value = Feature.DEFINITIONS, dispensable = true) boolean statesDefinitions,
-    @Since(Feature.SOURCES) Optional<SourceFiles> sourceFiles) {
+    @Since(Feature.SOURCES) Optional<SourceFiles> sourceFiles,
+    @Since(Feature.ATOMIC_PLANS) Optional<Atomicity> atomicity) {
 
   /// The origin of a plan that no planner made.
   public static final PlanOrigin OTHER =
@@ -47,6 +49,17 @@ public record PlanOrigin(
 
   public PlanOrigin {
     files = new FilesVersion(files.digest(), files.since(), sourceFiles.isPresent());
+  }
+
+  /// The origin of a plan that is not atomic.
+  public PlanOrigin(
+      Source source,
+      String planner,
+      FilesVersion files,
+      boolean keepsHandEdits,
+      boolean statesDefinitions,
+      Optional<SourceFiles> sourceFiles) {
+    this(source, planner, files, keepsHandEdits, statesDefinitions, sourceFiles, Optional.empty());
   }
 
   public PlanOrigin(
@@ -83,6 +96,22 @@ public record PlanOrigin(
   /// Whether the plan states what plan files want, so that it is no manual change.
   public boolean followsFiles() {
     return isPlanner() || sourceFiles.isPresent();
+  }
+
+  public PlanOrigin with(Atomicity status) {
+    return new PlanOrigin(
+        source,
+        planner,
+        files,
+        keepsHandEdits,
+        statesDefinitions,
+        sourceFiles,
+        Optional.of(status));
+  }
+
+  /// This origin for a new plan, which is atomic if `isAtomic` is true.
+  public PlanOrigin atomicIf(boolean isAtomic) {
+    return isAtomic ? with(Atomicity.PENDING) : this;
   }
 
   public boolean isPlanner() {

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.legacy.OldAuditTexts;
 import dev.holdfast.protocol.legacy.OldRefusalTexts;
 import dev.holdfast.protocol.legacy.Upgrade;
+import dev.holdfast.protocol.plans.AtomicPlans;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.sources.HeadLiveness;
 import dev.holdfast.protocol.state.AuditEntry;
@@ -102,7 +103,9 @@ public final class Protocol {
             PlanEffects.updated(state, Voting.withRoles(state, done.state()), command),
             command,
             change);
-    return counted == done.state() ? done : new Transition(counted, done.outcome(), done.events());
+    Transition all =
+        counted == done.state() ? done : new Transition(counted, done.outcome(), done.events());
+    return AtomicPlans.settled(state, all, command, change);
   }
 
   /// Returns the earlier reply if this is the same request again, and a refusal if a different

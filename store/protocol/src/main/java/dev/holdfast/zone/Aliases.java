@@ -40,6 +40,12 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget, int f
     return targets;
   }
 
+  /// Whether some endpoint leads to a name below `top`.
+  public boolean leadBelow(DomainName top) {
+    DomainName first = byTarget.higherKey(top);
+    return first != null && first.isWithin(top);
+  }
+
   /// Whether some endpoint leads to a name at or below `top`.
   public boolean leadInto(DomainName top) {
     DomainName first = byTarget.ceilingKey(top);

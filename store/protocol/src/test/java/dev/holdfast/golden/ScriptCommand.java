@@ -143,8 +143,11 @@ final class ScriptCommand {
   }
 
   /// `open files` and `open health` are a planner's plans. With `keeping`, such a plan leaves
-  /// manual changes in force.
+  /// manual changes in force. `open atomic` is the atomic plan of a person.
   private PlanOrigin origin(String source) {
+    if (source.equals("atomic")) {
+      return PlanOrigin.OTHER.atomicIf(true);
+    }
     return new PlanOrigin(
         PlanOrigin.Source.valueOf(source.toUpperCase(Locale.ROOT)),
         "planner",
@@ -217,7 +220,12 @@ final class ScriptCommand {
             ? Digest.ofContent(new byte[0])
             : state.plans().find(number(0)).map(Plan::digest).orElse(Digest.ofContent(new byte[0]));
     return new Command.SealPlan(
-        number(0), digest, words.contains("miscounted") ? endpoints + 1 : endpoints, recordSets);
+        number(0),
+        digest,
+        words.contains("miscounted") ? endpoints + 1 : endpoints,
+        recordSets,
+        Optional.empty(),
+        words.contains("for-import"));
   }
 
   private Command enact() {

@@ -65,6 +65,9 @@ final class FormatStory {
     settings();
     repetitions();
     outdated();
+    if (has(Feature.ATOMIC_PLANS)) {
+      new AtomicPlansStory(this).run();
+    }
     freezes();
     leftOpen();
     if (format >= 2) {
@@ -88,6 +91,7 @@ final class FormatStory {
     if (format >= 8) {
       new FormatEightStory(this).run();
     }
+
     if (has(Feature.OVERRIDES_FOR_PLANS)) {
       new GuardsStory(this).run();
     }

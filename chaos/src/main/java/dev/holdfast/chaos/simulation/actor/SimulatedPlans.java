@@ -45,11 +45,13 @@ public record SimulatedPlans(StoreCalls client, Duration openOlderThan) implemen
     var endpoints = sealed(state, generation).contents().endpoints();
     var rest = token.isEmpty() ? endpoints : endpoints.tailMap(DomainName.of(token), false);
     if (rest.isEmpty()) {
-      return new Waiting(List.of(), "");
+      return new Waiting(List.of(), "", List.of());
     }
     DomainName owner = rest.keySet().iterator().next();
     long live = state.zones().enclosing(owner).map(zone -> zone.generationAt(owner)).orElse(0L);
-    return new Waiting(live < generation ? List.of(owner.toString()) : List.of(), owner.toString());
+    List<String> page = live < generation ? List.of(owner.toString()) : List.of();
+    return new Waiting(
+        page, owner.toString(), state.zones().find(owner).isPresent() ? page : List.of());
   }
 
   private static Plan.Sealed sealed(State state, long generation) {

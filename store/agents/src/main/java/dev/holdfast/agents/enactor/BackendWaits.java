@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.stream.Gatherers;
 
-/// The names at which plans wait for their backends. The enactor previews a few of them between its
-/// passes.
+/// The names at which plans wait for their backends, or for other new names. The enactor previews a
+/// few of them between its passes.
 ///
 /// No event ends such a wait, because it depends on health states, drains and the answers of other
 /// names. An event for each of these would let one flapping backend start passes without end.
@@ -23,8 +23,12 @@ final class BackendWaits {
 
   private final SequencedSet<Batch> batches = new LinkedHashSet<>();
 
-  /// Whether the refusal ends by itself once the backends are known to work.
+  /// Whether the refusal ends without an event, when backends work or another name goes live.
   static boolean isWait(Refusal refusal) {
+    return isForBackends(refusal) || refusal.getRule().equals(Rule.NAME_ORDER);
+  }
+
+  static boolean isForBackends(Refusal refusal) {
     return refusal.getRule().equals(Rule.UNCHECKED) || refusal.getRule().equals(Guards.DEAD_ANSWER);
   }
 

@@ -11,6 +11,7 @@ import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.v1.CleanUpResponse;
 import dev.holdfast.v1.EnactPlanResponse;
+import dev.holdfast.v1.PlanAtomicity;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.Verdict;
 import java.util.ArrayDeque;
@@ -33,6 +34,8 @@ import org.slf4j.LoggerFactory;
 /// the endpoints that no newer plan names. Afterwards, every endpoint has the newest sealed plan
 /// that names it, or a refusal has been logged. Finally the pass requests a cleanup if there may be
 /// plans to delete.
+///
+/// Every enactor writes an atomic plan in one step, and leaves the plan of an import alone.
 ///
 /// An atomic enactor writes the remaining endpoints of each plan in one step. The failover of an
 /// earlier release is the exception: it is always written endpoint by endpoint, so that one refused
@@ -173,6 +176,9 @@ public final class EnactorPass {
   /// @return false if it stopped early for a new plan
   private boolean process(List<Long> newer, long generation, BooleanSupplier hasNewPlan)
       throws InterruptedException {
+    if (plans.atomicity(generation) == PlanAtomicity.PLAN_ATOMICITY_IMPORT) {
+      return true;
+    }
     boolean failedBefore = failed.remove(generation);
     try {
       if (begun.containsKey(generation)) {
@@ -206,7 +212,7 @@ public final class EnactorPass {
       return false;
     }
     SealedPlans.Progress progress =
-        plans.progress(generation, options.atomic() && !plans.isFailOver(generation), hasNewPlan);
+        plans.progress(generation, isWrittenTogether(generation), hasNewPlan);
     // A newer plan that this enactor cannot write takes no endpoints from this one.
     return Collections.disjoint(progress.newer(), failed)
         && switch (progress.kind()) {
@@ -239,14 +245,20 @@ public final class EnactorPass {
     if (own.isEmpty()) {
       return true;
     }
-    if (options.atomic() && !plans.isFailOver(generation)) {
+    if (isWrittenTogether(generation)) {
       return writeTogether(generation, own, isRetry) || write(newer, generation, hasNewPlan);
     }
     long newest = newer.isEmpty() ? generation : newer.getFirst();
-    SlicedPlan plan = new SlicedPlan(own, options.sliceSize(), newest, isRetry, order);
+    SlicedPlan plan =
+        new SlicedPlan(own, read.apexes(), options.sliceSize(), newest, isRetry, order);
     hook.reached(new EnactorStep.TookPlan(generation, plan.endpoints()));
     begun.put(generation, plan);
     return writeSlices(newer, generation, hasNewPlan);
+  }
+
+  private boolean isWrittenTogether(long generation) {
+    return plans.atomicity(generation) == PlanAtomicity.PLAN_ATOMICITY_PENDING
+        || (options.atomic() && !plans.isFailOver(generation));
   }
 
   /// An older plan that was refused as a whole may pass without the endpoints of a newer one.
@@ -439,7 +451,9 @@ public final class EnactorPass {
       refusalsByRule.merge(refusal.getRule(), 1, Integer::sum);
       if (logged.isNew(generation, refusal)) {
         hasNewRefusals = true;
-        if (refusal.getCause().equals("stage-full") || refusal.getRule().equals(Rule.UNCHECKED)) {
+        if (refusal.getCause().equals("stage-full")
+            || refusal.getRule().equals(Rule.UNCHECKED)
+            || refusal.getRule().equals(Rule.NAME_ORDER)) {
           log.info("Plan {} waits: {}.", generation, refusal.getMessage());
         } else if (refusal.getRule().equals(Guards.DEAD_ANSWER)) {
           log.warn("Plan {} waits: {}.", generation, refusal.getMessage());
@@ -454,6 +468,7 @@ public final class EnactorPass {
         if (count > LoggedRefusals.LINES_PER_RULE
             && !rulesBefore.contains(rule)
             && !rule.equals(Rule.UNCHECKED)
+            && !rule.equals(Rule.NAME_ORDER)
             && !Guards.OF_ZONES.contains(rule)) {
           log.warn(
               "Plan {}: {} by {}.",
@@ -557,6 +572,7 @@ public final class EnactorPass {
     /// @param order puts the slices into the order in which they are written
     SlicedPlan(
         List<String> endpoints,
+        Set<String> apexes,
         int size,
         long newest,
         boolean isRetry,
@@ -564,20 +580,16 @@ public final class EnactorPass {
       this.isRetry = isRetry;
       this.newest = newest;
       // An apex must not be the first name of a rollout. The store sees to that within one slice.
-      // Across slices, the names that have others below them go last, the outermost at the end.
-      List<String> leaves = new ArrayList<>();
-      List<String> parents = new ArrayList<>();
-      for (int i = 0; i < endpoints.size(); i++) {
-        String name = endpoints.get(i);
-        boolean isParent =
-            i + 1 < endpoints.size()
-                && (name.equals(".") || endpoints.get(i + 1).endsWith("." + name));
-        (isParent && endpoints.size() > size ? parents : leaves).add(name);
+      // Across slices, the apexes go last, the outermost at the end.
+      List<String> first = new ArrayList<>();
+      List<String> last = new ArrayList<>();
+      for (String name : endpoints) {
+        (apexes.contains(name) && endpoints.size() > size ? last : first).add(name);
       }
-      List<List<String>> slices = sliced(leaves, size);
+      List<List<String>> slices = sliced(first, size);
       order.accept(slices);
       remaining.addAll(slices);
-      remaining.addAll(sliced(parents, size).reversed());
+      remaining.addAll(sliced(last, size).reversed());
     }
 
     private static List<List<String>> sliced(List<String> names, int size) {
@@ -658,6 +670,7 @@ public final class EnactorPass {
     private final SealedPlans plans;
     private final long generation;
     private final List<String> names = new ArrayList<>();
+    private final Set<String> apexes = new HashSet<>();
     private String next = "";
     private boolean complete;
 
@@ -679,6 +692,7 @@ public final class EnactorPass {
       while (!complete) {
         SealedPlans.Waiting page = plans.waiting(generation, next);
         names.addAll(page.endpoints());
+        apexes.addAll(page.apexes());
         next = page.next();
         complete = next.isEmpty();
         if (!complete && hasNewPlan.getAsBoolean()) {
@@ -686,6 +700,10 @@ public final class EnactorPass {
         }
       }
       return true;
+    }
+
+    Set<String> apexes() {
+      return apexes;
     }
 
     /// The names that have been read, in canonical order.

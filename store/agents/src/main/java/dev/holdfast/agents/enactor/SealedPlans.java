@@ -1,6 +1,7 @@
 package dev.holdfast.agents.enactor;
 
 import dev.holdfast.v1.CleanUpResponse;
+import dev.holdfast.v1.PlanAtomicity;
 import dev.holdfast.v1.PlanProgress;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -15,6 +16,11 @@ public interface SealedPlans {
   /// Whether a plan that [#newestFirst] has listed was made because the health of backends changed.
   boolean isFailOver(long generation);
 
+  /// Whether a plan that [#newestFirst] has listed goes live only as a whole.
+  default PlanAtomicity atomicity(long generation) {
+    return PlanAtomicity.PLAN_ATOMICITY_UNSPECIFIED;
+  }
+
   /// One page of the endpoints that wait for the plan, in canonical order. An endpoint waits if an
   /// older generation is live there, or none.
   ///
@@ -22,7 +28,8 @@ public interface SealedPlans {
   Waiting waiting(long generation, String token);
 
   /// @param next the token of the next page; empty if this is the last one
-  record Waiting(List<String> endpoints, String next) {}
+  /// @param apexes those of `endpoints` that are the apex of a zone
+  record Waiting(List<String> endpoints, String next, List<String> apexes) {}
 
   /// Whether the plan is known to be live at this endpoint. The answer may lag behind the store.
   default boolean isLive(long generation, String endpoint) {

@@ -19,6 +19,7 @@ import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.PlanAtomicity;
 import dev.holdfast.v1.PlanProgress;
 import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlanState;
@@ -94,6 +95,11 @@ public final class StoredPlans implements SealedPlans {
     return sealed.get(generation).getSource() == PlanSource.PLAN_SOURCE_HEALTH;
   }
 
+  @Override
+  public PlanAtomicity atomicity(long generation) {
+    return sealed.get(generation).getAtomicity();
+  }
+
   private List<Plan> in(PlanState state) {
     ListPlansRequest request =
         ListPlansRequest.newBuilder().addStates(state).setRead(read()).build();
@@ -119,7 +125,8 @@ public final class StoredPlans implements SealedPlans {
     GetPlanResponse page = unlessGone(() -> client.plans().page(request));
     return new Waiting(
         page.getEndpointsList().stream().map(PlannedEndpoint::getName).toList(),
-        page.getNextPageToken());
+        page.getNextPageToken(),
+        page.getApexesList());
   }
 
   /// An atomic enactor tries again only if some endpoint would pass by itself, so it asks for that
@@ -173,6 +180,10 @@ public final class StoredPlans implements SealedPlans {
 
   @Override
   public Due due(long generation, List<String> endpoints) {
+    if (endpoints.size() > Limits.NAMES_PER_CALL
+        && atomicity(generation) == PlanAtomicity.PLAN_ATOMICITY_PENDING) {
+      return dueAsAWhole(generation, endpoints);
+    }
     List<String> due = new ArrayList<>();
     long oldest = Long.MAX_VALUE;
     boolean waitsForChecks = false;
@@ -185,11 +196,30 @@ public final class StoredPlans implements SealedPlans {
             .forEach(due::add);
         List<String> waiting = waitingIn(page);
         waits.add(generation, waiting);
-        waitsForChecks |= !waiting.isEmpty();
+        waitsForChecks |=
+            page.getEndpointsList().stream()
+                .flatMap(it -> it.getRefusalsList().stream())
+                .anyMatch(BackendWaits::isForBackends);
         oldest = Math.min(oldest, page.getHeader().getRevision());
       }
     }
     return new Due(due, oldest, waitsForChecks);
+  }
+
+  /// The store refuses every part of an atomic plan, also in a preview. The counts on the first
+  /// page of a preview cover the whole plan.
+  private Due dueAsAWhole(long generation, List<String> endpoints) {
+    DiffPlanRequest request =
+        DiffPlanRequest.newBuilder()
+            .setGeneration(generation)
+            .setPage(PageRequest.newBuilder().setPageSize(1))
+            .build();
+    DiffPlanResponse whole = unlessGone(() -> client.plans().diff(request));
+    boolean isDue =
+        whole.getWouldEnactCount() == endpoints.size()
+            && whole.getWouldRefuseCount() == 0
+            && whole.getChangeRefusalsCount() == 0;
+    return new Due(isDue ? endpoints : List.of(), whole.getHeader().getRevision());
   }
 
   private List<DiffPlanResponse> diff(long generation, List<String> endpoints) {

@@ -22,6 +22,8 @@ import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -36,7 +38,13 @@ public final class Enactment {
     if (refusal.isPresent()) {
       return Transition.refused(state, refusal.get());
     }
-    LiveWriter.Result written = write(state, plan(state, command), command, change);
+    Plan.Sealed plan = plan(state, command);
+    Optional<Refusal> ofPart = AtomicPlans.refusalOfEnactment(state, plan, command);
+    if (ofPart.isPresent()) {
+      return Transition.refused(state, ofPart.get());
+    }
+    LiveWriter.Result written =
+        write(state, plan, command, AtomicPlans.mode(plan, command), change);
     if (written.refused()) {
       return Transition.of(state, new Outcome.Refused(written.refusals()));
     }
@@ -64,16 +72,34 @@ public final class Enactment {
     return (Plan.Sealed) state.plans().find(command.generation()).orElseThrow();
   }
 
+  /// @param mode replaces that of `command`
   static LiveWriter.Result write(
-      State state, Plan.Sealed plan, Command.EnactPlan command, Change change) {
-    long generation = plan.generation();
-    OverrideUse overrides = OverrideUse.ofEnactment(state, command.overrides(), generation);
-    LiveWriter writer =
-        new LiveWriter(state, Writer.of(plan), generation, command.mode(), overrides, change);
+      State state, Plan.Sealed plan, Command.EnactPlan command, Command.Mode mode, Change change) {
+    NameOrder order = new NameOrder(state, plan);
+    LiveWriter.Result written;
+    do {
+      OverrideUse overrides =
+          OverrideUse.ofEnactment(state, command.overrides(), plan.generation());
+      LiveWriter writer =
+          new LiveWriter(state, Writer.of(plan), plan.generation(), mode, overrides, change);
+      writeInOrder(state, plan, command, order, writer);
+      written = writer.conclude();
+    } while (!written.refused() && order.hasHiddenWildcard(written));
+    return written;
+  }
+
+  private static void writeInOrder(
+      State state,
+      Plan.Sealed plan,
+      Command.EnactPlan command,
+      NameOrder order,
+      LiveWriter writer) {
     NameLookup names = new NameLookup(state.zones());
     Predicate<DomainName> isSelected = command.wantedOnly() ? wanted(state, plan) : _ -> true;
     // The apex is a zone's most important name, so it must not be the first to try a change.
     List<NameState> apexes = new ArrayList<>();
+    // A command may list a name before the parent for which it waits.
+    SortedMap<DomainName, NameState> postponed = new TreeMap<>();
     BiConsumer<DomainName, RecordSets> writeIfSelected =
         (owner, contents) -> {
           if (isSelected.test(owner)) {
@@ -81,8 +107,10 @@ public final class Enactment {
             if (state.has(Feature.DEFINITIONS)
                 && name.zone().filter(it -> it.isStaged() && it.name().equals(owner)).isPresent()) {
               apexes.add(name);
-            } else {
+            } else if (order.refusals(name, writer::hasWritten).isEmpty()) {
               write(writer, plan, owner, contents, name);
+            } else {
+              postponed.put(owner, name);
             }
           }
         };
@@ -95,14 +123,20 @@ public final class Enactment {
           if (contents != null) {
             writeIfSelected.accept(owner, contents);
           } else if (isSelected.test(owner)) {
-            writer.refuse(new Refusal.NotInPlan(owner, generation));
+            writer.refuse(new Refusal.NotInPlan(owner, plan.generation()));
           }
         }
       }
     }
+    postponed.forEach((owner, name) -> {
+      List<Refusal> waits = order.refusals(name, writer::hasWritten);
+      waits.forEach(writer::refuse);
+      if (waits.isEmpty()) {
+        write(writer, plan, owner, plan.contents().endpoints().get(owner), name);
+      }
+    });
     apexes.forEach(apex ->
         write(writer, plan, apex.owner(), plan.contents().endpoints().get(apex.owner()), apex));
-    return writer.conclude();
   }
 
   private static void write(
@@ -118,7 +152,7 @@ public final class Enactment {
   }
 
   /// Selects the endpoints that wait for the plan, and that no newer plan names.
-  private static Predicate<DomainName> wanted(State state, Plan.Sealed plan) {
+  static Predicate<DomainName> wanted(State state, Plan.Sealed plan) {
     NameLookup names = new NameLookup(state.zones());
     Coverage coverage = new Coverage(state.plans(), List.of(plan));
     return owner ->

@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.plans;
 
+import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -26,6 +27,8 @@ public sealed interface PlanLookup<P extends Plan> {
     return switch (plan) {
       case null -> new Missing<>(unknown(state, generation, needed));
       case Plan found when stage.isInstance(found) -> new Found<>(stage.cast(found));
+      case Plan.Cleaned cleaned when cleaned.is(Atomicity.OVERTAKEN) ->
+          new Missing<>(new Refusal.AtomicPlanOvertaken(generation, cleaned.cleaned().at()));
       case Plan.Cleaned cleaned ->
           new Missing<>(new Refusal.PlanCleaned(generation, needed, cleaned.cleaned().at()));
       case Plan.Open _ -> new Missing<>(new Refusal.PlanNotSealed(generation));

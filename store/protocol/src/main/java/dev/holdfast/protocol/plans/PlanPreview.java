@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.plans;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
@@ -86,13 +87,23 @@ public final class PlanPreview {
   public static PlanPreview of(State before, Command.EnactPlan command, Instant now) {
     State state = before.at(now);
     Plan.Sealed plan = Enactment.plan(state, command);
+    PlanPreview preview = inMode(state, plan, command, AtomicPlans.mode(plan, command));
+    Optional<Refusal> ofPart = AtomicPlans.refusalOfEnactment(state, plan, command);
+    if (ofPart.isPresent()) {
+      preview.refuseAll(state, command.scope(), ofPart.get());
+    } else if (plan.is(Atomicity.PENDING)
+        && preview.after == state
+        && command.scope() instanceof Command.Scope.Named) {
+      // An enactor of an earlier release would send the names that pass, again and again.
+      preview.refuseAll(state, command.scope(), new Refusal.PartOfAtomicPlan(plan.generation()));
+    }
+    return preview;
+  }
+
+  private static PlanPreview inMode(
+      State state, Plan.Sealed plan, Command.EnactPlan command, Command.Mode mode) {
     PlanPreview preview = new PlanPreview(state, plan);
-    List<DomainName> waiting =
-        preview.passFence(
-            switch (command.scope()) {
-              case Command.Scope.All() -> plan.contents().endpoints().keySet();
-              case Command.Scope.Named(var endpoints) -> endpoints;
-            });
+    List<DomainName> waiting = preview.passFence(preview.namesIn(command.scope()));
     Command.EnactPlan rest =
         new Command.EnactPlan(
             plan.generation(),
@@ -100,18 +111,45 @@ public final class PlanPreview {
             command.mode(),
             command.overrides());
     Change change = new Change("", "", state.clock(), state.revision() + 1);
-    preview.assignRefusals(waiting, Enactment.write(state, plan, rest, change));
+    preview.assignRefusals(waiting, Enactment.write(state, plan, rest, mode, change));
     return preview;
   }
 
-  /// Previews some names of a plan as an enactor writes them by default: each by itself.
+  /// Previews some names of a plan as an enactor writes them by default: each by itself, unless the
+  /// plan is atomic.
   public static PlanPreview ofSlice(
       State state, Plan.Sealed plan, List<DomainName> owners, Instant now) {
-    Command.Scope scope = new Command.Scope.Named(owners);
-    return of(
-        state,
-        new Command.EnactPlan(plan.generation(), scope, Command.Mode.INDEPENDENT, List.of()),
-        now);
+    return of(state, slice(plan, owners), now);
+  }
+
+  /// Finds the obstacles of single names, as if the plan were not atomic.
+  public static PlanPreview ofEachName(
+      State state, Plan.Sealed plan, List<DomainName> owners, Instant now) {
+    return inMode(state.at(now), plan, slice(plan, owners), Command.Mode.INDEPENDENT);
+  }
+
+  private static Command.EnactPlan slice(Plan.Sealed plan, List<DomainName> owners) {
+    return new Command.EnactPlan(
+        plan.generation(), new Command.Scope.Named(owners), Command.Mode.INDEPENDENT, List.of());
+  }
+
+  private Collection<DomainName> namesIn(Command.Scope scope) {
+    return switch (scope) {
+      case Command.Scope.All() -> plan.contents().endpoints().keySet();
+      case Command.Scope.Named(var endpoints) -> endpoints;
+    };
+  }
+
+  /// Gives `refusal` to each waiting name that has none of its own.
+  private void refuseAll(State before, Command.Scope scope, Refusal refusal) {
+    after = before;
+    List<Refusal> shared = List.of(refusal);
+    NameLookup names = new NameLookup(zones);
+    for (DomainName owner : namesIn(scope)) {
+      if (Fence.admits(generation(), names.at(owner))) {
+        refused.putIfAbsent(owner, shared);
+      }
+    }
   }
 
   /// Returns the names that the fence admits, and counts the others. An old plan may be overtaken
@@ -169,8 +207,8 @@ public final class PlanPreview {
   }
 
   /// The verdict on one name in the command's scope. A name that passes still stays as it is if
-  /// there are [#refusalsOfWholeChange], or if the command is atomic and another name does not
-  /// pass.
+  /// there are [#refusalsOfWholeChange], or if the command or the plan is atomic and another name
+  /// does not pass.
   public Verdict at(DomainName owner) {
     NameState name = zones.at(owner);
     if (Fence.isAlreadyLive(generation(), name)) {

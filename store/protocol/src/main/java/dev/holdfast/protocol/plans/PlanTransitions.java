@@ -2,6 +2,7 @@ package dev.holdfast.protocol.plans;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
+import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.legacy.Pools;
@@ -152,6 +153,11 @@ public final class PlanTransitions {
           new Refusal.CountMismatch(
               plan.generation(), endpoints, recordSets, command.endpoints(), command.recordSets()));
     }
+    Optional<Refusal> late =
+        command.forImport() ? Optional.empty() : AtomicPlans.refusalOfSeal(state, plan);
+    if (late.isPresent()) {
+      return Transition.refused(state, late.get());
+    }
     State moved = state;
     if (command.offer().isPresent() || plan.origin().sourceFiles().isPresent()) {
       Transition heads = HeadMoves.withPlan(state, plan, command.offer(), change);
@@ -161,7 +167,14 @@ public final class PlanTransitions {
       moved = heads.state();
     }
     Plan.Sealed sealed =
-        new Plan.Sealed(plan.generation(), plan.opened(), change, plan.contents(), plan.stated());
+        new Plan.Sealed(
+            plan.generation(),
+            plan.opened(),
+            change,
+            plan.contents(),
+            command.forImport()
+                ? Optional.of(plan.origin().with(Atomicity.IMPORT))
+                : plan.stated());
     return Transition.of(
         PlanEffects.withPlan(moved.with(sealed), sealed),
         sealed(sealed),

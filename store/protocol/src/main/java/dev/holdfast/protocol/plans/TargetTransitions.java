@@ -6,6 +6,7 @@ import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.ExternalProvider;
 import dev.holdfast.outside.Report;
 import dev.holdfast.outside.Targets;
+import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
@@ -30,9 +31,16 @@ public final class TargetTransitions {
   public static Transition claimEnactment(
       State state, Command.ClaimEnactment command, Change change) {
     return switch (PlanLookup.sealed(state, command.generation())) {
+      case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) when plan.is(Atomicity.PENDING) ->
+          notLive(state, plan);
       case PlanLookup.Found<Plan.Sealed> _ -> claim(state, command, change);
       case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) -> Transition.refused(state, refusal);
     };
+  }
+
+  /// A provider must not get an atomic plan that the store may still refuse or abandon.
+  private static Transition notLive(State state, Plan.Sealed plan) {
+    return Transition.refused(state, new Refusal.PartOfAtomicPlan(plan.generation()));
   }
 
   private static Transition claim(State state, Command.ClaimEnactment command, Change change) {
@@ -64,6 +72,8 @@ public final class TargetTransitions {
   public static Transition reportEnactment(
       State state, Command.ReportEnactment command, Change change) {
     return switch (PlanLookup.sealed(state, command.generation())) {
+      case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) when plan.is(Atomicity.PENDING) ->
+          notLive(state, plan);
       case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) -> report(state, plan, command, change);
       case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) -> Transition.refused(state, refusal);
     };

@@ -81,14 +81,21 @@ public sealed interface Command {
   /// @param endpoints how many endpoints the planner counted
   /// @param recordSets how many record sets it counted
   /// @param offer present for the plan of a source, whose heads move in the same step
+  /// @param forImport whether only [ImportZone] may make the plan live
   @Stored(3)
   record SealPlan(
       long generation,
       Digest digest,
       long endpoints,
       long recordSets,
-      @Since(Feature.SOURCES) Optional<Offer> offer)
+      @Since(Feature.SOURCES) Optional<Offer> offer,
+      @Since(value = Feature.ATOMIC_PLANS, dispensable = true) boolean forImport)
       implements Command {
+    public SealPlan(
+        long generation, Digest digest, long endpoints, long recordSets, Optional<Offer> offer) {
+      this(generation, digest, endpoints, recordSets, offer, false);
+    }
+
     public SealPlan(long generation, Digest digest, long endpoints, long recordSets) {
       this(generation, digest, endpoints, recordSets, Optional.empty());
     }

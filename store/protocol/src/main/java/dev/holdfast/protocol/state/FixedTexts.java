@@ -54,6 +54,25 @@ public final class FixedTexts {
               "plan " + it.plan(),
               words(it.needed()),
               "cleaned up at " + it.at());
+      case Refusal.AtomicPlanOvertaken it ->
+          new Text(
+              Rule.PLAN_CLEANED, "plan " + it.plan(), "a sealed plan", "overtaken at " + it.at());
+      case Refusal.PartOfAtomicPlan it ->
+          new Text(Rule.ATOMIC_PLAN, "plan " + it.plan(), "all of its names in one step", "a part");
+      case Refusal.PlanOfImport it ->
+          new Text(Rule.ATOMIC_PLAN, "plan " + it.plan(), "its import", "an enactment");
+      case Refusal.WaitsForParent it ->
+          new Text(
+              Rule.NAME_ORDER,
+              it.name().toString(),
+              "its parent first",
+              "%s waiting in plan %d".formatted(it.parent(), it.plan()));
+      case Refusal.WouldHideWildcard it ->
+          new Text(
+              Rule.NAME_ORDER,
+              it.name().toString(),
+              "that held names keep their wildcard",
+              it.held() + " held");
       case Refusal.PlanHeld it ->
           new Text(
               Rule.PLAN_NEEDED,

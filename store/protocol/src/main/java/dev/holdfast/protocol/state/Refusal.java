@@ -126,6 +126,31 @@ public sealed interface Refusal {
   @Stored(16)
   record NotInPlan(DomainName name, long plan) implements Refusal, OfEndpoint {}
 
+  /// The command leaves out a name of an atomic plan, or needs the plan to be live already.
+  @Stored(152)
+  @Since(Feature.ATOMIC_PLANS)
+  record PartOfAtomicPlan(long plan) implements Refusal {}
+
+  /// The store has abandoned an atomic plan, because a newer write came first at one of its names.
+  @Stored(153)
+  @Since(Feature.ATOMIC_PLANS)
+  record AtomicPlanOvertaken(long plan, Instant at) implements Refusal {}
+
+  @Stored(154)
+  @Since(Feature.ATOMIC_PLANS)
+  record PlanOfImport(long plan) implements Refusal {}
+
+  /// @param plan the waiting plan that brings `parent`
+  @Stored(155)
+  @Since(Feature.PARENTS_FIRST)
+  record WaitsForParent(DomainName name, DomainName parent, long plan)
+      implements Refusal, OfEndpoint {}
+
+  /// The new name would hide a wildcard from `held`, which waits for its own address.
+  @Stored(156)
+  @Since(Feature.PARENTS_FIRST)
+  record WouldHideWildcard(DomainName name, DomainName held) implements Refusal, OfEndpoint {}
+
   // Rollbacks.
 
   /// @param kept the generations that the endpoint has, newest first; none if it does not exist

@@ -55,6 +55,8 @@ public final class Routine {
       case Refusal.StaleVerdict _,
           Refusal.NoRunningRollOut _,
           Refusal.Unchecked _,
+          Refusal.WaitsForParent _,
+          Refusal.WouldHideWildcard _,
           Refusal.DeadAnswer _ ->
           true;
       case Refusal.GuardBroken broken -> broken.rule().equals(RollOutPolicy.RULE);

@@ -29,6 +29,12 @@ public final class Rule {
   /// Plan or live state is not what was reviewed.
   public static final String NOT_AS_REVIEWED = "not-as-reviewed";
 
+  /// An atomic plan goes live only as a whole, and the plan of an import only by that import.
+  public static final String ATOMIC_PLAN = "atomic-plan";
+
+  /// A new name waits for another new name.
+  public static final String NAME_ORDER = "name-order";
+
   /// The endpoint, its zone or the whole store is frozen.
   public static final String FROZEN = "frozen";
 

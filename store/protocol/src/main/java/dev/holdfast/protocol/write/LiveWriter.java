@@ -146,6 +146,11 @@ public final class LiveWriter {
     refusals.add(refusal);
   }
 
+  /// Whether the command has written `owner` so far.
+  public boolean hasWritten(DomainName owner) {
+    return draft.has(owner);
+  }
+
   /// Accepts or discards the draft.
   public Result conclude() {
     boolean isAtomic = mode == Command.Mode.ATOMIC;

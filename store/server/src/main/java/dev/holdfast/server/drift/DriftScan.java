@@ -119,7 +119,7 @@ public final class DriftScan {
   /// What the names have in common that wait for the same plans.
   ///
   /// @param planned the plan that the entry is about. For drift, that is the newest one of a
-  ///   planner or a source
+  ///   planner or a source, or an atomic one
   /// @param newest the newest plan of anybody, which is the one that enactors write there
   /// @param obvious a cause that needs no dry run
   /// @param ofRollOut present if the zone's rollout decides when the newest plan goes live
@@ -621,6 +621,17 @@ public final class DriftScan {
     }
     if (refusal.filter(Refusal.DeadAnswer.class::isInstance).isPresent()) {
       return DriftCause.DRIFT_CAUSE_DEAD_ANSWER;
+    }
+    String rule = refusal.map(Refusal::rule).orElse("");
+    if (rule.equals(Rule.NAME_ORDER)) {
+      return DriftCause.DRIFT_CAUSE_NAME_ORDER;
+    }
+    // An atomic plan that is larger than the first stage never begins a rollout.
+    if (rule.equals(Rule.ATOMIC_PLAN)
+        || (rule.equals(RollOutPolicy.RULE)
+            && planned.waits().ofRollOut().isEmpty()
+            && ranges.plan(planned.waits().newest()).isAtomic())) {
+      return DriftCause.DRIFT_CAUSE_ATOMIC_PLAN;
     }
     if (refusal.filter(it -> !it.rule().equals(RollOutPolicy.RULE)).isPresent()) {
       return DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD;

@@ -3,10 +3,12 @@ package dev.holdfast.server.drift;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.PlanProgress;
@@ -53,7 +55,8 @@ public final class PlanObstacles {
   private record Obstacle(String rule, DomainName place, boolean isZone) {}
 
   /// @param newerPlans those to which the plan leaves some of its names
-  /// @param waitingForBackends some of the names that wait for health checks
+  /// @param waitingForBackends some of the names that wait for health checks, or for other new
+  ///   names
   /// @param next where the search has to continue, if it has no result yet
   public record Finding(
       PlanProgress progress,
@@ -81,7 +84,7 @@ public final class PlanObstacles {
       State state = ranges.state();
       this.versions = ranges.versions();
       this.at = state.clock();
-      PlanPreview preview = PlanPreview.ofSlice(state, plan, names, at);
+      PlanPreview preview = PlanPreview.ofEachName(state, plan, names, at);
       for (DomainName owner : names) {
         List<Refusal> refusals = preview.at(owner).refusals();
         if (refusals.isEmpty()) {
@@ -101,16 +104,20 @@ public final class PlanObstacles {
       Refusal refusal = ofZone.orElse(refusals.getFirst());
       boolean isAtCut = owner.isOuterSide() || owner.equals(apex);
       witnesses.putIfAbsent(new Obstacle(refusal.rule(), isAtCut ? owner : apex, !isAtCut), owner);
-      if (refusal instanceof Refusal.Unchecked || refusal instanceof Refusal.DeadAnswer) {
+      boolean waitsForName = refusal.rule().equals(Rule.NAME_ORDER);
+      if (waitsForName
+          || refusal instanceof Refusal.Unchecked
+          || refusal instanceof Refusal.DeadAnswer) {
         waitingForBackends.add(owner);
       }
       boolean isLinked =
           isAtCut
+              || waitsForName
               || NameLinks.isLinked(state.zones(), apex, owner, name.endpoint())
               || !NameLinks.plannedBranches(state.zones(), plan, owner, name).isEmpty();
       refusesWholePlan |=
           ofZone.isPresent()
-              || (!isAtCut && !(refusal instanceof Refusal.GuardBroken))
+              || (!isAtCut && !waitsForName && !(refusal instanceof Refusal.GuardBroken))
               || (!isLinked && refusal.endpoint().equals(Optional.of(owner)));
       // A new name or an ALIAS may cease to count for the limit of its zone. Any other name stays
       // refused for as long as the witness does.
@@ -171,6 +178,11 @@ public final class PlanObstacles {
   public Finding find(Command.Mode mode, DomainName from) {
     if (parts.stream().allMatch(it -> it.own().isEmpty())) {
       return finding(PlanProgress.PLAN_PROGRESS_DONE);
+    }
+    if (plan.isAtomic()) {
+      boolean isOutOfReach =
+          plan.is(Atomicity.IMPORT) || parts.stream().anyMatch(it -> !it.newer().isEmpty());
+      return isOutOfReach ? finding(PlanProgress.PLAN_PROGRESS_BLOCKED) : ofWholePlan(from);
     }
     return switch (mode) {
       case INDEPENDENT -> ofSingleNames(from);
@@ -240,7 +252,7 @@ public final class PlanObstacles {
     if (!confirmed.contains(obstacle)) {
       index.count(1);
       PlanPreview preview =
-          PlanPreview.ofSlice(ranges.state(), plan, List.of(witness), ranges.state().clock());
+          PlanPreview.ofEachName(ranges.state(), plan, List.of(witness), ranges.state().clock());
       if (preview.at(witness).refusals().stream()
           .anyMatch(it -> it.rule().equals(obstacle.rule()))) {
         confirmed.add(obstacle);

@@ -53,10 +53,13 @@ public final class PlanTrials {
     PlanPreview preview = preview(generation, listedAs);
     List<Refusal> whole = preview.refusalsOfWholeChange();
     Optional<DomainName> apex = ranges.state().zones().enclosing(listedAs).map(Zone::name);
-    return preview.at(listedAs).refusals().stream()
+    List<Refusal> own = preview.at(listedAs).refusals();
+    return own.stream()
+        .filter(it -> !(it instanceof Refusal.PartOfAtomicPlan))
         .findFirst()
         .or(() -> whole.stream().filter(one -> one.endpoint().equals(apex)).findFirst())
-        .or(() -> whole.stream().findFirst());
+        .or(() -> whole.stream().findFirst())
+        .or(() -> own.stream().findFirst());
   }
 
   /// The preview of the slice that has this name.

@@ -2,6 +2,7 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
@@ -208,7 +209,7 @@ final class RangeReader {
           Optional.of(entry.waits()),
           newest.name().zone().map(Zone::name),
           entry);
-      if (newest.plan().origin().followsFiles()) {
+      if (newest.plan().origin().followsFiles() || newest.plan().is(Atomicity.PENDING)) {
         entries.add(entry);
         return;
       }

@@ -256,6 +256,8 @@ public final class WaitingNames {
       for (Plan.Sealed gone : sealedOnlyIn(before, after)) {
         if (!finished.remove(gone.generation())) {
           markIf(it -> it.readPlans().contains(gone.generation()));
+          // New names of other plans may have waited for a parent in this one.
+          changesLinks = true;
         }
       }
       for (Plan.Sealed added : sealedOnlyIn(after, before)) {

@@ -86,6 +86,12 @@ final class PlanReads {
                       ? Optional.empty()
                       : Optional.of(message(plan, entry, request.getNamesOnly())));
       response.addAllEndpoints(filled.messages()).setNextPageToken(filled.nextToken());
+      if (request.getWaitingOnly()) {
+        filled.messages().stream()
+            .map(PlannedEndpoint::getName)
+            .filter(name -> moment.state().zones().find(DomainName.ofEndpoint(name)).isPresent())
+            .forEach(response::addApexes);
+      }
     }
     return response.build();
   }

@@ -44,10 +44,10 @@ import java.util.stream.Stream;
 /// Imports zones from a sealed plan, from an open plan, or from contents in the request, which also
 /// become a plan.
 ///
-/// Enactors take every sealed plan, and would enact the allowed names of a refused import. So the
-/// commands that seal, import and abandon a plan are submitted without waiting in between. They
-/// keep their order, and are all queued before an enactor can read the plan. A leader that fails or
-/// stalls between them can still expose the plan.
+/// The plan is sealed for its import, so the store lets no enactor make it live. Before format 9,
+/// enactors would enact the allowed names of a refused import. So the commands that seal, import
+/// and abandon a plan are also submitted without waiting in between. They keep their order, and are
+/// all queued before an enactor can read the plan.
 final class ZoneImports {
 
   private final Changes changes;
@@ -225,12 +225,19 @@ final class ZoneImports {
         Field.of("generation").generation(request.getGeneration()),
         field.child("digest").read(() -> Digest.of(seal.getDigest().toByteArray())),
         field.child("endpoint_count").number(seal.getEndpointCount(), 0, Long.MAX_VALUE),
-        field.child("record_set_count").number(seal.getRecordSetCount(), 0, Long.MAX_VALUE));
+        field.child("record_set_count").number(seal.getRecordSetCount(), 0, Long.MAX_VALUE),
+        Optional.empty(),
+        true);
   }
 
   private static Command.SealPlan seal(long generation, PlanContents contents) {
     return new Command.SealPlan(
-        generation, contents.digest(), contents.endpoints().size(), contents.recordSets());
+        generation,
+        contents.digest(),
+        contents.endpoints().size(),
+        contents.recordSets(),
+        Optional.empty(),
+        true);
   }
 
   private static PlanContents contents(List<Command.Desired> endpoints) {

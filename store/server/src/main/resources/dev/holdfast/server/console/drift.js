@@ -13,6 +13,8 @@ const CAUSES = {
   DRIFT_CAUSE_NEWER_FILES: 'another planner has newer files',
   DRIFT_CAUSE_HEALTH_UNKNOWN: 'backends not checked yet',
   DRIFT_CAUSE_DEAD_ANSWER: 'new backends are down',
+  DRIFT_CAUSE_ATOMIC_PLAN: 'waiting for the whole plan',
+  DRIFT_CAUSE_NAME_ORDER: 'waiting for another name',
   DRIFT_CAUSE_REMOVAL_LIMITED: 'removal limited by a guard',
   DRIFT_CAUSE_LOOKUP_FAILED: 'lookup of an ALIAS fails',
   DRIFT_CAUSE_FILE_ERROR: 'error in a file',

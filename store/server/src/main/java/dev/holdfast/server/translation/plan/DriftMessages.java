@@ -47,6 +47,8 @@ public final class DriftMessages {
       case DRIFT_CAUSE_NEWER_FILES -> "another planner has newer files";
       case DRIFT_CAUSE_HEALTH_UNKNOWN -> "backends not checked yet";
       case DRIFT_CAUSE_DEAD_ANSWER -> "new backends are down";
+      case DRIFT_CAUSE_ATOMIC_PLAN -> "waiting for the whole plan";
+      case DRIFT_CAUSE_NAME_ORDER -> "waiting for another name";
       case DRIFT_CAUSE_REMOVAL_LIMITED -> "removal limited by a guard";
       case DRIFT_CAUSE_FILE_ERROR -> "error in a file";
       case DRIFT_CAUSE_NOT_PROPOSED -> "plan not accepted";
@@ -100,6 +102,10 @@ public final class DriftMessages {
               + " lists as down, or change the limit that 'holdfast guards show NAME' shows.";
       case DRIFT_CAUSE_DEAD_ANSWER ->
           "The edit goes live by itself when its backends work; 'holdfast health ZONE' shows why their checks fail. If it must go live before that, 'holdfast plan diff PLAN' shows the override.";
+      case DRIFT_CAUSE_ATOMIC_PLAN ->
+          "The plan is atomic. 'holdfast plan diff PLAN' shows what holds it. If nothing does, run 'holdfast plan enact PLAN'. To give it up, run 'holdfast plan abandon PLAN'.";
+      case DRIFT_CAUSE_NAME_ORDER ->
+          "The name goes live by itself, with or after the name in the detail. 'holdfast explain NAME' shows what holds that name.";
       case DRIFT_CAUSE_FILE_ERROR -> "Correct the plan file. The planner reads it again by itself.";
       case DRIFT_CAUSE_NOT_PROPOSED ->
           "Remove the cause that the detail names. The planner tries again by itself.";

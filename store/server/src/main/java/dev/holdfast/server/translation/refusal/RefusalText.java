@@ -220,6 +220,37 @@ public final class RefusalText {
                   "%s waits for the first results of its new health checks; %d {is|are} missing",
                   it.name(), it.checks())
               .then("A planner of the zone makes these checks, and enactors then try again");
+      case Refusal.PartOfAtomicPlan it ->
+          text("plan %d is atomic, so none of its names goes live before all of them do", it.plan())
+              .then(
+                  "'holdfast plan diff %d' shows what holds it, and 'holdfast plan enact %d' enacts all of it"
+                      .formatted(it.plan(), it.plan()));
+      case Refusal.AtomicPlanOvertaken it ->
+          text(
+                  "atomic plan %d was abandoned and is live nowhere, because a newer change came first at one of its names",
+                  it.plan())
+              .then("Submit its files again with 'holdfast plan submit'");
+      case Refusal.PlanOfImport it ->
+          text(
+                  "plan %d belongs to the import of a zone, and only that import makes it live",
+                  it.plan())
+              .then(
+                  "If the import has failed, run 'holdfast plan abandon %d' and import the zone again"
+                      .formatted(it.plan()));
+      case Refusal.WaitsForParent it ->
+          text(
+                  "%s waits for its parent %s of plan %d, which must go live first",
+                  it.name(), it.parent(), it.plan())
+              .then(
+                  "Enactors add it after the parent. 'holdfast plan diff %d %s' shows what holds the parent"
+                      .formatted(it.plan(), it.parent()));
+      case Refusal.WouldHideWildcard it ->
+          text(
+                  "%s waits, because it would hide the wildcard that answers for %s while that name is held",
+                  it.name(), it.held())
+              .then(
+                  "Enactors add both names together. 'holdfast explain %s' shows what holds that name"
+                      .formatted(it.held()));
       case Refusal.DeadAnswer it ->
           text(
                   "%s keeps its working answer, because the plan would leave clients with only backends that are down: %s",
