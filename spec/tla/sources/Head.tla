@@ -10,8 +10,8 @@
 (* retires them only while the head is fully applied.                      *)
 (*                                                                         *)
 (* The commits form one line here. Versions.tla has forced pushes and      *)
-(* files without an order, and Retirement.tla has the permission to retire *)
-(* names and its budget.                                                   *)
+(* files without an order, Branches.tla has side branches, and             *)
+(* Retirement.tla has the permission to retire names and its budget.       *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, SourceRules
 

@@ -1,7 +1,7 @@
 ----------------------------- MODULE SourceRules ----------------------------
 (***************************************************************************)
-(* The rules of Head, Versions and Returns, each with a switch, as in      *)
-(* Rules.                                                                  *)
+(* The rules of Head, Versions, Branches and Returns, each with a switch,  *)
+(* as in Rules.                                                            *)
 (***************************************************************************)
 CONSTANT Without    \* the rules switched off; {} is the product as it is
 
@@ -16,7 +16,13 @@ ASSUME Without \subseteq
       "forgetting marks nothing", "way back exists", "way back needs all",
       "way back needs head", "restart forgets head", "rejected stays",
       "former digests count", "unknown is contested", "outvoted stays",
-      "accepted once", "give-back is no return", "undone is no return" }
+      "accepted once", "branch passes", "last reaches all zones",
+      "last only advances", "going back resets last", "forward is no way back",
+      "others must agree", "outvoted needs others", "outdated everywhere",
+      "before last is outdated", "rejected everywhere", "plain job asks",
+      "strict offers branch", "strict never goes back", "branch needs all",
+      "silent planner keeps branch", "unreadable is refused",
+      "give-back is no return", "undone is no return" }
 
 \* The store accepts only the head or a newer version.
 OnlyNewerPlans == "only newer plans" \notin Without
@@ -115,6 +121,54 @@ OutvotedStays == "outvoted stays" \notin Without
 
 \* An operator's acceptance ends with the next move of the head.
 AcceptedOnce == "accepted once" \notin Without
+
+\* A later clean commit of the source's branch passes, whatever the head is.
+BranchPasses == "branch passes" \notin Without
+
+\* The branch's last commit also passes in the zones that it has not reached.
+LastReachesAllZones == "last reaches all zones" \notin Without
+
+\* Only a later commit replaces the branch's last one, unless people go back.
+LastOnlyAdvances == "last only advances" \notin Without
+
+\* A commit of the branch that people go back to becomes its last one.
+GoingBackResetsLast == "going back resets last" \notin Without
+
+\* Planners that leave a head for a later but outdated commit do not go back.
+ForwardIsNoWayBack == "forward is no way back" \notin Without
+
+\* An edit or another branch needs all other reporting planners.
+OthersMustAgree == "others must agree" \notin Without
+
+\* Once outvoted, such a version does not pass by the silence of the others.
+OutvotedNeedsOthers == "outvoted needs others" \notin Without
+
+\* An ancestor of any head of the source is behind in every zone.
+OutdatedEverywhere == "outdated everywhere" \notin Without
+
+\* So is a commit that its clone shows to be before the branch's last one.
+BeforeLastIsOutdated == "before last is outdated" \notin Without
+
+\* A rejected commit does not pass in a zone without a head either.
+RejectedEverywhere == "rejected everywhere" \notin Without
+
+\* `plan submit` without `--source` refuses a commit that is outdated.
+PlainJobAsks == "plain job asks" \notin Without
+
+\* A planner with `--branch` offers only clean commits of that branch.
+StrictOffersBranch == "strict offers branch" \notin Without
+
+\* A planner with `--branch` goes back only if an operator accepts that.
+StrictNeverGoesBack == "strict never goes back" \notin Without
+
+\* The source's branch changes only if all reporting planners name another.
+BranchNeedsAll == "branch needs all" \notin Without
+
+\* A silent planner that has named the source's branch prevents that change.
+SilentPlannerKeepsBranch == "silent planner keeps branch" \notin Without
+
+\* Files whose repository cannot be read pass in no zone.
+UnreadableIsRefused == "unreadable is refused" \notin Without
 
 \* The plan after a give-back is no return.
 GiveBackIsNoReturn == "give-back is no return" \notin Without

@@ -115,6 +115,7 @@ class ChecksTest {
             "Reconcile",
             "Head",
             "Versions",
+            "Branches",
             "Returns",
             "Undo",
             "Repairs",

@@ -81,6 +81,25 @@ class ModuleComparisonIT {
     ModuleComparisonTest.compare(configuration, ModuleComparison.ALL_STATES, "Write");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Branches,                  CheckOut Edit RunJob",
+    "Branches_strict,           ForcePush AcceptVersions",
+    "Branches_new_zone,         RunJob LoseRepository",
+    "Branches_zones,            PushAside RunJob",
+    "Branches_forced,           ForcePush RunJob",
+    "Branches_outvoted,         Edit Wait",
+    "Branches_naming,           ReportPlanner SetSourceBranch",
+    "Branches_merged,           Merge CheckOut",
+    "Branches_limit_far_behind, RunJob",
+    "Branches_long,             Merge ForcePush AcceptVersions"
+  })
+  void specAndMachineAgreeOnBranches(String configuration, String taken) {
+    assertThat(ModuleComparisonTest.compare(configuration, WIDTH).taken())
+        .contains("OfferVersions")
+        .contains(taken.split(" "));
+  }
+
   @Test
   void specAndPlannerAgreeOnEveryDecision() {
     ModuleComparison.Result result =

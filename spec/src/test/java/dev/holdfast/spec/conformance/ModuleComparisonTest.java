@@ -58,6 +58,13 @@ class ModuleComparisonTest {
     compare(configuration, SAMPLE_WIDTH, acceptedAndRefused);
   }
 
+  /// The store answers every offer with a comparison, and refuses none of these commands.
+  @Test
+  void specAndMachineAgreeInASampleOfBranches() {
+    assertThat(compare("Branches", SAMPLE_WIDTH).taken())
+        .contains("OfferVersions", "RunJob", "ReportPlanner");
+  }
+
   @Test
   void specAndMachineRefuseAccessByTheSameRules() {
     ModuleComparison.Result result = compare("Access_commands", ModuleComparison.ALL_STATES);

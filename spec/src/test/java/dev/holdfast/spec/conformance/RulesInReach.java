@@ -46,7 +46,7 @@ final class RulesInReach {
           Rule.UNCHECKED,
           // So is the permission to delete, in Retirement.tla.
           Rule.RETIREMENT,
-          // So are sources and their heads, in Head.tla and Versions.tla.
+          // So are sources and their heads, in Head.tla, Versions.tla and Branches.tla.
           Rule.STALE_FILES,
           Rule.NO_SUCH_SOURCE,
           Rule.OTHER_SOURCE,

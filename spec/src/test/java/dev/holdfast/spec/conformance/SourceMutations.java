@@ -5,9 +5,12 @@ import static dev.holdfast.spec.conformance.Mutation.edit;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The bugs that the comparison with `Head.tla`, `Versions.tla` and `Returns.tla` must find.
+/// The bugs that the comparison with `Head.tla`, `Versions.tla`, `Branches.tla` and `Returns.tla`
+/// must find.
 final class SourceMutations {
   private static final String ORDER = "protocol/sources/VersionOrder.java";
+  private static final String BRANCH = "protocol/sources/BranchOrder.java";
+  private static final String NAMING = "protocol/sources/SourceBranches.java";
   private static final String MOVES = "protocol/sources/HeadMoves.java";
   private static final String LIVENESS = "protocol/sources/HeadLiveness.java";
   private static final String RETIREMENT = "protocol/sources/RetirementTransitions.java";
@@ -17,7 +20,7 @@ final class SourceMutations {
   private SourceMutations() {}
 
   static List<Mutation> all() {
-    return Stream.of(ofPlans(), ofLiveness(), ofDeletions(), ofOrder(), ofReturns())
+    return Stream.of(ofPlans(), ofLiveness(), ofDeletions(), ofOrder(), ofBranches(), ofReturns())
         .flatMap(List::stream)
         .toList();
   }
@@ -220,6 +223,84 @@ final class SourceMutations {
                 "source/Head.java",
                 "List.copyOf(left),\n        Optional.empty()",
                 "List.copyOf(left), accepted")));
+  }
+
+  private static List<Mutation> ofBranches() {
+    return List.of(
+        Mutation.in(
+            "Branches_zones",
+            "a commit of the branch compared only with the head",
+            "Push",
+            edit(ORDER, "|| branch.passes(offered, head)", "")),
+        Mutation.in(
+            "Branches_zones",
+            "the last commit passing in only one zone",
+            "OfferVersions",
+            edit(BRANCH, "case SAME -> hasNotReached(head);", "case SAME -> false;")),
+        Mutation.in(
+            "Branches_merged",
+            "any head taken for the last commit",
+            "OfferVersions",
+            edit(BRANCH, "&& followsLast()", "")),
+        Mutation.in(
+            "Branches_forced",
+            "a dropped commit kept as the last one",
+            "OfferVersions",
+            edit(BRANCH, "branch.map(it -> it.at(commit, 0))", "Optional.empty()")),
+        Mutation.in(
+            "Branches_new_zone",
+            "a late pull taken for going back",
+            "RunJob",
+            edit(
+                ORDER,
+                "return isAccepted() ? VersionComparison.CHOSEN",
+                "return haveAllLeftTheHead() ? VersionComparison.CHOSEN")),
+        Mutation.in(
+            "Branches_outvoted",
+            "an edit in one clone passing alone",
+            "Edit",
+            edit(ORDER, "!branch.needsAgreement(offered)", "true")),
+        Mutation.in(
+            "Branches_outvoted",
+            "silence taken for agreement",
+            "Wait",
+            edit(ORDER, "peers.isEmpty() ? !isOutvoted()", "peers.isEmpty() ? true")),
+        Mutation.in(
+            "Branches_new_zone",
+            "the heads of other zones overlooked",
+            "RunJob",
+            edit(BRANCH, "isAncestorOfAHead() || ", "")),
+        Mutation.in(
+            "Branches_limit_far_behind",
+            "an unlisted ancestor of the last commit overlooked",
+            "RunJob",
+            edit(BRANCH, " || isAncestorOfLast()", "")),
+        Mutation.in(
+            "Branches_forced",
+            "a rejected commit passing in a new zone",
+            "OfferVersions",
+            edit(ORDER, " || branch.isRejected()", "")),
+        Mutation.in(
+            "Branches_strict",
+            "a strict planner going back",
+            "CheckOut",
+            edit(ORDER, "if (branch.isStrict()) {", "if (false) {")),
+        Mutation.in(
+            "Branches_new_zone",
+            "an unreadable repository taken for none",
+            "LoseRepository",
+            edit(ORDER, "&& !branch.hidesItsCommit()", "")),
+        Mutation.in(
+            "Branches_naming",
+            "the branch changed by one planner",
+            "ReportPlanner",
+            edit(NAMING, "&& !isHeldBySilentPlanner(noted, source)", ""),
+            edit(NAMING, "&& doAllName(noted, source, named)", "")),
+        Mutation.in(
+            "Branches_naming",
+            "the branch changed while a planner is silent",
+            "ReportPlanner",
+            edit(NAMING, "&& !isHeldBySilentPlanner(noted, source)", "")));
   }
 
   private static List<Mutation> ofReturns() {

@@ -42,6 +42,7 @@ class SpecToCodeTest {
         .containsOnlyKeys(
             "Access",
             "Backends",
+            "Branches",
             "Drains",
             "Head",
             "Retirement",

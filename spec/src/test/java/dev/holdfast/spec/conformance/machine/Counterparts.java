@@ -21,6 +21,7 @@ public final class Counterparts {
       case "Routine" -> new RoutineMachine(constants);
       case "Head" -> new HeadMachine(constants);
       case "Versions" -> new VersionsMachine(constants);
+      case "Branches" -> new BranchesMachine(constants);
       case "Returns" -> new ReturnsMachine();
       case "RollOut" -> new RollOutMachine(constants);
       case "Undo" -> new UndoMachine(constants);
