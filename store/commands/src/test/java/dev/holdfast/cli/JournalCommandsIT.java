@@ -3,13 +3,17 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.client.ClientOptions;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.server.TestNodeFile;
+import dev.holdfast.server.certificate.CertificateAuthority;
 import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.tls.TlsFiles;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.wanted.HealthCheck;
@@ -31,9 +35,11 @@ import org.junit.jupiter.api.io.TempDir;
 class JournalCommandsIT {
   private static final String ZONE = "eu.example.";
   private static final String WWW = "www." + ZONE;
+  private static final Duration DAY = Duration.ofDays(1);
 
   @TempDir private Path plans;
   @AutoClose private TestCluster cluster;
+  private String[] credentials = {};
 
   private void start(TestCluster started) {
     cluster = started;
@@ -143,24 +149,40 @@ class JournalCommandsIT {
     start(cluster);
   }
 
-  /// The members with a journal are learners, because a removed voter would end this process.
+  /// The members with a journal are learners, because a removed voter would end this process. TLS
+  /// and access control are on.
   @Test
   void aMemberStaysUntilAnotherHasCopiedItsJournalOrTheCommandSaysWhatIsLost(@TempDir Path data)
       throws IOException {
+    CertificateAuthority authority = CertificateAuthority.create("test", DAY);
+    authority.write(data);
+    authority.caller("ada", DAY).write(data, "ada");
+    for (String id : List.of("n1", "n2", "n3")) {
+      authority.node("test", id, List.of("127.0.0.1"), DAY).write(data, id);
+    }
+    credentials =
+        new String[] {
+          "--ca=" + data.resolve("ca.crt"),
+          "--cert=" + data.resolve("ada.crt"),
+          "--key=" + data.resolve("ada.key")
+        };
     TestNodeFile voter =
         TestNodeFile.single()
+            .withTls(tls(data, "n1"))
             .with("journal.max_size", "off")
             .with("replication.snapshot_changes", 100)
             .with("replication.log_kept", "0B")
             .with("replication.log_segment", "64KiB");
     start(TestCluster.start(voter));
+    done("access", "grant", "ada", "admin", "--store");
+    done("access", "enable");
     done("records", "put", WWW, "5", "A", "192.0.2.66");
     Path obstacle = data.resolve("n3/journal/copy.data.tmp/file");
-    TestNodeFile old = learner("n2", voter);
-    TestNodeFile next = learner("n3", voter);
+    TestNodeFile old = learner("n2", voter).withTls(tls(data, "n2"));
+    TestNodeFile next = learner("n3", voter).withTls(tls(data, "n3"));
     try (Node _ = Node.start(old.load(data))) {
       done("cluster", "add", "--config", old.write(data).toString());
-      writeUntilTheLogIsCut();
+      writeUntilTheLogIsCut(tls(data, "ada"));
       try (Node _ = Node.start(next.load(data))) {
         Files.createDirectories(obstacle);
         done("cluster", "add", "--config", next.write(data).toString());
@@ -169,20 +191,26 @@ class JournalCommandsIT {
             .pollInterval(Duration.ofMillis(500))
             .until(() -> done("status"), it -> it.contains("WARNING: Node n3 cannot copy"));
 
-        Cli early = Cli.at(cluster.grpcAddresses(), "cluster", "remove", "n2", "--wait", "1s");
+        Cli early = run("cluster", "remove", "n2", "--wait", "1s");
         assertThat(early.exitCode()).isOne();
         assertThat(early.err())
             .containsSubsequence("Only the journal of n2 has", "was not removed", "--skip-journal");
 
         Files.delete(obstacle);
         Files.deleteIfExists(obstacle.getParent());
-        assertThat(Cli.at(cluster.grpcAddresses(), "cluster", "remove", "n2").succeeded().err())
-            .doesNotContain("loses");
+        assertThat(run("cluster", "remove", "n2").succeeded().err()).doesNotContain("loses");
         assertThat(done("audit", WWW)).contains("+ 5 A 192.0.2.66").doesNotContain("Gap");
-        assertThat(Cli.at(cluster.grpcAddresses(), "cluster", "remove", "n3").succeeded().err())
+        assertThat(run("cluster", "remove", "n3").succeeded().err())
             .containsSubsequence("Only the journal of n3 has", "(1 to ", "the cluster loses");
       }
     }
+  }
+
+  private static TlsFiles tls(Path directory, String name) {
+    return TlsFiles.of(
+        directory.resolve("ca.crt"),
+        directory.resolve(name + ".crt"),
+        directory.resolve(name + ".key"));
   }
 
   private static TestNodeFile learner(String id, TestNodeFile voter) {
@@ -193,8 +221,11 @@ class JournalCommandsIT {
   }
 
   /// A node that joins afterwards gets a snapshot.
-  private void writeUntilTheLogIsCut() {
-    try (HoldfastClient client = cluster.client("ada")) {
+  private void writeUntilTheLogIsCut(TlsFiles caller) {
+    ClientOptions options =
+        new ClientOptions("ada", TestTimeouts.WAIT, TestTimeouts.WAIT)
+            .withCredentials(Credentials.of(caller));
+    try (HoldfastClient client = HoldfastClient.connect(cluster.grpcAddresses(), options)) {
       for (int i = 0; i < 220; i++) {
         PutRecordSetsRequest.Builder put = PutRecordSetsRequest.newBuilder();
         var set = put.addRecordSetsBuilder().setName("t." + ZONE).setType("TXT").setTtlSeconds(5);
@@ -255,6 +286,10 @@ class JournalCommandsIT {
   }
 
   private String done(String... arguments) {
-    return Cli.at(cluster.grpcAddresses(), arguments).succeeded().out();
+    return run(arguments).succeeded().out();
+  }
+
+  private Cli run(String... arguments) {
+    return Cli.at(cluster.grpcAddresses(), Cli.with(arguments, credentials));
   }
 }

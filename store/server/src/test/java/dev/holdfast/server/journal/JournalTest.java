@@ -355,24 +355,27 @@ class JournalTest {
   @Test
   void aLeapOfTheStoresTimeOrOfTheTimesOfFilesDeletesNothing() throws IOException {
     put("a", 1);
-    restart(log);
-    now = now.plus(Duration.ofDays(365));
-    put("a", 2);
-    journal.awaitWritten(3);
+    for (int days : List.of(2, 365)) {
+      journal.awaitWritten(state.audit().last());
+      now = now.plus(Duration.ofDays(days));
+      put("a", log.size());
+    }
+    journal.awaitWritten(4);
     for (Segment segment : segments()) {
       Files.setLastModifiedTime(segment.data(), FileTime.fromMillis(1_000));
     }
     restart(log);
-    put("a", 3);
-    assertThat(read(about("a"))).containsExactly("2", "3", "4");
+    put("a", 9);
+    assertThat(read(about("a"))).containsExactly("2", "3", "4", "5");
 
-    for (int i = 0; i < 17; i++) {
+    // The leap counts for 11 days, so 80 more days expire the oldest file.
+    for (int i = 0; i < 16; i++) {
       now = now.plus(Duration.ofDays(5));
       put("b", i);
       journal.awaitWritten(state.audit().last());
     }
     journal.close();
-    assertThat(read(about("a"))).containsExactly("1-2 CAUSE_NOT_KEPT", "3", "4");
+    assertThat(read(about("a"))).containsExactly("1-2 CAUSE_NOT_KEPT", "3", "4", "5");
   }
 
   @Test
