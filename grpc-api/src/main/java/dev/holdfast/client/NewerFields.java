@@ -85,6 +85,7 @@ final class NewerFields {
           field("OpenPlanRequest.states_definitions", ANY),
           field("PlannedEndpoint.pools", ANY),
           field("PreviewPlanRequest.files", ANY),
+          field("PreviewPlanRequest.zone_import", ANY),
           field("ReadJournalRequest.line", ANY),
           field("ReportEnactmentRequest.delay", ANY),
           field("ReportPlannerRequest.git_clone", ANY),

@@ -20,6 +20,7 @@ import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PreviewRollBackResponse;
 import dev.holdfast.v1.PreviewedFiles;
+import dev.holdfast.v1.PreviewedImport;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RollBackRequest;
@@ -227,6 +228,17 @@ public final class PlanClient {
       List<OrphanList> orphans,
       List<PreviewedFiles> files,
       ReadOptions read) {
-    return new PreviewCall(calls, endpoints, orphans, files, read).run();
+    return new PreviewCall(calls, endpoints, orphans, files, Optional.empty(), read).run();
+  }
+
+  /// Tries the import of a zone with these names. Nothing is stored.
+  ///
+  /// @return false if the node runs release 0.4.0 or an earlier one, and cannot try an import
+  /// @throws RefusedException if the store would refuse the import
+  public boolean previewImport(PreviewedImport zoneImport, Iterable<PlannedEndpoint> endpoints) {
+    ReadOptions read = ReadOptions.getDefaultInstance();
+    return new PreviewCall(calls, endpoints, List.of(), List.of(), Optional.of(zoneImport), read)
+        .run()
+        .getImportAccepted();
   }
 }

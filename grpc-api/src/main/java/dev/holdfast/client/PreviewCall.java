@@ -7,6 +7,7 @@ import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PreviewPlanRequest;
 import dev.holdfast.v1.PreviewedFiles;
+import dev.holdfast.v1.PreviewedImport;
 import dev.holdfast.v1.ReadOptions;
 import io.grpc.CallOptions;
 import io.grpc.Status;
@@ -16,6 +17,7 @@ import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -26,6 +28,7 @@ record PreviewCall(
     Iterable<PlannedEndpoint> endpoints,
     List<OrphanList> orphans,
     List<PreviewedFiles> files,
+    Optional<PreviewedImport> zoneImport,
     ReadOptions read) {
 
   DiffPlanResponse run() {
@@ -51,6 +54,11 @@ record PreviewCall(
       Iterator<OrphanList> lists = orphans.iterator();
       Iterator<PreviewedFiles> parts = files.iterator();
       boolean isOpen = true;
+      if (zoneImport.isPresent()) {
+        PreviewPlanRequest first =
+            PreviewPlanRequest.newBuilder().setRead(read).setZoneImport(zoneImport.get()).build();
+        isOpen = call.write(first, timeoutNanos, TimeUnit.NANOSECONDS);
+      }
       while (isOpen && (chunks.hasNext() || lists.hasNext() || parts.hasNext())) {
         PreviewPlanRequest.Builder request = PreviewPlanRequest.newBuilder().setRead(read);
         if (chunks.hasNext()) {

@@ -123,6 +123,28 @@ class ManyZonesIT {
   }
 
   @Test
+  void aDryRunMeetsTheGuardsAndFreezesOfTheImport() throws IOException {
+    String file = write("tried.test.zone", "www A 192.0.2.2\n").toString();
+    assertThat(SharedNode.done("zone", "import", file, "--dry-run").err())
+        .doesNotContain("checked");
+    SharedNode.done("zone", "import", file, "--freeze");
+    write("tried.test.zone", "new A 192.0.2.3\n");
+    String before = live("tried.test.");
+
+    Cli frozen = SharedNode.run("zone", "import", file, "--dry-run");
+    Cli emptied = SharedNode.run("zone", "import", file, "--dry-run", "--freeze", "--replace");
+    Cli allowed = SharedNode.done("zone", "import", file, "--dry-run", "--freeze");
+
+    assertThat(frozen.exitCode()).isEqualTo(1);
+    assertThat(frozen.err()).contains("would be refused", "frozen");
+    assertThat(emptied.exitCode()).isEqualTo(1);
+    assertThat(emptied.out()).contains("+ 300 A 192.0.2.3", "1 deleted");
+    assertThat(emptied.err()).contains("would be refused", "www.tried.test.", "never-empty");
+    assertThat(allowed.err()).doesNotContain("refused", "checked");
+    assertThat(live("tried.test.")).isEqualTo(before);
+  }
+
+  @Test
   void printsRemarksAndRefusesThemWhenStrict() throws IOException {
     String file = write("remark.test.zone", "@ NS ns2\n").toString();
 

@@ -78,7 +78,7 @@ record ImportFreeze(HoldfastClient client, String zone, FreezePurpose purpose, S
     return result;
   }
 
-  private boolean isFrozen() {
+  boolean isFrozen() {
     return client
         .freezes()
         .list(ListFreezesRequest.newBuilder().setHolding(zone).build())

@@ -35,8 +35,12 @@ final class ImportJson {
     return switch (result) {
       case ZoneResult.Live live ->
           with(result, live.response(), live.deleted() ? List.of() : live.before().missing());
-      case ZoneResult.Shown shown ->
-          with(result, diff(shown.difference()), shown.difference().missing());
+      case ZoneResult.Shown shown -> {
+        JsonObject json = with(result, diff(shown.difference()), shown.difference().missing());
+        shown.refusal().ifPresent(it -> json.addProperty("refused", it.getMessage()));
+        shown.unchecked().ifPresent(why -> json.addProperty("unchecked", why));
+        yield json;
+      }
       case ZoneResult.Refused refused -> {
         JsonObject json = new JsonObject();
         json.addProperty("refused", refused.because().getMessage());

@@ -26,7 +26,10 @@ public final class ImportOptions {
               + " after this revision. --dry-run prints the revision to use.")
   private long revision = -1;
 
-  @Option(names = "--dry-run", description = "Show the changes without making them.")
+  @Option(
+      names = "--dry-run",
+      description =
+          "Show the changes without making them, and check them against guards and freezes. The exit code is 1 if a zone would be refused.")
   private boolean dryRun;
 
   @Option(

@@ -33,6 +33,7 @@ final class ImportReport {
   void add(ZoneResult result) {
     switch (result) {
       case ZoneResult.Live live -> count(live.before(), live.response().getEnactedCount() > 0);
+      case ZoneResult.Shown shown when shown.refusal().isPresent() -> refused++;
       case ZoneResult.Shown shown -> count(shown.difference(), shown.difference().isAny(replace));
       case ZoneResult.Refused _ -> refused++;
     }
@@ -76,7 +77,10 @@ final class ImportReport {
   private List<String> notes(ZoneResult result) {
     return switch (result) {
       case ZoneResult.Live live -> ImportText.notes(live, console.isJson());
-      case ZoneResult.Shown _ -> List.of();
+      case ZoneResult.Shown shown -> {
+        shown.refusal().ifPresent(hint::add);
+        yield ImportText.notes(shown);
+      }
       case ZoneResult.Refused(FoundZone source, RuntimeException because) -> {
         hint.add(because);
         yield List.of("Not imported: %s: %s".formatted(source.zone().apex(), because.getMessage()));

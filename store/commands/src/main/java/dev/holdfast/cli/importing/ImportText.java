@@ -6,6 +6,7 @@ import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.LiveEndpoint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Results of imports in sentences.
 final class ImportText {
@@ -56,6 +57,18 @@ final class ImportText {
               .formatted(live.source().file(), Texts.listed(live.elsewhere(), whole)));
     }
     return notes;
+  }
+
+  /// The notes beside the result of a dry run.
+  static List<String> notes(ZoneResult.Shown shown) {
+    String zone = shown.source().zone().apex().toString();
+    return Stream.concat(
+            shown.refusal().stream()
+                .map(
+                    it -> "The import of %s would be refused: %s".formatted(zone, it.getMessage())),
+            shown.unchecked().stream()
+                .map(why -> "Guards and freezes were not checked for %s %s".formatted(zone, why)))
+        .toList();
   }
 
   private static String are(int count) {

@@ -3,10 +3,13 @@ package dev.holdfast.cli.importing;
 import dev.holdfast.agents.planfile.contents.PlanSize;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Texts;
+import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.client.InvalidInputException;
+import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.client.OutcomeUnknownException;
+import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.client.StagedPlan;
 import dev.holdfast.client.UnreachableException;
@@ -19,8 +22,10 @@ import dev.holdfast.v1.ImportSeal;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.ImportZoneResponse;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PreviewedImport;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RequestHeader;
+import io.grpc.Status;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -53,22 +58,54 @@ public record ZoneImport(HoldfastClient client, RequestHeader header, List<Long>
       long generation,
       Set<DomainName> without,
       Collection<DomainName> deleted) {
+    ImportZoneRequest.Builder request = request(zone, what, generation);
+    Iterable<PlannedEndpoint> endpoints = () -> endpoints(zone, without, deleted).iterator();
+    int waits = zone.endpoints().size() / ENDPOINTS_IN_TIME;
+    return atOnce(request.clone(), endpoints).orElseGet(() -> staged(request, endpoints, waits));
+  }
+
+  /// Has a node try the import without making it.
+  ///
+  /// @param unfreezes whether the zone's freeze would be ended first
+  /// @return why the import could not be tried; empty if the store would accept it
+  /// @throws RefusedException if the store would refuse it
+  Optional<String> preview(
+      ZoneFile zone, String what, Collection<DomainName> deleted, boolean unfreezes) {
+    PreviewedImport previewed =
+        PreviewedImport.newBuilder()
+            .setRequest(request(zone, what, 0))
+            .setUnfreezes(unfreezes)
+            .build();
+    Optional<String> oldNodes = Optional.of("Not all nodes are upgraded.");
+    try {
+      return client
+              .plans()
+              .previewImport(previewed, () -> endpoints(zone, Set.of(), deleted).iterator())
+          ? Optional.empty()
+          : oldNodes;
+    } catch (OverLimitException | NotPermittedException failure) {
+      return Optional.of(failure.getMessage());
+    } catch (BrokenException failure) {
+      if (failure.code() != Status.Code.UNIMPLEMENTED) {
+        throw failure;
+      }
+      return oldNodes;
+    }
+  }
+
+  private ImportZoneRequest.Builder request(ZoneFile zone, String what, long generation) {
     PlanSize.problem(zone.endpoints())
         .ifPresent(reason -> {
           throw CommandException.refused(
               "%s cannot be imported: %s. Nothing was sent.".formatted(what, reason));
         });
-    ImportZoneRequest.Builder request =
-        ImportZoneRequest.newBuilder()
-            .setHeader(header.toBuilder().setReason(reason(what)))
-            .setZone(zone.apex().toString())
-            .setSoa(SoaMessages.message(zone.soa()))
-            .setSerial((int) zone.serial())
-            .setGeneration(generation)
-            .addAllOverrideIds(overrideIds);
-    Iterable<PlannedEndpoint> endpoints = () -> endpoints(zone, without, deleted).iterator();
-    int waits = zone.endpoints().size() / ENDPOINTS_IN_TIME;
-    return atOnce(request.clone(), endpoints).orElseGet(() -> staged(request, endpoints, waits));
+    return ImportZoneRequest.newBuilder()
+        .setHeader(header.toBuilder().setReason(reason(what)))
+        .setZone(zone.apex().toString())
+        .setSoa(SoaMessages.message(zone.soa()))
+        .setSerial((int) zone.serial())
+        .setGeneration(generation)
+        .addAllOverrideIds(overrideIds);
   }
 
   /// Why the change is made, for the record.

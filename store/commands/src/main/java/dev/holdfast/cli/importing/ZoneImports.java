@@ -103,6 +103,12 @@ public record ZoneImports(
     console.out().flush();
     if (result instanceof ZoneResult.Live live) {
       ImportText.notes(live, console.isJson()).forEach(console::note);
+    } else if (result instanceof ZoneResult.Shown shown) {
+      ImportText.notes(shown).forEach(console::note);
+      OverrideHint hint = new OverrideHint();
+      shown.refusal().ifPresent(hint::add);
+      hint.text().ifPresent(console::note);
+      return shown.refusal().isPresent() ? ExitCode.REFUSED : ExitCode.DONE;
     }
     return ExitCode.DONE;
   }

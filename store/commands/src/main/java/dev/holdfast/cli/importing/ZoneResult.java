@@ -2,6 +2,7 @@ package dev.holdfast.cli.importing;
 
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.ImportZoneResponse;
+import java.util.Optional;
 import java.util.Set;
 
 /// The result of one zone's import.
@@ -23,8 +24,16 @@ sealed interface ZoneResult {
       Set<DomainName> elsewhere)
       implements ZoneResult {}
 
-  /// Nothing was sent: it was only to be shown.
-  record Shown(FoundZone source, Difference difference) implements ZoneResult {}
+  /// The result of a dry run.
+  ///
+  /// @param refusal the failure that the import would have
+  /// @param unchecked why no node has tried the import
+  record Shown(
+      FoundZone source,
+      Difference difference,
+      Optional<RuntimeException> refusal,
+      Optional<String> unchecked)
+      implements ZoneResult {}
 
   /// The zone is as it was.
   ///

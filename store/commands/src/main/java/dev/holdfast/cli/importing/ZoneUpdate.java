@@ -10,6 +10,7 @@ import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.ResponseHeader;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -22,12 +23,38 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
   /// @param what the change is called in the record, unless a reason is given
   ZoneResult run(FoundZone found, String what) {
     if (options.dryRun()) {
-      return new ZoneResult.Shown(found, compare(found, true));
+      return dryRun(found, what);
     }
     return options.freeze()
         ? ImportFreeze.ofImport(client(), found.zone().apex().toString())
             .around(() -> importZone(found, what))
         : importZone(found, what);
+  }
+
+  private ZoneResult dryRun(FoundZone found, String what) {
+    Difference difference = compare(found, true);
+    if (!difference.isAny(options.replace())) {
+      return new ZoneResult.Shown(found, difference, Optional.empty(), Optional.empty());
+    }
+    boolean unfreezes =
+        options.freeze()
+            && ImportFreeze.ofImport(client(), found.zone().apex().toString()).isFrozen();
+    try {
+      List<DomainName> deleted = options.replace() ? deleted(difference) : List.of();
+      return new ZoneResult.Shown(
+          found,
+          difference,
+          Optional.empty(),
+          load.preview(found.zone(), what, deleted, unfreezes));
+    } catch (RefusedException | CommandException refused) {
+      return new ZoneResult.Shown(found, difference, Optional.of(refused), Optional.empty());
+    }
+  }
+
+  /// The names that `--replace` deletes.
+  private List<DomainName> deleted(Difference difference) {
+    difference.missing().forEach(this::requireUnchanged);
+    return difference.missing().stream().map(LiveEndpoint::getName).map(DomainName::of).toList();
   }
 
   private ZoneResult importZone(FoundZone found, String what) {
@@ -83,9 +110,7 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
     boolean sent = false;
     try {
       Difference before = Difference.of(client(), found.zone(), false).without(elsewhere);
-      before.missing().forEach(this::requireUnchanged);
-      List<DomainName> deleted =
-          before.missing().stream().map(LiveEndpoint::getName).map(DomainName::of).toList();
+      List<DomainName> deleted = deleted(before);
       sent = true;
       ImportZoneResponse response = load.run(found.zone(), what, generation, elsewhere, deleted);
       return new ZoneResult.Live(found, before, response, true, leftOut);

@@ -25,11 +25,13 @@ import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.translation.plan.RetirementMessages;
 import dev.holdfast.server.translation.refusal.Refusals;
+import dev.holdfast.server.zone.ImportPreview;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.Orphan;
 import dev.holdfast.v1.PreviewPlanRequest;
 import dev.holdfast.v1.PreviewedFiles;
+import dev.holdfast.v1.PreviewedImport;
 import dev.holdfast.v1.ReadOptions;
 import io.grpc.Context;
 import io.grpc.Status;
@@ -64,6 +66,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
   /// Completes with true after the last request, and with false if the call ends before that.
   private final CompletableFuture<Boolean> received = new CompletableFuture<>();
 
+  private Optional<PreviewedImport> zoneImport = Optional.empty();
   private ReadOptions read = ReadOptions.getDefaultInstance();
   private DiffPlanResponse.Builder part = DiffPlanResponse.newBuilder();
   private long partBytes;
@@ -122,6 +125,9 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
     }
     described.mergeFrom(request.getFiles());
     isDescribed |= request.hasFiles();
+    if (request.hasZoneImport()) {
+      zoneImport = Optional.of(request.getZoneImport());
+    }
     read = request.getRead();
   }
 
@@ -157,6 +163,11 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
           .asRuntimeException();
     }
     State state = moment.state().at(moment.now());
+    if (zoneImport.isPresent()) {
+      new ImportPreview(state, headers.of(moment)).check(zoneImport.get(), endpoints.values());
+      out.send(part.setHeader(headers.of(moment)).setImportAccepted(true).build());
+      return;
+    }
     Predicate<DomainName> isReadable = Lookups.readable(state);
     boolean isStated = !described.getSource().isEmpty();
     Optional<String> source =

@@ -230,7 +230,7 @@ final class ZoneImports {
         true);
   }
 
-  private static Command.SealPlan seal(long generation, PlanContents contents) {
+  static Command.SealPlan seal(long generation, PlanContents contents) {
     return new Command.SealPlan(
         generation,
         contents.digest(),
@@ -240,14 +240,14 @@ final class ZoneImports {
         true);
   }
 
-  private static PlanContents contents(List<Command.Desired> endpoints) {
+  static PlanContents contents(List<Command.Desired> endpoints) {
     SequencedMap<DomainName, RecordSets> staged = new LinkedHashMap<>();
     endpoints.forEach(endpoint -> staged.put(endpoint.owner(), endpoint.contents()));
     return PlanContents.NONE.withAll(staged);
   }
 
   /// @param generation of the sealed plan
-  private static Command.ImportZone command(ImportZoneRequest request, long generation) {
+  static Command.ImportZone command(ImportZoneRequest request, long generation) {
     return new Command.ImportZone(
         zone(request),
         ZoneService.soa(request.hasSoa(), request.getSoa()),
@@ -256,7 +256,7 @@ final class ZoneImports {
         Field.overrides(request.getOverrideIdsList()));
   }
 
-  private static DomainName zone(ImportZoneRequest request) {
+  static DomainName zone(ImportZoneRequest request) {
     return Names.read(Field.of("zone"), request.getZone());
   }
 
