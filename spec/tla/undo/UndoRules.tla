@@ -16,7 +16,9 @@ ASSUME Without \subseteq
       "failover passes freeze", "repair passes freeze",
       "own freeze replaces", "no change no freeze", "ttl keeps pool",
       "whole pool is kept", "static pins", "static is listed",
-      "partial return counts", "manual repeat is rejected" }
+      "partial return counts", "manual repeat is rejected",
+      "revert takes back", "reverted is recent", "reverted is unchanged",
+      "wildcard is older", "wildcard stays" }
 
 \* The rollback of a plan also rejects its values where they still wait.
 UnreachedIsRejected == "unreached is rejected" \notin Without
@@ -103,4 +105,19 @@ StaticPins == "static pins" \notin Without
 
 \* A name whose pool was replaced manually has the condition `static`.
 StaticIsListed == "static is listed" \notin Without
+
+\* A revert deletes a new name at once if a wildcard answers for it again.
+RevertTakesBack == "revert takes back" \notin Without
+
+\* That holds only within an hour of the creation.
+RevertedIsRecent == "reverted is recent" \notin Without
+
+\* A plan of the source has created the name, and nobody has changed it.
+RevertedIsUnchanged == "reverted is unchanged" \notin Without
+
+\* The wildcard answered before the name was created.
+WildcardIsOlder == "wildcard is older" \notin Without
+
+\* The wildcard has not left the files itself.
+WildcardStays == "wildcard stays" \notin Without
 =============================================================================

@@ -121,6 +121,7 @@ class ChecksTest {
             "Repairs",
             "PartialReturns",
             "ManualRepeats",
+            "Reverts",
             "Wanted",
             "Verdicts",
             "Policies",

@@ -118,6 +118,14 @@ final class ProtectionBugs {
                 edit(MARKED, ".plus(it.marks().get(name.owner()).liveTime())", ""))
             .from(3),
         Mutation.of(
+                "a revert takes back a name that was edited after its creation",
+                RETIREMENT,
+                edit(
+                    PROTOCOL + "protocol/sources/RevertedNames.java",
+                    "&& NewNames.isAdded(name, last.generation())",
+                    ""))
+            .from(18),
+        Mutation.of(
                 "truncated files retire names",
                 RETIREMENT,
                 edit(

@@ -38,6 +38,7 @@ class ModuleComparisonTest {
     "Undo_overtaken,      EnactPlan RollBackPlan",
     "PartialReturns,      EnactPlan",
     "ManualRepeats,       EnactPlan",
+    "Reverts,             Retire",
     "Retirement_together, Delete"
   })
   void specAndMachineAgreeInEveryStateOfASmallModel(

@@ -46,6 +46,22 @@ final class UndoMutations {
             "EnactPlan",
             edit("protocol/write/PlanEffects.java", "allowed != stated", "false")),
         Mutation.in(
+            "Reverts",
+            "an old name taken back",
+            "Retire",
+            edit(
+                "protocol/sources/RevertedNames.java",
+                "Duration.ofHours(1)",
+                "Duration.ofDays(1)")),
+        Mutation.in(
+            "Reverts",
+            "a name taken back below a later wildcard",
+            "Retire",
+            edit(
+                "protocol/sources/RevertedNames.java",
+                "existedBefore(wildcard.endpoint().orElseThrow(), creation)",
+                "true")),
+        Mutation.in(
             "ManualRepeats",
             "a manual repeat taken for its predecessor",
             "RollBackPlan",

@@ -159,6 +159,30 @@ class SourceSubmitIT {
   }
 
   @Test
+  void aWaitEndsOnceARevertHasTakenItsNameBackAndListsTheOtherOrphans() throws Exception {
+    String wildcard = "'*': {type: A, ttl: 5, value: 192.0.2.1}\n";
+    done("retire revoke " + zone);
+    commit(wildcard + hosts(1, "www old"));
+    submit("--enact").succeeded();
+    commit(wildcard + hosts(1, "www old") + hosts(66, "shop"));
+    submit("--enact").succeeded();
+    done("freeze shop.%s --reason test".formatted(zone));
+    commit(wildcard + hosts(1, "www"));
+    submit("--enact").succeeded();
+    String[] wait = {"drift", "--wait", dns.git("rev-parse", "HEAD"), "--source", source, "--for"};
+
+    Cli held = as("job", Cli.with(wait, "1s"));
+    assertThat(held.exitCode()).isOne();
+    assertThat(held.out()).contains("yet to take back 1 name", "shop." + zone, "frozen");
+
+    done("unfreeze shop.%s --reason test".formatted(zone));
+
+    assertThat(as("job", Cli.with(wait, "1m")).succeeded().err())
+        .contains("Still live", "old.%s  it stays, because no permission".formatted(zone));
+    assertThat(live("shop")).doesNotContain("192.0.2.66");
+  }
+
+  @Test
   void onlyAnOperatorGoesBackAndTheCommitThatWasLeftStaysOut() throws Exception {
     commit(hosts(66, "www old"));
     submit("--enact").succeeded();

@@ -164,7 +164,11 @@ public enum Feature {
   /// A plan can be atomic, and the plan of an import goes live only by that import.
   ATOMIC_PLANS(9),
   /// A new name waits for its new parent, and for held names from which it would hide a wildcard.
-  PARENTS_FIRST(9);
+  PARENTS_FIRST(9),
+
+  /// A name that a revert removes from the files is deleted at once if a wildcard answers for it
+  /// again.
+  REVERTED_NAMES(9);
 
   private final int format;
 

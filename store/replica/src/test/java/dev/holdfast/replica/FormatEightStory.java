@@ -7,6 +7,7 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
@@ -70,6 +71,9 @@ final class FormatEightStory {
     secondTeam();
     forgetting();
     backups();
+    if (story.has(Feature.REVERTED_NAMES)) {
+      revertBelowWildcard();
+    }
     callerWithoutTheRole();
     submit(
         new Command.RollBack(
@@ -156,6 +160,18 @@ final class FormatEightStory {
     submit(new Command.Retire("office", ZONE));
   }
 
+  private void revertBelowWildcard() {
+    DomainName added = name("new.apps");
+    submit(new Command.JoinSource("", "apps", files()));
+    makeLive(staged(numbered("apps", 1, SAME_NAMES), 1, name("*.apps")));
+    makeLive(staged(numbered("apps", 2, SAME_NAMES), 2, added));
+    submit(
+        new Command.OfferVersions(
+            numbered("apps", 3, new Offer.Move(Extent.PLANNED, List.of(), List.of(added)))));
+    assertThat(((Outcome.Retired) submit(new Command.Retire("apps", ZONE))).names())
+        .containsExactly(added);
+  }
+
   private void forgetting() {
     submit(new Command.JoinSource("", "former", files()));
     submit(new Command.OfferVersions(numbered("former")));
@@ -209,15 +225,19 @@ final class FormatEightStory {
   }
 
   private Offer numbered(String source) {
+    return numbered(source, 41, SAME_NAMES);
+  }
+
+  private Offer numbered(String source, int number, Offer.Move move) {
     return new Offer(
         source,
         "",
         revision,
-        Checkout.of(41),
+        Checkout.of(number),
         List.of(),
         List.of(
             new Offer.OfZone(
-                ZONE, 41, false, Checkout.Ancestry.UNKNOWN, false, Optional.of(SAME_NAMES))));
+                ZONE, number, false, Checkout.Ancestry.UNKNOWN, false, Optional.of(move))));
   }
 
   private static Checkout checkout(int commit) {

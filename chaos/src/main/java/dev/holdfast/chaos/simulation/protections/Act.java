@@ -101,6 +101,12 @@ record Act(
     return isEnactment() && after.at(owner).isUndone();
   }
 
+  /// Whether the store deletes the name as the undo of its creation. [RetirementJudge] checks that
+  /// it may.
+  boolean isRevert(DomainName owner) {
+    return retired().contains(owner) && after.at(owner).isUndone();
+  }
+
   boolean isEnactment() {
     return command instanceof Command.EnactPlan;
   }

@@ -109,7 +109,7 @@ final class LimitJudge {
     }
     for (DomainName owner : edited) {
       boolean fillsGap = followDeletion(act, owner);
-      if (act.isUndo()) {
+      if (act.isUndo() || act.isRevert(owner)) {
         refund(owner);
       } else if (act.isReturn(owner)) {
         Act.Submitted plan = act.plan().orElseThrow();

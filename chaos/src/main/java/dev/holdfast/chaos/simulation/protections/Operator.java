@@ -301,6 +301,19 @@ final class Operator {
     remove(Catalogue.PAIR);
   }
 
+  void commitAddress(DomainName owner, int site) {
+    PlanFiles next = files().copy();
+    Stated.Fixed addresses = Stated.Fixed.of(60, Catalogue.servers(RecordType.A, site, 2));
+    next.entries().put(owner, new TreeMap<>(Map.of(RecordType.A, addresses)));
+    publish(next);
+  }
+
+  /// Takes a name from the files, without a permission to retire it.
+  void revertName(DomainName owner) {
+    commands.send(new Command.SetRetirement(Catalogue.zoneOf(owner), Optional.empty()));
+    remove(List.of(owner));
+  }
+
   private void moveNameServer() {
     DomainName server = someName();
     if (!server.equals(Catalogue.WILDCARD)) {

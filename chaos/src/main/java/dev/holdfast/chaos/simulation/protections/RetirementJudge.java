@@ -19,6 +19,9 @@ import java.util.TreeSet;
 /// The store retires a name only within a permission, after the accepted files have lacked it for
 /// the delay, and if nothing leads to it. The judge has those files, and uses none of the names and
 /// marks that the store keeps. The simulation of sources checks which files the store accepts.
+///
+/// A deletion that the history shows as an undo is that of a revert. It needs no permission, and
+/// has conditions of its own.
 final class RetirementJudge {
 
   /// What a planner has found in its directory.
@@ -29,6 +32,7 @@ final class RetirementJudge {
   }
 
   private static final Duration SILENT_AFTER = Duration.ofMinutes(1);
+  private static final Duration REVERT_WITHIN = Duration.ofHours(1);
 
   private record Permission(Retirement.Terms terms, Instant since) {}
 
@@ -49,6 +53,10 @@ final class RetirementJudge {
 
   /// The names whose last write was a person's. These may not count as orphans.
   private final Set<DomainName> ofPersons = new HashSet<>();
+
+  /// When a planner's plan created each name that nobody has edited since, if the wildcard had
+  /// answered for that name.
+  private final Map<DomainName, Instant> createdBelowWildcard = new HashMap<>();
 
   RetirementJudge(World world) {
     this.world = world;
@@ -93,6 +101,10 @@ final class RetirementJudge {
             act.edited());
       }
       for (DomainName owner : act.retired()) {
+        if (act.isRevert(owner)) {
+          judgeRevert(owner, act.after());
+          continue;
+        }
         judgePermission(zone, owner);
         judgeFiles(zone, owner, act.before());
         judgeUse(zone, owner, act.after());
@@ -115,6 +127,15 @@ final class RetirementJudge {
   }
 
   private void noteWrites(Act act) {
+    for (DomainName owner : act.edited()) {
+      createdBelowWildcard.remove(owner);
+      if (act.isEnactment()
+          && !act.plan().orElseThrow().isManual()
+          && act.before().at(owner).wanted().isEmpty()
+          && act.before().serves(owner)) {
+        createdBelowWildcard.put(owner, world.now());
+      }
+    }
     List<DomainName> written = act.written();
     if (act.isEnactment() && !act.plan().orElseThrow().isManual()) {
       act.edited().forEach(ofPersons::remove);
@@ -141,6 +162,26 @@ final class RetirementJudge {
     }
   }
 
+  private void judgeRevert(DomainName owner, View after) {
+    Instant created = createdBelowWildcard.get(owner);
+    if (created == null || !created.plus(REVERT_WITHIN).isAfter(world.now())) {
+      throw Property.RETIREMENT.broken(
+          "a name is taken back that is not new below the wildcard, or was changed",
+          owner,
+          created);
+    }
+    if (inFiles.contains(owner) || lost.contains(Catalogue.WILDCARD)) {
+      throw Property.RETIREMENT.broken(
+          "a name is taken back although the files have it, or have lost its wildcard", owner);
+    }
+    View.Name wildcard = after.source(owner);
+    if (wildcard.addresses().isEmpty() && wildcard.answer(RecordType.CNAME).isEmpty()) {
+      throw Property.RETIREMENT.broken("a name is taken back, and gets no address", owner);
+    }
+    judgeReports(owner);
+    world.count(Situation.REVERTED);
+  }
+
   private void judgeFiles(DomainName zone, DomainName owner, View before) {
     Retirement.Terms terms = permissions.get(zone).terms;
     Instant last = inFiles.contains(owner) ? world.now() : lastInFiles.get(owner);
@@ -148,17 +189,21 @@ final class RetirementJudge {
       throw Property.RETIREMENT.broken(
           "a name is retired that has not left the files a delay ago", owner, last);
     }
+    judgeReports(owner);
+    List<DomainName> ofZone = lost.stream().filter(it -> it.isWithin(zone)).toList();
+    if (ofZone.size() > terms.budget() || 2 * ofZone.size() >= before.size(zone)) {
+      throw Property.RETIREMENT.broken(
+          "a name is retired although the files may be truncated", owner, ofZone);
+    }
+  }
+
+  private void judgeReports(DomainName owner) {
     reports.forEach((planner, report) -> {
       if (!isSilent(report) && report.directory == Directory.BROKEN) {
         throw Property.RETIREMENT.broken(
             "a name is retired while a planner reports broken files", owner, planner, report);
       }
     });
-    List<DomainName> ofZone = lost.stream().filter(it -> it.isWithin(zone)).toList();
-    if (ofZone.size() > terms.budget() || 2 * ofZone.size() >= before.size(zone)) {
-      throw Property.RETIREMENT.broken(
-          "a name is retired although the files may be truncated", owner, ofZone);
-    }
   }
 
   private static void judgeUse(DomainName zone, DomainName owner, View after) {

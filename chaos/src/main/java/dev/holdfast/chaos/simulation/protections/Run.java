@@ -8,6 +8,7 @@ import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The run of one seed: random actions with a few rests, and then the check of progress.
 final class Run implements Scenario.Play<Situation> {
@@ -118,6 +119,7 @@ final class Run implements Scenario.Play<Situation> {
       operator.restoreNames();
       judgeProgress();
       judgeRetirementOfPair();
+      judgeRevert();
     } else {
       judgeProgress();
     }
@@ -137,6 +139,31 @@ final class Run implements Scenario.Play<Situation> {
       }
     }
     world.count(Situation.PAIR_RETIRED);
+  }
+
+  /// A random mix seldom adds a name below the wildcard and removes it within the hour. Some runs
+  /// edit the name in between, and [RetirementJudge] then demands that it stays.
+  private void judgeRevert() {
+    Optional<DomainName> unused =
+        Catalogue.BELOW_WILDCARD.stream()
+            .filter(owner -> store.view().at(owner).wanted().isEmpty())
+            .findFirst();
+    if (unused.isEmpty()) {
+      return;
+    }
+    DomainName owner = unused.get();
+    boolean isEdited = random.happens(0.3);
+    for (int site = 1; site <= (isEdited ? 2 : 1); site++) {
+      operator.commitAddress(owner, site);
+      deliverNewestFiles(true);
+    }
+    operator.revertName(owner);
+    agents.rest();
+    if (!isEdited
+        && !store.view().at(Catalogue.WILDCARD).addresses().isEmpty()
+        && !store.view().at(owner).wanted().isEmpty()) {
+      throw Property.PROGRESS.broken("a revert does not take a new name back", owner);
+    }
   }
 
   private void act() {

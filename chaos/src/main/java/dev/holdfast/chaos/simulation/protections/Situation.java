@@ -47,6 +47,7 @@ public enum Situation implements Scenario.Counted {
   POOL_KEPT("puts that kept a pool or an ALIAS"),
   PINNED("puts that made an answer static on purpose"),
   RETIRED("names retired"),
+  REVERTED("new names that a revert took back"),
   PAIR_RETIRED("runs that ended with the retirement of a CNAME and its target"),
   PLAN_PREVIEWED("previews of plans"),
   DRAIN_PREVIEWED("previews of drains"),

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,13 +20,16 @@ import java.util.Set;
 /// @param written for each name, the files whose plan has changed it last
 /// @param manuallyChanged the names that a person has written
 /// @param liveWithout for how long a head that lacks the name has been fully applied
+/// @param createdBelowWildcard when a plan created each name that is unchanged since, if a wildcard
+///   had answered for that name
 record Ledger(
     SequencedMap<Part, Integer> heads,
     Set<Version> known,
     Set<Version> accepted,
     Map<DomainName, Origin> written,
     Set<DomainName> manuallyChanged,
-    Map<DomainName, Duration> liveWithout) {
+    Map<DomainName, Duration> liveWithout,
+    Map<DomainName, Instant> createdBelowWildcard) {
 
   /// The files of one team in one zone.
   record Part(Repository repository, DomainName zone) {}
@@ -50,6 +54,7 @@ record Ledger(
         new HashSet<>(),
         new HashMap<>(),
         new HashSet<>(),
+        new HashMap<>(),
         new HashMap<>());
   }
 
@@ -70,6 +75,7 @@ record Ledger(
         new HashSet<>(accepted),
         new HashMap<>(written),
         new HashSet<>(manuallyChanged),
-        new HashMap<>(liveWithout));
+        new HashMap<>(liveWithout),
+        new HashMap<>(createdBelowWildcard));
   }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,9 +16,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Names keep their addresses and records their targets. A name is retired only after files that
-/// lack it have been fully applied for the delay.
+/// lack it have been fully applied for the delay, unless a revert takes it back.
 final class NameJudge {
   private static final List<Layout> LAYOUTS = List.of(Layout.RED, Layout.BLUE);
+  private static final Duration REVERT_WITHIN = Duration.ofHours(1);
 
   private final World world;
   private final Ledger ledger;
@@ -57,6 +59,17 @@ final class NameJudge {
   void changed(State before, State after, Command command, List<DomainName> owners) {
     if (command instanceof Command.Retire) {
       owners.forEach(owner -> judgeRetirement(after, owner));
+    }
+    for (DomainName owner : owners) {
+      ledger.createdBelowWildcard().remove(owner);
+      if (command instanceof Command.EnactPlan
+          && before.zones().contents(owner).isEmpty()
+          && LAYOUTS.stream()
+              .anyMatch(it ->
+                  it.belowWildcard.contains(owner)
+                      && !before.zones().contents(it.wildcard).isEmpty())) {
+        ledger.createdBelowWildcard().put(owner, world.now());
+      }
     }
     if (command instanceof Command.ReportOrphans || command instanceof Command.DeleteRecordSets) {
       owners.forEach(this::requireInNoHead);
@@ -102,7 +115,9 @@ final class NameJudge {
   private void judgeRetirement(State after, DomainName owner) {
     requireInNoHead(owner);
     Duration live = ledger.liveWithout().getOrDefault(owner, Duration.ZERO);
-    if (live.compareTo(Operator.RETIREMENT_DELAY) < 0) {
+    if (after.zones().at(owner).endpoint().orElseThrow().lastEdit().change().isUndo()) {
+      judgeRevert(after, owner);
+    } else if (live.compareTo(Operator.RETIREMENT_DELAY) < 0) {
       throw Property.RETIREMENT.broken(
           "a name is retired before its version has been live for the delay", owner, live);
     }
@@ -114,6 +129,16 @@ final class NameJudge {
       }
     });
     world.count(hasAddress(after, owner) ? Situation.RETIRED_FOR_WILDCARD : Situation.RETIRED);
+  }
+
+  private void judgeRevert(State after, DomainName owner) {
+    Instant created = ledger.createdBelowWildcard().get(owner);
+    if (created == null
+        || !created.plus(REVERT_WITHIN).isAfter(world.now())
+        || !hasAddress(after, owner)) {
+      throw Property.RETIREMENT.broken(
+          "a name is taken back that is not new and unchanged below a wildcard", owner, created);
+    }
   }
 
   /// Only planners of the earlier release report orphans, and only later ones join a source.

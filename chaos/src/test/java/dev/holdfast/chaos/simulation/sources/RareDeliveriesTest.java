@@ -73,6 +73,26 @@ public class RareDeliveriesTest {
   }
 
   @Test
+  public void aRevertTakesANewNameBackBelowItsWildcard() {
+    begin(GIT, 1);
+    red.commit(RED::swapWildcard);
+    deliver(0);
+    restFor(Operator.RETIREMENT_DELAY.multipliedBy(2));
+    commit("b.w", 3);
+    deliver(0);
+    agents.rest();
+    assertThat(live("b.w")).isEqualTo(address(3));
+
+    red.revert();
+    deliver(0);
+    agents.rest();
+
+    var last = store.state().zones().at(RED.name("b.w")).endpoint().orElseThrow().live();
+    assertThat(last.contents().isEmpty()).isTrue();
+    assertThat(last.change().isUndo()).isTrue();
+  }
+
+  @Test
   public void theFirstOfTwoSourcesDecidesTheirName() {
     begin(GIT, 1);
     red.commit(files -> files.put(Layout.SHARED, address(1)));

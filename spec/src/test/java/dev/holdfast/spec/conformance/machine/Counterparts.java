@@ -27,6 +27,7 @@ public final class Counterparts {
       case "Undo" -> new UndoMachine(constants);
       case "PartialReturns" -> new PartialReturnsMachine(constants);
       case "ManualRepeats" -> new ManualRepeatsMachine(constants);
+      case "Reverts" -> new RevertsMachine();
       case "Repairs" -> new RepairsMachine();
       case "Reconcile" -> new ReconcileMachine(constants);
       case "Access" -> new AccessMachine();

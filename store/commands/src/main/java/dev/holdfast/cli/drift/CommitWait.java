@@ -31,6 +31,11 @@ record CommitWait(HoldfastClient client, Console console, LocalClone local) {
     if (last.getLive()) {
       DrainWait.untilAnswered(client, last.getHeader().getRevision(), NODE_TIMEOUT)
           .forEach(node -> console.note("Warning: %s.".formatted(node)));
+      if (last.getOrphanCount() > 0) {
+        console.note(
+            "Still live, although no longer in the files:\n  "
+                + String.join("\n  ", orphans(last)));
+      }
       if (last.getEdited()) {
         console.note(
             "Warning: some of the live files differ from their commit. 'holdfast source list' shows them as edited.");
@@ -102,7 +107,11 @@ record CommitWait(HoldfastClient client, Console console, LocalClone local) {
     }
     List<String> lines =
         new ArrayList<>(response.getPendingZonesList().stream().map(CommitWait::line).toList());
-    if (response.getPendingCount() == 0) {
+    if (response.getRevertingCount() > 0) {
+      lines.add(
+          "the revert has yet to take back " + Texts.counted(response.getRevertingCount(), "name"));
+      lines.addAll(orphans(response));
+    } else if (response.getPendingCount() == 0) {
       lines.add("the planners may still report new zones");
     } else if (response.getPendingCount() > lines.size()) {
       lines.add(Texts.counted(response.getPendingCount() - lines.size(), "other zone"));
@@ -113,6 +122,17 @@ record CommitWait(HoldfastClient client, Console console, LocalClone local) {
               + String.join(", ", response.getSourcesList()));
     }
     return "  " + String.join("\n  ", lines);
+  }
+
+  private static List<String> orphans(CheckCommitResponse response) {
+    List<String> lines = new ArrayList<>();
+    response.getOrphansList().forEach(it -> lines.add(it.getName() + "  " + it.getDetail()));
+    if (response.getOrphanCount() > lines.size()) {
+      lines.add(
+          Texts.counted(response.getOrphanCount() - lines.size(), "other name")
+              + ", which 'holdfast drift' lists");
+    }
+    return lines;
   }
 
   private static String line(PendingZone pending) {

@@ -56,7 +56,7 @@ public final class OldRollBacks {
     if (undonePlan(state, command).isEmpty()) {
       return rollBack(state, all, command, change);
     }
-    Predicate<DomainName> isOld = owner -> !PlanChanges.isAdded(state.zones().at(owner), plan);
+    Predicate<DomainName> isOld = owner -> !NewNames.isAdded(state.zones().at(owner), plan);
     List<DomainName> old = all.stream().filter(isOld).toList();
     List<DomainName> most =
         all.stream()
@@ -82,7 +82,7 @@ public final class OldRollBacks {
     return undone(name.endpoint().orElseThrow(), plan)
         .or(() ->
             NewNames.wildcardOver(name, plan)
-                .filter(_ -> PlanChanges.isAdded(name, plan))
+                .filter(_ -> NewNames.isAdded(name, plan))
                 .map(_ -> Wanted.NONE));
   }
 

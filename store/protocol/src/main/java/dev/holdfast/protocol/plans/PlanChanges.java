@@ -120,18 +120,6 @@ public record PlanChanges(
         && NewNames.wildcardOver(name, generation).isPresent();
   }
 
-  /// Whether nothing was wanted at the name before the plan, as far as its history shows.
-  public static boolean isAdded(NameState name, long generation) {
-    Endpoint endpoint = name.endpoint().orElseThrow();
-    return endpoint.history().stream()
-        .filter(past -> past.fence() < generation)
-        .findFirst()
-        .map(past -> past.wanted().isEmpty())
-        .orElse(
-            name.zone().orElseThrow().settings().historyLimit()
-                > (endpoint.live().change().isRefresh() ? 1 : 0));
-  }
-
   private static boolean hasAlwaysBeenEmpty(Endpoint endpoint) {
     return endpoint.isRetired() && endpoint.history().isEmpty();
   }

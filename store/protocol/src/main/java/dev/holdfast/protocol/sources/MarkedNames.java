@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -39,6 +40,8 @@ final class MarkedNames {
 
   private final Map<DomainName, Long> byPermission;
 
+  private final Set<DomainName> reverted;
+
   MarkedNames(State state, SourceZone stored, boolean areFilesEmpty, boolean isLive) {
     this.state = state;
     this.stored = stored;
@@ -57,6 +60,20 @@ final class MarkedNames {
         inNoFiles.stream()
             .flatMap(name -> name.zone().orElseThrow().retirementAt(name.owner()).stream())
             .collect(Collectors.groupingBy(Retirement::suffix, Collectors.counting()));
+    Set<DomainName> found =
+        mayBeTruncated ? Set.of() : new RevertedNames(state, stored).among(inNoFiles);
+    // Files that also lack half of the zone's older names are truncated, and not reverted.
+    this.reverted =
+        found.isEmpty()
+                || 2 * (missing - found.size())
+                    >= orphans.getFirst().zone().orElseThrow().answering()
+            ? Set.of()
+            : found;
+  }
+
+  /// The orphans that need neither a permission nor its delay. See [RevertedNames].
+  Set<DomainName> reverted() {
+    return reverted;
   }
 
   static boolean isOrphan(SourceZone stored, NameState name) {
@@ -81,6 +98,9 @@ final class MarkedNames {
     Optional<Retirement> permission = zone.retirementAt(name.owner());
     if (state.sources().have(name)) {
       return Optional.of(Reason.OTHER_SOURCE);
+    }
+    if (reverted.contains(name.owner())) {
+      return Optional.empty();
     }
     if (permission.isEmpty()) {
       return Optional.of(Reason.NO_PERMISSION);
@@ -153,6 +173,9 @@ final class MarkedNames {
   /// The delay also starts anew with the permission, so that its author can see in the drift what
   /// it will delete.
   private Instant dueAt(NameState name) {
+    if (reverted.contains(name.owner())) {
+      return stored.marks().get(name.owner()).at();
+    }
     Retirement permission = name.zone().orElseThrow().retirementAt(name.owner()).orElseThrow();
     Stream<Instant> starts =
         Stream.concat(Stream.of(stored), others(name))

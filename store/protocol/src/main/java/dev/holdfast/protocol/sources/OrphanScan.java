@@ -78,10 +78,17 @@ public final class OrphanScan {
   }
 
   private final SortedMap<DomainName, Fate> fates;
+  private final Set<DomainName> reverted;
   private Optional<LiveWriter.Result> deletion = Optional.empty();
 
   public OrphanScan(SortedMap<DomainName, Fate> fates) {
     this.fates = fates;
+    this.reverted = Set.of();
+  }
+
+  private OrphanScan(MarkedNames names) {
+    this.fates = names.fates();
+    this.reverted = names.reverted();
   }
 
   /// Surveys the first [Orphans#MAX_LISTED] marks of a head.
@@ -90,8 +97,7 @@ public final class OrphanScan {
         stored.names().tailMap(stored.zone(), false).keySet().stream().findAny().isEmpty();
     return new OrphanScan(
             new MarkedNames(
-                    state, stored, areFilesEmpty, HeadLiveness.obstacle(state, stored).isEmpty())
-                .fates())
+                state, stored, areFilesEmpty, HeadLiveness.obstacle(state, stored).isEmpty()))
         .deleting(state, change);
   }
 
@@ -118,11 +124,10 @@ public final class OrphanScan {
             .anyMatch(owner -> state.zones().at(owner).provenance() instanceof Provenance.ByHand);
     return new OrphanScan(
             new MarkedNames(
-                    after,
-                    next,
-                    lacking.areFilesEmpty() || lacking.unlisted() > 0,
-                    isLive && !isRolledBack)
-                .fates())
+                after,
+                next,
+                lacking.areFilesEmpty() || lacking.unlisted() > 0,
+                isLive && !isRolledBack))
         .afterDelay(after);
   }
 
@@ -133,6 +138,11 @@ public final class OrphanScan {
 
   public SortedMap<DomainName, Fate> fates() {
     return fates;
+  }
+
+  /// Whether a revert takes the orphan back, without the delay of retirement.
+  public boolean isReverted(DomainName owner) {
+    return reverted.contains(owner);
   }
 
   public Stream<Instant> dueTimes() {
@@ -153,31 +163,32 @@ public final class OrphanScan {
         && !(name.provenance() instanceof Provenance.ByHand edit && edit.wanted().isEmpty());
   }
 
-  /// Deletes the due names together, so that an alias and its target can both go. A refused name is
-  /// left out, and the others are tried again.
+  /// Tries the deletion of the due names. One command has one writer, so reverted names go first,
+  /// and the next command retires the others.
   public OrphanScan deleting(State when, Change change) {
     Set<DomainName> due = new TreeSet<>(fates.keySet());
     due.removeIf(
         owner -> !(fates.get(owner) instanceof Fate.Due(Instant at)) || at.isAfter(when.clock()));
-    State drawn = when.drawingGeneration();
+    Set<DomainName> takenBack = new TreeSet<>(due);
+    takenBack.retainAll(reverted);
+    due.removeAll(takenBack);
+    Optional<LiveWriter.Result> retirement = delete(when, new Writer.Retiring(), due, change);
+    deletion = delete(when, new Writer.Revert(), takenBack, change).or(() -> retirement);
+    return this;
+  }
+
+  /// Deletes the names together, so that an alias and its target can both go. A refused name is
+  /// left out, and the others are tried again.
+  private Optional<LiveWriter.Result> delete(
+      State when, Writer writer, Set<DomainName> due, Change change) {
     for (int round = 0; ; round++) {
       keepHiddenNames(when, due);
       if (due.isEmpty()) {
-        return this;
+        return Optional.empty();
       }
-      LiveWriter writer =
-          new LiveWriter(
-              drawn,
-              new Writer.Retiring(),
-              drawn.lastGeneration(),
-              Command.Mode.ATOMIC,
-              OverrideUse.none(),
-              change);
-      due.forEach(owner -> writer.write(drawn.zones().at(owner), new Edit(Wanted.NONE)));
-      LiveWriter.Result written = writer.conclude();
+      LiveWriter.Result written = write(when, writer, due, change);
       if (!written.refused()) {
-        deletion = Optional.of(written);
-        return this;
+        return Optional.of(written);
       }
       int tried = due.size();
       for (Refusal refusal : written.refusals()) {
@@ -188,9 +199,19 @@ public final class OrphanScan {
       }
       if (due.size() == tried || round > Aliases.MAX_CHAIN) {
         due.forEach(owner -> fates.put(owner, new Fate.Refused(written.refusals().getFirst())));
-        return this;
+        return Optional.empty();
       }
     }
+  }
+
+  /// Deletes all of these names or none, under a new generation.
+  static LiveWriter.Result write(State state, Writer writer, Set<DomainName> names, Change change) {
+    State drawn = state.drawingGeneration();
+    LiveWriter live =
+        new LiveWriter(
+            drawn, writer, drawn.lastGeneration(), Command.Mode.ATOMIC, OverrideUse.none(), change);
+    names.forEach(owner -> live.write(drawn.zones().at(owner), new Edit(Wanted.NONE)));
+    return live.conclude();
   }
 
   /// Suppose that the files replace `shop` and `www.shop` with `*`. If only one of the two were

@@ -9,6 +9,7 @@
 ///   files.
 /// - [dev.holdfast.protocol.sources.HeadLiveness] finds out whether a head is fully applied.
 /// - [dev.holdfast.protocol.sources.OrphanScan] decides what becomes of each marked name.
+/// - [dev.holdfast.protocol.sources.RevertedNames] finds the marked names that need no delay.
 ///
 /// Invariant: of two plans of one source and zone, the one that was sealed later has the greater
 /// generation, and was computed after the other was sealed.

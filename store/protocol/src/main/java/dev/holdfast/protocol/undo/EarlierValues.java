@@ -56,7 +56,7 @@ public final class EarlierValues {
     List<SetEdit> edits = plan.get().inForce(name);
     // Earlier contents that were restated after the plan have a newer fence, as if they had come
     // later.
-    if (PlanChanges.isAdded(name, first)
+    if (NewNames.isAdded(name, first)
         && edits.stream().allMatch(it -> it.before().wanted().isEmpty())) {
       added.add(name.owner());
       if (NewNames.wildcardOver(name, first).isPresent()) {

@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.write;
 
+import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -52,5 +53,17 @@ public final class NewNames {
                 it.lastEdit().change().generation() != plan
                     || it.previousOther().filter(was -> !was.wanted().isEmpty()).isPresent())
             .isPresent();
+  }
+
+  /// Whether nothing was wanted at the name before the plan, as far as its history shows.
+  public static boolean isAdded(NameState name, long generation) {
+    Endpoint endpoint = name.endpoint().orElseThrow();
+    return endpoint.history().stream()
+        .filter(past -> past.fence() < generation)
+        .findFirst()
+        .map(past -> past.wanted().isEmpty())
+        .orElse(
+            name.zone().orElseThrow().settings().historyLimit()
+                > (endpoint.live().change().isRefresh() ? 1 : 0));
   }
 }

@@ -87,7 +87,9 @@ record RejectedValues(Rejections rejections, Writer writer, long generation) {
   private boolean ends(Rejection rejection, EndpointUpdate update) {
     return isPlan()
         ? generation > rejection.plan() && !isLeftAlone(rejection.type(), update)
-        : writer instanceof Writer.Retiring || rejection.isIn(update.after().live().wanted());
+        : writer instanceof Writer.Retiring
+            || writer instanceof Writer.Revert
+            || rejection.isIn(update.after().live().wanted());
   }
 
   /// Whether the record set is as it was, and not as the plan states it.

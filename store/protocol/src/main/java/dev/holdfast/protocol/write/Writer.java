@@ -42,6 +42,10 @@ public sealed interface Writer {
   /// The deletion of orphans. [RetirementLimit] has its budget.
   record Retiring() implements Writer {}
 
+  /// The deletion of new names that a revert has removed from the files. A wildcard answers for
+  /// them again, so it needs no permission.
+  record Revert() implements Writer {}
+
   /// A rollback. It only restores contents that the guards have let through before.
   record RollBack() implements Writer {}
 
@@ -76,7 +80,7 @@ public sealed interface Writer {
       case Retiring _ -> new Row(Counted.NO, Staged.NO, Guarded.FULLY, ByHand.NO);
       case RollBack _ ->
           new Row(Counted.NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.WITH_REJECTED);
-      case Abort _ -> new Row(Counted.NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.NO);
+      case Abort _, Revert _ -> new Row(Counted.NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.NO);
       case Refresh _ -> new Row(Counted.AS_FAIL_OVER, Staged.NO, Guarded.AS_ANSWER, ByHand.NO);
       case Signer _ -> new Row(Counted.NO, Staged.NO, Guarded.FULLY, ByHand.NO);
       case OldRollBack _ ->
@@ -87,12 +91,15 @@ public sealed interface Writer {
 
   /// Whether the writer restores what was wanted before.
   default boolean undoes() {
-    return this instanceof RollBack || this instanceof OldRollBack || this instanceof Abort;
+    return this instanceof RollBack
+        || this instanceof OldRollBack
+        || this instanceof Abort
+        || this instanceof Revert;
   }
 
   /// Whether the writer may change a name that a rollback has frozen.
   default boolean repairs() {
-    return undoes() || this instanceof Direct;
+    return (undoes() && !(this instanceof Revert)) || this instanceof Direct;
   }
 
   /// The rules for one writer.

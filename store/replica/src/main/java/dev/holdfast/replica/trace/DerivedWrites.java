@@ -121,7 +121,7 @@ final class DerivedWrites {
 
   private static boolean isUndoneAsAWhole(State before, NameState name, long plan) {
     return PlanChanges.author(before, name.endpoint().orElseThrow()) == plan
-        && (!PlanChanges.isAdded(name, plan)
+        && (!NewNames.isAdded(name, plan)
             || (before.has(Feature.DEFINITIONS) && NewNames.wildcardOver(name, plan).isEmpty()));
   }
 

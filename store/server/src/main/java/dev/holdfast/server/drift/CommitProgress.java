@@ -1,11 +1,16 @@
 package dev.holdfast.server.drift;
 
+import dev.holdfast.access.Area;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.VersionMessages;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.sources.OrphanScan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.drift.HeadScan.Place;
+import dev.holdfast.server.translation.plan.RetirementMessages;
 import dev.holdfast.server.translation.plan.SourceRequests;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Head;
@@ -44,11 +49,13 @@ public final class CommitProgress {
   private static final Duration REPORT_DELAY = Duration.ofSeconds(2);
 
   private static final int LISTED_ZONES = 20;
+  private static final int LISTED_ORPHANS = 20;
   private static final int LISTED_COMMITS = 100;
 
   private final HeadScan heads;
   private final State state;
   private final CheckCommitRequest request;
+  private final String caller;
   private final Predicate<Place> isVisible;
   private final Optional<String> id;
   private final Optional<Long> number;
@@ -61,6 +68,7 @@ public final class CommitProgress {
     this.heads = heads;
     this.state = heads.state();
     this.request = request;
+    this.caller = caller;
     this.isVisible = heads.visibleTo(caller);
     Optional<String> text = Optional.of(request.getCommit().toLowerCase(Locale.ROOT));
     this.id = text.filter(ID.asMatchPredicate());
@@ -115,6 +123,9 @@ public final class CommitProgress {
                     .distinct()
                     .anyMatch(this::hasRejected))
             .setEdited(stored(places).anyMatch(it -> it.head().version().isEdited()));
+    if (pending.isEmpty()) {
+      stored(places).filter(it -> !it.marks().isEmpty()).forEach(it -> addOrphans(it, response));
+    }
     pending.stream()
         .filter(isVisible)
         .limit(LISTED_ZONES)
@@ -132,6 +143,28 @@ public final class CommitProgress {
         .limit(LISTED_COMMITS)
         .forEach(it -> response.addOtherCommits(VersionMessages.message(it).getCommit()));
     return response;
+  }
+
+  /// An orphan may stay for hours or for good, so a deployment does not wait for it. The exception
+  /// is a name that a revert takes back, because its deletion is the purpose of that commit.
+  private void addOrphans(SourceZone stored, CheckCommitResponse.Builder response) {
+    OrphanScan scan =
+        OrphanScan.of(state, stored, new Change("", "", state.clock(), state.revision() + 1));
+    scan.fates()
+        .forEach((owner, fate) -> {
+          if (scan.isReverted(owner)) {
+            response.setLive(false).setRevertingCount(response.getRevertingCount() + 1);
+          }
+          if (Permissions.mayRead(state, caller, new Area.Name(owner))
+              && !fate.equals(new OrphanScan.Fate.Kept(OrphanScan.Reason.OTHER_SOURCE))) {
+            response.setOrphanCount(response.getOrphanCount() + 1);
+            if (response.getOrphansCount() < LISTED_ORPHANS) {
+              response.addOrphans(
+                  RetirementMessages.previewed(owner, fate, state).toBuilder()
+                      .setDetail(RetirementMessages.text(fate)));
+            }
+          }
+        });
   }
 
   /// Several sources may be directories of one repository. One whose planner has not pulled yet

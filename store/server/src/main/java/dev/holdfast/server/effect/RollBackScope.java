@@ -8,6 +8,7 @@ import dev.holdfast.protocol.plans.PlanEdits;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.PlanRollBackScope;
 import dev.holdfast.zone.NameState;
@@ -56,8 +57,8 @@ public record RollBackScope(
               restored,
               changes.current().stream()
                   .filter(isLeft)
-                  .filter(owner ->
-                      PlanChanges.isAdded(after.zones().at(owner), edits.firstGeneration()))
+                  .filter(
+                      owner -> NewNames.isAdded(after.zones().at(owner), edits.firstGeneration()))
                   .toList(),
               changes.replaced().stream().filter(isLeft).toList(),
               changes.unknown());

@@ -6,7 +6,6 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.SetEdit;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.RecordSet;
@@ -89,7 +88,7 @@ record EditFacts(State state, Route.Hop hop, FactCollector findings) {
 
   /// A trial of the rollback would cost as much as the plan has names.
   private boolean canRollBack(long plan) {
-    if (PlanChanges.isAdded(hop.owner(), plan)) {
+    if (NewNames.isAdded(hop.owner(), plan)) {
       return NewNames.wildcardOver(hop.owner(), plan).isPresent();
     }
     // The guard never-empty refuses to take a name's first addresses away.
