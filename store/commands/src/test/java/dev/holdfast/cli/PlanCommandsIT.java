@@ -396,11 +396,27 @@ class PlanCommandsIT {
   }
 
   @Test
-  void refusesAtomicWithoutEnact() throws IOException {
-    plan("api: {type: A, value: 192.0.2.1}");
-    Cli run = SharedNode.run("plan", "submit", directory.toString(), "--atomic");
-    assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("--enact");
+  void aRefusedAtomicPlanWaitsAsAWholeUntilAWriteOvertakesIt() throws IOException {
+    plan("api: {type: A, value: 192.0.2.1}\ndb: {type: A, value: 192.0.2.11}");
+    SharedNode.done("plan", "submit", directory.toString(), "--enact");
+    plan("api: {type: A, value: 192.0.2.2}\ndb: []");
+    String generation =
+        SharedNode.done("plan", "submit", directory.toString(), "--atomic").out().split(" ")[1];
+
+    assertThat(SharedNode.run("plan", "enact", generation).err()).contains("never-empty");
+    assertThat(SharedNode.run("plan", "enact", generation, "api." + zone).err())
+        .contains("atomic-plan");
+    assertThat(SharedNode.run("plan", "diff", generation).out()).contains("refused as a whole");
+    assertThat(SharedNode.done("plan", "list").err())
+        .contains("holdfast plan abandon " + generation);
+    assertThat(SharedNode.run("drift", zone).out())
+        .contains("waiting for the whole plan", "refused by a guard");
+
+    SharedNode.done("records", "put", "db." + zone, "60", "A", "192.0.2.12");
+    assertThat(SharedNode.done("plan", "show", generation).out()).contains("overtaken");
+    assertThat(SharedNode.run("plan", "enact", generation).err())
+        .contains("Submit its files again");
+    assertThat(live()).contains("192.0.2.1");
   }
 
   @Test

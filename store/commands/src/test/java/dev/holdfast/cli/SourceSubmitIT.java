@@ -131,6 +131,30 @@ class SourceSubmitIT {
   }
 
   @Test
+  void aRefusedAtomicVersionWaitsAsAWholeUntilAnotherSubmissionReplacesIt() throws Exception {
+    commit(hosts(2, "www") + "old: []\n");
+
+    Cli refused = submit("--enact", "--atomic");
+    assertThat(refused.err()).contains("never-empty", "is atomic and live nowhere");
+    assertThat(live("www")).contains("192.0.2.1");
+
+    assertThat(submit("--enact").exitCode()).isOne();
+    assertThat(live("www")).contains("192.0.2.2");
+    assertThat(done("plan list --limit 2")).contains("atomic, overtaken");
+  }
+
+  @Test
+  void anAtomicSubmissionThatWouldLeaveANameOutSealsNothing() throws Exception {
+    submitOtherTeam(hosts(1, "shop"));
+    commit(hosts(2, "www old shop"));
+    String plans = done("plan list");
+
+    assertThat(submit("--atomic").err()).contains("would have to leave out shop." + zone);
+
+    assertThat(done("plan list")).isEqualTo(plans);
+  }
+
+  @Test
   void aCommitWithoutEditsShutsOutTheCommitThatItReverts() throws Exception {
     String wrong = commit(hosts(66, "www old"));
     commit(hosts(1, "www old"));

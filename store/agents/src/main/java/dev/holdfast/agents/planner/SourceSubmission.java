@@ -55,13 +55,15 @@ public final class SourceSubmission {
   /// @param resolving puts addresses in place of each ALIAS, because there may be no planner that
   ///   looks them up
   /// @param branch whose clean commits are all that may be submitted; empty for any files
+  /// @param isAtomic whether all changes must be in one atomic plan
   public record Request(
       String source,
       String directory,
       Optional<String> reason,
       boolean isWhole,
       UnaryOperator<PlannedContents> resolving,
-      String branch) {
+      String branch,
+      boolean isAtomic) {
 
     public Request(
         String source,
@@ -69,11 +71,15 @@ public final class SourceSubmission {
         Optional<String> reason,
         boolean isWhole,
         UnaryOperator<PlannedContents> resolving) {
-      this(source, directory, reason, isWhole, resolving, "");
+      this(source, directory, reason, isWhole, resolving, "", false);
     }
 
     public Request onBranch(String required) {
-      return new Request(source, directory, reason, isWhole, resolving, required);
+      return new Request(source, directory, reason, isWhole, resolving, required, isAtomic);
+    }
+
+    public Request atomicIf(boolean atomic) {
+      return new Request(source, directory, reason, isWhole, resolving, branch, atomic);
     }
 
     public static Request ofDirectory(String source, String directory) {
@@ -242,6 +248,7 @@ public final class SourceSubmission {
   /// @return false if nothing was left to do
   private boolean step() {
     SortedMap<DomainName, Action> work = compare(toPropose.take(Integer.MAX_VALUE), false);
+    requireNothingLeftOut();
     if (work.isEmpty()) {
       long accepted = heads.acceptedOffers();
       boolean hasSent = heads.sendOffers();
@@ -254,13 +261,40 @@ public final class SourceSubmission {
       // A guard that judges plans as a whole must see the waiting names too.
       List<DomainName> names =
           Stream.concat(work.keySet().stream(), waiting.keySet().stream()).sorted().toList();
-      for (FollowedHeads.Batch batch : heads.batches(names, toPropose::add)) {
+      List<FollowedHeads.Batch> batches = heads.batches(names, toPropose::add);
+      requireOnePlan(batches, work.keySet());
+      for (FollowedHeads.Batch batch : batches) {
         if (batch.names().stream().anyMatch(work::containsKey)) {
           plan(batch);
         }
       }
     }
     return true;
+  }
+
+  /// A manual change stays in force in an atomic submission too, but no other name may be missing.
+  private void requireNothingLeftOut() {
+    if (!request.isAtomic()) {
+      return;
+    }
+    drifts.forEach((owner, drift) -> {
+      if (drift.cause() != Drift.Cause.CHANGED_BY_HAND) {
+        throw new PlannerStore.NotAcceptedException(
+            "An atomic plan would have to leave out %s, so none was submitted. %s."
+                .formatted(owner, drift.detail()),
+            false);
+      }
+    });
+  }
+
+  private void requireOnePlan(List<FollowedHeads.Batch> batches, Set<DomainName> changed) {
+    if (request.isAtomic()
+        && (batches.size() != 1 || !Set.copyOf(batches.getFirst().names()).containsAll(changed))) {
+      throw new PlannerStore.NotAcceptedException(
+          "No single plan can have all changes of the files, so none was submitted. A plan has one commit and at most %d zones. Submit fewer zones, or run the command without --atomic."
+              .formatted(Offer.MAX_ZONES / 2),
+          false);
+    }
   }
 
   /// Carries out the actions that have to precede a plan, and returns whether there were any.
@@ -309,12 +343,13 @@ public final class SourceSubmission {
     PlannerStore.Opened plan =
         store.open(
             new PlanOrigin(
-                PlanOrigin.Source.OTHER,
-                "",
-                files.version(),
-                false,
-                true,
-                Optional.of(batch.files())),
+                    PlanOrigin.Source.OTHER,
+                    "",
+                    files.version(),
+                    false,
+                    true,
+                    Optional.of(batch.files()))
+                .atomicIf(request.isAtomic()),
             reason);
     try {
       // The store is read after the generation was drawn, so any later edit has a greater one.
@@ -322,6 +357,7 @@ public final class SourceSubmission {
       if (work.isEmpty() || !work.values().stream().allMatch(Action.Propose.class::isInstance)) {
         throw new PlannerStore.OvertakenException("the names have changed");
       }
+      requireNothingLeftOut();
       List<Command.Desired> contents =
           work.values().stream().map(it -> ((Action.Propose) it).desired()).toList();
       heads.seal(work.keySet(), offer -> store.seal(plan.generation(), contents, reason, offer));
@@ -388,6 +424,7 @@ public final class SourceSubmission {
             .filter(plan ->
                 repeatsAll
                     || !isOfSource(plan)
+                    || plan.origin().atomicity().isPresent() != request.isAtomic()
                     || plan.origin().files().digest() != files.version().digest())
             .isPresent();
     ReconcileResult decision =

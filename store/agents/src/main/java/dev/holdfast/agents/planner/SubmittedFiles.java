@@ -40,10 +40,16 @@ public record SubmittedFiles(
   ///
   /// @param files is called after the plan got its generation
   public Plan submit(String reason, Supplier<PlannedContents> files) {
+    return submit(reason, false, files);
+  }
+
+  /// @param isAtomic whether the plan may go live only as a whole
+  public Plan submit(String reason, boolean isAtomic, Supplier<PlannedContents> files) {
     OpenPlanRequest request =
         OpenPlanRequest.newBuilder()
             .setHeader(RequestHeader.newBuilder().setReason(reason))
             .setStatesDefinitions(true)
+            .setAtomic(isAtomic)
             .build();
     return client
         .plans()

@@ -21,7 +21,9 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.DiffPlanResponseOrBuilder;
+import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.PageRequest;
+import dev.holdfast.v1.PlanAtomicity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,6 +182,16 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
   }
 
   private ExitCode diffPlan(HoldfastClient client, Console console) {
+    GetPlanRequest head =
+        GetPlanRequest.newBuilder()
+            .setGeneration(generation)
+            .setWaitingOnly(true)
+            .setRead(reading.message())
+            .build();
+    atomic =
+        atomic
+            || client.plans().page(head).getPlan().getAtomicity()
+                == PlanAtomicity.PLAN_ATOMICITY_PENDING;
     DiffPlanResponse.Builder whole = DiffPlanResponse.newBuilder();
     do {
       DiffPlanResponse page = client.plans().diff(request(whole.getNextPageToken()));

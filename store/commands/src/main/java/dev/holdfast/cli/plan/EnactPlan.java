@@ -42,7 +42,7 @@ final class EnactPlan extends ClusterCommand {
   @Option(
       names = "--atomic",
       description =
-          "If any name is refused, change none. Default: enact each name that is not refused.")
+          "If any name is refused, change none. Default: enact each name that is not refused, unless the plan is atomic.")
   private boolean atomic;
 
   @Option(

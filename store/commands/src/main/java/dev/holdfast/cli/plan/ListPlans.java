@@ -11,6 +11,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.ListPlansResponse;
 import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.PlanAtomicity;
 import dev.holdfast.v1.PlanState;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,8 +73,28 @@ final class ListPlans extends ClusterCommand {
             .build();
     Limited<Plan> plans = Limited.of(client.plans().list(request), limit);
     console.show(ListPlansResponse.newBuilder().addAllPlans(plans.entries()), () -> text(plans));
+    noteAtomicPlans(console, plans.entries());
     plans.noteCut(console, "plan", "Raise --limit to see older ones.");
     return ExitCode.DONE;
+  }
+
+  /// An overtaken plan needs no step once another atomic plan has followed it.
+  private static void noteAtomicPlans(Console console, List<Plan> newestFirst) {
+    boolean isNewest = true;
+    for (Plan plan : newestFirst) {
+      PlanAtomicity status = plan.getAtomicity();
+      if (status == PlanAtomicity.PLAN_ATOMICITY_PENDING
+          && plan.getState() == PlanState.PLAN_STATE_SEALED) {
+        console.note(PlanTexts.waitsAsAWhole(plan.getGeneration()));
+      } else if (status == PlanAtomicity.PLAN_ATOMICITY_OVERTAKEN && isNewest) {
+        console.note(
+            "Plan %d is atomic and never went live, because a newer change came first at one of its names. If you still want it, run 'holdfast plan submit' again."
+                .formatted(plan.getGeneration()));
+      }
+      isNewest &=
+          status == PlanAtomicity.PLAN_ATOMICITY_UNSPECIFIED
+              || status == PlanAtomicity.PLAN_ATOMICITY_IMPORT;
+    }
   }
 
   private static String text(Limited<Plan> plans) {

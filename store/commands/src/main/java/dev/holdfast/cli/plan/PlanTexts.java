@@ -4,6 +4,7 @@ import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.PlanAtomicity;
 
 /// Prints the states and sources of plans.
 final class PlanTexts {
@@ -15,7 +16,8 @@ final class PlanTexts {
     return switch (plan.getSource()) {
       case PLAN_SOURCE_FILES -> "files";
       case PLAN_SOURCE_HEALTH -> "health";
-      case PLAN_SOURCE_OTHER -> "other";
+      case PLAN_SOURCE_OTHER ->
+          plan.getAtomicity() == PlanAtomicity.PLAN_ATOMICITY_IMPORT ? "import" : "other";
       case PLAN_SOURCE_UNSPECIFIED, UNRECOGNIZED -> "unknown";
     };
   }
@@ -46,7 +48,22 @@ final class PlanTexts {
         : "%s (%s)".formatted(files, plan.getReason());
   }
 
+  static String waitsAsAWhole(long generation) {
+    return "Plan %d is atomic and live nowhere. Enactors make all of it live when nothing holds it. 'holdfast plan diff %d' shows what does, and 'holdfast plan abandon %d' gives it up."
+        .formatted(generation, generation, generation);
+  }
+
   static String state(Plan plan) {
+    return stage(plan)
+        + switch (plan.getAtomicity()) {
+          case PLAN_ATOMICITY_PENDING -> ", atomic, not live";
+          case PLAN_ATOMICITY_APPLIED -> ", atomic";
+          case PLAN_ATOMICITY_OVERTAKEN -> ", atomic, overtaken";
+          case PLAN_ATOMICITY_IMPORT, PLAN_ATOMICITY_UNSPECIFIED, UNRECOGNIZED -> "";
+        };
+  }
+
+  private static String stage(Plan plan) {
     return switch (plan.getState()) {
       case PLAN_STATE_OPEN -> "open";
       case PLAN_STATE_SEALED -> "sealed";

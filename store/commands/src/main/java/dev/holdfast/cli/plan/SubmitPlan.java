@@ -16,7 +16,10 @@ import dev.holdfast.cli.console.SourceName;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.OverLimitException;
+import dev.holdfast.client.RefusedException;
+import dev.holdfast.format.Feature;
 import dev.holdfast.mapping.RecordSetMessages;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -28,6 +31,7 @@ import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SealPlanResponse;
+import dev.holdfast.v1.StatusRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,8 +84,7 @@ final class SubmitPlan extends ClusterCommand {
   @Option(
       names = "--atomic",
       description =
-          "With --enact: if any name is refused, change none. Default: enact each name that is"
-              + " not refused.")
+          "Make the plan atomic: it goes live at all of its names in one step, or at none, whoever enacts it. Default: each name that is not refused goes live.")
   private boolean atomic;
 
   @Option(
@@ -127,12 +130,16 @@ final class SubmitPlan extends ClusterCommand {
   @Mixin private ResolverOptions resolvers = new ResolverOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
 
+  /// Whether the store itself keeps the plan whole, and not only this command's enactment.
+  private boolean isAtomicPlan;
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
-    if (!enact && (atomic || !overrides.ids().isEmpty())) {
-      throw CommandException.usage("--atomic and --override need --enact.");
+    if (!enact && !overrides.ids().isEmpty()) {
+      throw CommandException.usage("--override needs --enact.");
     }
     fileOptions.refuseNumberBeside(branch);
+    isAtomicPlan = atomic && storesAtomicPlans(client, console);
     Progress progress = new Progress(console.err());
     progress.show("reading " + path);
     // Read once before a generation is drawn, so that bad files leave no open plan behind.
@@ -168,7 +175,7 @@ final class SubmitPlan extends ClusterCommand {
     progress.show("sending " + Texts.counted(contents.endpoints().size(), "name"));
     Plan plan =
         new SubmittedFiles(client, resolvers.addresses(), console::note)
-            .submit(why, () -> keepingNameServers(files.get(), keeping));
+            .submit(why, isAtomicPlan, () -> keepingNameServers(files.get(), keeping));
     progress.clear();
     if (!enact) {
       console.show(SealPlanResponse.newBuilder().setPlan(plan), () -> sealed(plan) + next(plan));
@@ -176,7 +183,7 @@ final class SubmitPlan extends ClusterCommand {
     }
     console.note(sealed(plan));
     return Enactments.show(
-        console, plan.getGeneration(), enact(client, plan.getGeneration(), why, false));
+        console, plan.getGeneration(), enact(client, console, plan.getGeneration(), why, false));
   }
 
   private FoundSource findSource(Console console, PlanFileReader files) throws IOException {
@@ -227,7 +234,7 @@ final class SubmitPlan extends ClusterCommand {
             files.isWhole(),
             new SubmittedFiles(client, resolvers.addresses(), console::note)::resolved);
     SourceSubmission.Result result =
-        new SourceSubmitter(client, console, request.onBranch(branch))
+        new SourceSubmitter(client, console, request.onBranch(branch).atomicIf(isAtomicPlan))
             .submit(files, contents, goesBack);
     ExitCode code = SourceSubmitter.isComplete(result) ? ExitCode.DONE : ExitCode.REFUSED;
     List<Plan> plans =
@@ -268,6 +275,7 @@ final class SubmitPlan extends ClusterCommand {
           plan.getGeneration(),
           enact(
               client,
+              console,
               plan.getGeneration(),
               reason.orElse(plan.getReason()),
               !result.sealed().contains(plan.getGeneration())));
@@ -334,19 +342,40 @@ final class SubmitPlan extends ClusterCommand {
     return kept;
   }
 
+  private boolean storesAtomicPlans(HoldfastClient client, Console console) {
+    if (Feature.ATOMIC_PLANS.isIn(
+        client.cluster().status(StatusRequest.getDefaultInstance()).getFormatVersion())) {
+      return true;
+    }
+    if (!enact) {
+      throw CommandException.refused(
+          "The cluster stores no atomic plans before format 9. Upgrade all nodes, or add --enact.");
+    }
+    console.note(
+        "Warning: the cluster stores no atomic plans before format 9. If this plan is refused, enactors can make a part of it live.");
+    return false;
+  }
+
   private EnactPlanResponse enact(
-      HoldfastClient client, long generation, String why, boolean wantedOnly) {
-    return client
-        .plans()
-        .enact(
-            EnactPlanRequest.newBuilder()
-                .setHeader(RequestHeader.newBuilder().setReason(why))
-                .setGeneration(generation)
-                .setWantedOnly(wantedOnly)
-                .setAllEndpoints(true)
-                .setMode(Enactments.mode(atomic))
-                .addAllOverrideIds(overrides.ids())
-                .build());
+      HoldfastClient client, Console console, long generation, String why, boolean wantedOnly) {
+    try {
+      return client
+          .plans()
+          .enact(
+              EnactPlanRequest.newBuilder()
+                  .setHeader(RequestHeader.newBuilder().setReason(why))
+                  .setGeneration(generation)
+                  .setWantedOnly(wantedOnly)
+                  .setAllEndpoints(true)
+                  .setMode(Enactments.mode(atomic))
+                  .addAllOverrideIds(overrides.ids())
+                  .build());
+    } catch (RefusedException refused) {
+      if (isAtomicPlan && !refused.names(Rule.PLAN_CLEANED)) {
+        console.note(PlanTexts.waitsAsAWhole(generation));
+      }
+      throw refused;
+    }
   }
 
   private void refuseEmpty(PlannedContents contents) {

@@ -115,6 +115,7 @@ record DriftConcerns(Viewer viewer, DriftScan scan, Concerns concerns) {
       case DRIFT_CAUSE_RETIRING -> SEVERITY_NOTICE;
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR,
           DRIFT_CAUSE_HEALTH_UNKNOWN,
+          DRIFT_CAUSE_NAME_ORDER,
           DRIFT_CAUSE_NEWER_FILES,
           DRIFT_CAUSE_FILES_BEHIND,
           DRIFT_CAUSE_FILES_CONTESTED,

@@ -105,7 +105,7 @@ public final class DriftMessages {
       case DRIFT_CAUSE_ATOMIC_PLAN ->
           "The plan is atomic. 'holdfast plan diff PLAN' shows what holds it. If nothing does, run 'holdfast plan enact PLAN'. To give it up, run 'holdfast plan abandon PLAN'.";
       case DRIFT_CAUSE_NAME_ORDER ->
-          "The name goes live by itself, with or after the name in the detail. 'holdfast explain NAME' shows what holds that name.";
+          "The name goes live by itself, with or after the name in the detail. 'holdfast explain NAME' names the command that shows what holds that name.";
       case DRIFT_CAUSE_FILE_ERROR -> "Correct the plan file. The planner reads it again by itself.";
       case DRIFT_CAUSE_NOT_PROPOSED ->
           "Remove the cause that the detail names. The planner tries again by itself.";
