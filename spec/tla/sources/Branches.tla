@@ -446,8 +446,9 @@ OnlyProductionGoesLive ==
           \/ IsAskedFor(z) \/ IsByJob]_vars
 
 (* No outdated commit may go live in any zone, unless people ask for it.   *)
+(* Taking back an edit of a zone's own commit does not count.              *)
 NoOutdatedCommit ==
-    [][\A z \in Changed : live'[z].commit \in past.outdated => IsAskedFor(z)]_vars
+    [][\A z \in Changed : live'[z].commit \in past.outdated \ {live[z].commit} => IsAskedFor(z)]_vars
 
 (* A commit that main has merged must not replace one of main's own that   *)
 (* it lacks, unless people ask for that.                                   *)
