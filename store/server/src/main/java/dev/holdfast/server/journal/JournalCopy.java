@@ -13,6 +13,7 @@ import dev.holdfast.v1.JournalCopyStatus;
 import dev.holdfast.v1.JournalGap;
 import dev.holdfast.v1.ReadJournalRequest;
 import dev.holdfast.v1.ReadJournalResponse;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
@@ -250,6 +251,10 @@ public final class JournalCopy implements AutoCloseable {
           return Optional.of(items);
         }
       } catch (StatusRuntimeException failed) {
+        if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+          // Releases before 0.4.0 have no journal, and so lack all entries.
+          return Optional.of(List.of(gap));
+        }
         giveUp(peer, failed);
       }
       return Optional.empty();
@@ -315,7 +320,7 @@ public final class JournalCopy implements AutoCloseable {
     private void giveUp(Peer peer, StatusRuntimeException failed) {
       giveUp(
           peer,
-          "does not answer (%s); start or upgrade it, or run 'holdfast cluster remove %s' if it is lost"
+          "does not answer (%s); start it, or run 'holdfast cluster remove %s' if it is lost"
               .formatted(failed.getStatus().getCode(), peer.id()));
     }
 

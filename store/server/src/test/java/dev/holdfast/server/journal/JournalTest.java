@@ -387,6 +387,9 @@ class JournalTest {
     List<String> whole = lines();
     try (Journal early = open("early");
         Journal late = open("late")) {
+      others.add(_ -> {
+        throw Status.UNIMPLEMENTED.asRuntimeException();
+      });
       join(late, log.subList(4, 7));
       early.add(log.get(1));
       early.add(log.get(2));
