@@ -128,7 +128,8 @@ final class Attempts {
           throw mayHaveHappened
               ? new OutcomeUnknownException(requestId, failure.message() + ".")
               : HoldfastException.of(failure);
-      case REFUSED, INVALID_INPUT, NOT_FOUND, HISTORY_GONE, AUDIT_GONE ->
+      case REFUSED -> throw new RefusedException((Failure.Refused) failure, requestId);
+      case INVALID_INPUT, NOT_FOUND, HISTORY_GONE, AUDIT_GONE ->
           throw HoldfastException.of(failure);
     }
   }

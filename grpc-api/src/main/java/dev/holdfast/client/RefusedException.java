@@ -14,9 +14,22 @@ public final class RefusedException extends HoldfastException {
 
   private final transient Failure.Refused refused;
 
+  private final String requestId;
+
   RefusedException(Failure.Refused refused) {
+    this(refused, "");
+  }
+
+  RefusedException(Failure.Refused refused, String requestId) {
     super(refused.message());
     this.refused = refused;
+    this.requestId = requestId;
+  }
+
+  /// The id of the refused change, with which [HoldfastClient#outcome] lists more refusals than an
+  /// error has space for. It is empty for a read.
+  public String requestId() {
+    return requestId;
   }
 
   /// The refusals, at least one; the response may have left some out, see [#totalCount].

@@ -134,6 +134,7 @@ final class Samples {
           entry("CreateZoneRequest.name", List.of("'$zone'")),
           entry("DeleteZoneRequest.name", ZONES),
           entry("FoundAddresses.addresses", List.of("'192.0.2.5'")),
+          entry("GrantOverrideRequest.plan", GENERATIONS),
           entry("GitCommit.id", List.of("'%s'".formatted("a".repeat(40)))),
           entry("OrphanList.names", NAMES),
           entry("ParentServers.addresses", List.of("'$dns'")),

@@ -54,7 +54,21 @@ final class RecommendedZone implements AutoCloseable {
                 .collect(Collectors.joining()));
     run("holdfast zone import eu.example.zone").succeeded();
     run("holdfast zone create 2.0.192.in-addr.arpa. --name-server ns1.eu.example.").succeeded();
-    runAll(block("guards.md", "Recommended settings", "sh"));
+    runAll(recommendedSettings());
+  }
+
+  /// The manual's commands for the zone `eu.example.`, one in each line.
+  static String recommendedSettings() throws IOException {
+    return block("guards.md", "Recommended settings", "sh");
+  }
+
+  /// The arguments of a `holdfast` command, as a shell would split them.
+  static Stream<String> arguments(String line) {
+    assertThat(line).startsWith("holdfast ");
+    return WORD.matcher(line)
+        .results()
+        .skip(1)
+        .map(word -> word.group(1) == null ? word.group() : word.group(1));
   }
 
   private static String block(String page, String heading, String language) throws IOException {
@@ -87,13 +101,9 @@ final class RecommendedZone implements AutoCloseable {
 
   /// Runs a command as the admin. It finds the files of the test's directory.
   Cli run(String line) {
-    assertThat(line).startsWith("holdfast ");
     return Cli.at(
         cluster.grpcAddresses(),
-        WORD.matcher(line)
-            .results()
-            .skip(1)
-            .map(word -> word.group(1) == null ? word.group() : word.group(1))
+        arguments(line)
             .map(word ->
                 Files.isRegularFile(directory.resolve(word))
                     ? directory.resolve(word).toString()

@@ -27,6 +27,7 @@ public final class GuardSettingsMessages {
         .changeWindow()
         .map(TimeMessages::message)
         .ifPresent(message::setMaxEndpointsChangedWindow);
+    settings.changeFloor().ifPresent(message::setMaxEndpointsChangedFloor);
     settings.ttlRange().map(GuardSettingsMessages::message).ifPresent(message::setTtlRange);
     settings.bothFamilies().ifPresent(message::setFamilies);
     settings
@@ -85,7 +86,19 @@ public final class GuardSettingsMessages {
                     field.child("allowed_networks").child("networks"),
                     message.getAllowedNetworks().getNetworksList()))
             : Optional.empty(),
-        changeWindow(field.child("max_endpoints_changed_window"), message));
+        changeWindow(field.child("max_endpoints_changed_window"), message),
+        changeFloor(field.child("max_endpoints_changed_floor"), message));
+  }
+
+  private static OptionalInt changeFloor(Field field, dev.holdfast.v1.GuardSettings message) {
+    if (!message.hasMaxEndpointsChangedFloor()) {
+      return OptionalInt.empty();
+    }
+    if (!message.hasMaxEndpointsChangedPercent()) {
+      throw field.invalid("needs max_endpoints_changed_percent");
+    }
+    return OptionalInt.of(
+        field.number(message.getMaxEndpointsChangedFloor(), 1, GuardSettings.MAX_CHANGE_FLOOR));
   }
 
   private static Optional<Duration> changeWindow(

@@ -269,7 +269,8 @@ record Samples(int n) {
             Optional.of(new TtlRange(5, 600)),
             Optional.of(flag(1)),
             Optional.of(CLIENTS.subnets()),
-            Optional.of(Duration.ofHours(1)));
+            Optional.of(Duration.ofHours(1)),
+            OptionalInt.of(5));
   }
 
   Soa soa() {

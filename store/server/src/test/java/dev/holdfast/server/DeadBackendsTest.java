@@ -77,7 +77,9 @@ class DeadBackendsTest {
                 .map(it -> it.getMessage()))
         .singleElement()
         .asString()
-        .contains(NEW, "--rule dead-answer --at " + WEB, "--for-enactors");
+        .contains(
+            NEW,
+            "holdfast override grant --plan %d --reason TEXT".formatted(enact.getGeneration()));
     assertThat(names.answer("api.example.")).containsExactly(OLD);
     assertThat(names.drift())
         .extracting(DriftEntry::getName, DriftEntry::getCause)

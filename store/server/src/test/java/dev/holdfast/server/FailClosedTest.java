@@ -12,6 +12,7 @@ import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.RevokeOverrideRequest;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Placeholder;
 import java.io.IOException;
@@ -104,20 +105,23 @@ class FailClosedTest {
     var diff = DiffPlanRequest.newBuilder().setGeneration(plan);
     assertThat(
             one.node().plans().diffPlan(diff.build()).getEndpoints(0).getRefusals(0).getMessage())
-        .contains("--rule never-empty", "--override ID")
-        .doesNotContain("--for-enactors");
+        .contains("holdfast override grant --plan %d --reason TEXT".formatted(plan));
 
-    long id =
+    GrantOverrideRequest.Builder grant =
+        permission(WEB)
+            .setRules(0, "never-empty")
+            .setWithoutEnd(false)
+            .setExpiresIn(TimeMessages.message(Duration.ofHours(1)));
+    long tied =
         one.node()
             .overrides()
-            .grantOverride(
-                permission(WEB)
-                    .setRules(0, "never-empty")
-                    .setWithoutEnd(false)
-                    .setExpiresIn(TimeMessages.message(Duration.ofHours(1)))
-                    .build())
+            .grantOverride(grant.clone().setPlan(plan).build())
             .getOverride()
             .getId();
+    assertThat(one.node().plans().diffPlan(diff.build()).getWouldEnactCount()).isOne();
+    one.node().overrides().revokeOverride(RevokeOverrideRequest.newBuilder().setId(tied).build());
+
+    long id = one.node().overrides().grantOverride(grant.build()).getOverride().getId();
 
     assertThat(one.node().plans().diffPlan(diff.addOverrideIds(id).build()).getWouldEnactCount())
         .isOne();

@@ -43,7 +43,8 @@ final class Layout {
 
   private Layout() {}
 
-  /// Creates the zone with the settings that `guards.md` recommends.
+  /// Creates the zone with the settings that `guards.md` recommends. The floor is left out, because
+  /// the share of this zone is above it.
   static List<Command> setUp() {
     DomainName server = DomainName.of("ns.invalid.");
     GuardSettings guards =

@@ -13,6 +13,7 @@ import dev.holdfast.guard.Velocity;
 import dev.holdfast.mapping.DefinitionMessages;
 import dev.holdfast.mapping.Field;
 import dev.holdfast.mapping.GuardSettingsMessages;
+import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.protocol.state.FixedTexts;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -160,18 +161,14 @@ final class TargetGuard {
   private Refusal refusal(
       String rule, DomainName owner, DomainName overrideScope, Guard.Violation violation) {
     String message =
-        """
-        the change of %s at the provider would break %s (%s): %s. To allow it: \
-        holdfast override grant --rule %s --at %s --for 10m --reason TEXT%s\
-        """
+        "the change of %s at the provider would break %s (%s): %s. %s"
             .formatted(
                 owner,
                 rule,
                 FixedTexts.limit(violation),
                 FixedTexts.figure(violation),
-                rule,
-                overrideScope,
-                isEnactor ? " --for-enactors" : "");
+                OverrideAdvice.forNames(
+                    OverrideAdvice.needed(rule, overrideScope.toString()), isEnactor));
     return Refusal.newBuilder()
         .setRule(rule)
         .setSubject(owner.toString())
@@ -272,7 +269,9 @@ final class TargetGuard {
           all.maxEndpointsChangedPercent(),
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          Optional.empty(),
+          all.changeFloor());
     }
   }
 }

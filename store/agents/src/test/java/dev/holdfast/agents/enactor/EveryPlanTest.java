@@ -324,9 +324,7 @@ class EveryPlanTest {
           .singleElement()
           .asString()
           .contains(
-              "override grant --rule min-addresses --at " + zone.endpoint("few"),
-              "--for-enactors",
-              "plan enact %d --override ID".formatted(few));
+              "(min-addresses)", "holdfast override grant --plan %d --reason TEXT".formatted(few));
       setGuards(GuardSettings.newBuilder());
       until(() -> zone.generation("few") == few);
     } finally {

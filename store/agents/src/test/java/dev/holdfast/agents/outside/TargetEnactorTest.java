@@ -422,7 +422,7 @@ class TargetEnactorTest {
     new Adoption(client, target, zone).adopt();
 
     grant("max-removal", live.endpoint("api"), false);
-    assertThat(pass(true).notices()).anyMatch(notice -> notice.endsWith("--for-enactors"));
+    assertThat(pass(true).notices()).anyMatch(notice -> notice.endsWith("--for-enactors'"));
     assertThat(held("api").contents()).isEqualTo(Samples.address("192.0.2.99"));
 
     grant("max-removal", live.endpoint("api"), true);

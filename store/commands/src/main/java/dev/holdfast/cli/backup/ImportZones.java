@@ -1,7 +1,7 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.importing.ImportOptions;
@@ -45,7 +45,7 @@ final class ImportZones extends ClusterCommand {
   private String reason = "";
 
   @Mixin private ImportOptions options = new ImportOptions();
-  @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private WriteOverrides overrides = new WriteOverrides();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console)
@@ -55,7 +55,7 @@ final class ImportZones extends ClusterCommand {
     }
     // Without a request id: each zone is a request of its own.
     RequestHeader header = RequestHeader.newBuilder().setReason(reason).build();
-    return new ZoneImports(client, console, header, overrides.ids(), options)
+    return new ZoneImports(client, console, header, overrides, options)
         .run(List.of(directory), Optional.empty(), true);
   }
 }

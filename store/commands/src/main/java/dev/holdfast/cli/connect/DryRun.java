@@ -6,6 +6,7 @@ import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.PreviewActionResponse;
 import picocli.CommandLine.Option;
@@ -40,6 +41,9 @@ public final class DryRun {
               .formatted(preview.getHeader().getNodeId()));
     }
     preview.getRefusalsList().stream().map(ErrorReport::line).forEach(console::note);
+    if (OverrideAdvice.needed(preview.getRefusalsList()).isPresent()) {
+      console.note(OverrideAdvice.FOR_DRY_RUN);
+    }
     console.show(
         preview,
         () ->

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/// The overrides a change may use, where guards can refuse it.
+/// The overrides that the enactment of a plan may use. Direct writes have [WriteOverrides].
 public final class OverrideOptions {
 
   @Option(

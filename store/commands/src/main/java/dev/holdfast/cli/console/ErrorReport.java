@@ -17,6 +17,7 @@ import dev.holdfast.client.ThrottledException;
 import dev.holdfast.client.UnauthenticatedException;
 import dev.holdfast.client.UnreachableException;
 import dev.holdfast.dns.zonefile.InvalidZoneFileException;
+import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.tls.UnusableTlsException;
 import dev.holdfast.v1.Refusal;
@@ -25,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -66,7 +68,8 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
 
   private static ErrorReport of(HoldfastException failed, CommandSpec command) {
     return switch (failed) {
-      case RefusedException refused -> new ErrorReport(ExitCode.REFUSED, refusals(refused));
+      case RefusedException refused ->
+          new ErrorReport(ExitCode.REFUSED, refusals(refused) + pastGuards(refused, command));
       case InvalidInputException invalid ->
           new ErrorReport(
               ExitCode.USAGE,
@@ -113,6 +116,18 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
     String text =
         refused.refusals().stream().map(ErrorReport::line).collect(Collectors.joining("\n"));
     return text + leftOut(refused.totalCount() - refused.refusals().size());
+  }
+
+  /// Only direct writes take `--override` without an id. The refusal of a plan has its command in
+  /// its own message.
+  private static String pastGuards(RefusedException refused, CommandSpec command) {
+    boolean canGrant =
+        Optional.ofNullable(command.findOption("--override"))
+            .filter(option -> option.arity().min() == 0)
+            .isPresent();
+    return canGrant && OverrideAdvice.needed(refused.refusals()).isPresent()
+        ? "\n" + OverrideAdvice.FOR_COMMAND
+        : "";
   }
 
   /// The line that ends a list of refusals which the node has cut short; empty if it is complete.

@@ -47,6 +47,14 @@ final class GuardOptions {
   private Optional<GuardSettings> maxEndpointsChanged = Optional.empty();
 
   @Option(
+      names = "--change-floor",
+      paramLabel = "N",
+      description =
+          "With --max-names-changed: this many names may change even if they are more than that"
+              + " share, which keeps a small zone usable. Default: 1.")
+  private Optional<Integer> changeFloor = Optional.empty();
+
+  @Option(
       names = "--ttl-range",
       paramLabel = "MIN..MAX",
       converter = TtlRanges.class,
@@ -76,11 +84,15 @@ final class GuardOptions {
     if (families && noFamilies) {
       throw CommandException.usage("Give --families or --no-families, not both.");
     }
+    if (changeFloor.isPresent() && maxEndpointsChanged.isEmpty()) {
+      throw CommandException.usage("--change-floor needs --max-names-changed.");
+    }
     GuardSettings.Builder settings = GuardSettings.newBuilder();
     minAddresses.ifPresent(settings::setMinAddresses);
     maxRemoval.ifPresent(settings::setMaxRemovalPercent);
     velocity.ifPresent(settings::setVelocity);
     maxEndpointsChanged.ifPresent(settings::mergeFrom);
+    changeFloor.ifPresent(settings::setMaxEndpointsChangedFloor);
     ttlRange.ifPresent(settings::setTtlRange);
     if (families || noFamilies) {
       settings.setFamilies(families);

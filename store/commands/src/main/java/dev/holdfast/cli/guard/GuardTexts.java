@@ -33,6 +33,9 @@ final class GuardTexts {
           "--max-endpoints-changed %d%%%s"
               .formatted(settings.getMaxEndpointsChangedPercent(), window));
     }
+    if (settings.hasMaxEndpointsChangedFloor()) {
+      options.add("--change-floor " + settings.getMaxEndpointsChangedFloor());
+    }
     if (settings.hasTtlRange()) {
       options.add(
           "--ttl-range %s..%s"

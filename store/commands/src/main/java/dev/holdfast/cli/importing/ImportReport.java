@@ -4,6 +4,8 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.cli.console.Texts;
+import dev.holdfast.client.RefusedException;
+import dev.holdfast.mapping.OverrideAdvice;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +19,10 @@ final class ImportReport {
   private final boolean replace;
   private final int total;
   private final Progress progress;
-  private final OverrideHint hint = new OverrideHint();
+
+  /// Whether an override would lift the refusal of some zone.
+  private boolean advisesOverride;
+
   private int added;
   private int changed;
   private int unchanged;
@@ -78,14 +83,19 @@ final class ImportReport {
     return switch (result) {
       case ZoneResult.Live live -> ImportText.notes(live, console.isJson());
       case ZoneResult.Shown shown -> {
-        shown.refusal().ifPresent(hint::add);
+        advisesOverride |= shown.refusal().filter(ImportReport::needsOverride).isPresent();
         yield ImportText.notes(shown);
       }
       case ZoneResult.Refused(FoundZone source, RuntimeException because) -> {
-        hint.add(because);
+        advisesOverride |= needsOverride(because);
         yield List.of("Not imported: %s: %s".formatted(source.zone().apex(), because.getMessage()));
       }
     };
+  }
+
+  static boolean needsOverride(RuntimeException failure) {
+    return failure instanceof RefusedException refused
+        && OverrideAdvice.needed(refused.refusals()).isPresent();
   }
 
   int done() {
@@ -100,7 +110,9 @@ final class ImportReport {
   /// @param rest what else there is to say of the files
   ExitCode conclude(boolean dryRun, String rest) {
     progress.clear();
-    hint.text().ifPresent(console::note);
+    if (advisesOverride) {
+      console.note(dryRun ? OverrideAdvice.FOR_DRY_RUN : OverrideAdvice.FOR_COMMAND);
+    }
     if (total > LISTED && !console.isJson()) {
       console.note(
           "With more than %d zones, not every zone gets a line. --output json prints one for each."

@@ -3,7 +3,7 @@ package dev.holdfast.cli.importing;
 import dev.holdfast.agents.primary.PrimaryServer;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -58,13 +58,12 @@ public final class ImportZone extends ClusterCommand {
   @Mixin private PrimaryOptions server = new PrimaryOptions();
   @Mixin private ImportOptions options = new ImportOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
-  @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private WriteOverrides overrides = new WriteOverrides();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console)
       throws IOException, InterruptedException {
-    ZoneImports imports =
-        new ZoneImports(client, console, change.header(), overrides.ids(), options);
+    ZoneImports imports = new ZoneImports(client, console, change.header(), overrides, options);
     Optional<PrimaryServer> primary = server.primary();
     if (primary.isPresent() && origin.isPresent()) {
       throw CommandException.usage("--origin applies to files. Remove it, or remove --from.");

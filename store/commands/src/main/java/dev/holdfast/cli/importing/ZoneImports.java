@@ -1,6 +1,7 @@
 package dev.holdfast.cli.importing;
 
 import dev.holdfast.agents.primary.PrimaryServer;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -8,6 +9,7 @@ import dev.holdfast.cli.console.Progress;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.zonefile.FileSignatures;
+import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.RequestHeader;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Imports all zones of files and directories.
 ///
@@ -25,7 +28,7 @@ public record ZoneImports(
     HoldfastClient client,
     Console console,
     RequestHeader header,
-    List<Long> overrideIds,
+    WriteOverrides overrides,
     ImportOptions options) {
 
   /// @param origin what names without final dot end in; else each file or its name says so
@@ -90,24 +93,16 @@ public record ZoneImports(
         .ifPresent(refusal -> {
           throw refusal;
         });
-    ZoneResult result;
-    try {
-      result = update(1).run(found, "import of " + found.file());
-    } catch (RuntimeException refused) {
-      OverrideHint hint = new OverrideHint();
-      hint.add(refused);
-      hint.text().ifPresent(console::note);
-      throw refused;
-    }
+    ZoneResult result = importer(1).apply(found);
     console.out().println(console.isJson() ? ImportJson.pretty(result) : text(result));
     console.out().flush();
     if (result instanceof ZoneResult.Live live) {
       ImportText.notes(live, console.isJson()).forEach(console::note);
     } else if (result instanceof ZoneResult.Shown shown) {
       ImportText.notes(shown).forEach(console::note);
-      OverrideHint hint = new OverrideHint();
-      shown.refusal().ifPresent(hint::add);
-      hint.text().ifPresent(console::note);
+      if (shown.refusal().filter(ImportReport::needsOverride).isPresent()) {
+        console.note(OverrideAdvice.FOR_DRY_RUN);
+      }
       return shown.refusal().isPresent() ? ExitCode.REFUSED : ExitCode.DONE;
     }
     return ExitCode.DONE;
@@ -131,9 +126,18 @@ public record ZoneImports(
     };
   }
 
-  private ZoneUpdate update(int zones) {
-    return new ZoneUpdate(
-        new ZoneImport(client, header, overrideIds), options, KnownZones.before(zones, client));
+  /// Each zone is a change of its own, and so gets an override of its own.
+  private Function<FoundZone, ZoneResult> importer(int zones) {
+    overrides.check(header, options.dryRun());
+    KnownZones known = KnownZones.before(zones, client);
+    return zone ->
+        overrides.write(
+            client,
+            console,
+            header,
+            (attempt, ids) ->
+                new ZoneUpdate(new ZoneImport(client, attempt, ids), options, known)
+                    .run(zone, "import of " + zone.file()));
   }
 
   private Optional<CommandException> refusal(FoundZone found) {
@@ -176,9 +180,9 @@ public record ZoneImports(
 
   private ImportReport send(Collection<FoundZone> zones) throws InterruptedException {
     ImportReport report = new ImportReport(console, options.replace(), zones.size());
-    ZoneUpdate update = update(zones.size());
+    Function<FoundZone, ZoneResult> importer = importer(zones.size());
     try {
-      new ZoneQueue(zone -> update.run(zone, "import of " + zone.file())).run(zones, report::add);
+      new ZoneQueue(importer::apply).run(zones, report::add);
     } catch (RuntimeException failed) {
       report.breakOff();
       throw failed;

@@ -12,10 +12,15 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.v1.DiffPlanRequest;
+import dev.holdfast.v1.DiffPlanResponse;
+import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.GrantOverrideResponse;
 import dev.holdfast.v1.GrantedOverride;
+import dev.holdfast.v1.PageRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +33,9 @@ import picocli.CommandLine.Option;
     name = "grant",
     description = {
       "Grants a temporary exception: changes may break the given guards at the given names.",
-      "The command prints the id of the override. Pass that id to your change with"
+      "With --plan, the command finds the guards and names that refuse that plan, and the"
+          + " enactors then make it live. The override serves only that version of the files.",
+      "With --rule and --at, the command prints the id of the override. Pass that id to your change with"
           + " --override, or use --for-enactors if an enactor makes the change. No override"
           + " lets an older plan replace a newer one, or lifts a freeze.",
       "The rule fail-closed is a permanent permission. It lets the names with that failure"
@@ -36,6 +43,7 @@ import picocli.CommandLine.Option;
           + " their backends die."
     },
     footer = {
+      "  holdfast override grant --plan 17 --reason 'the site has moved'",
       "  holdfast override grant --rule never-empty --at api.eu.example. --for 10m --reason"
           + " 'shut down'",
       "  holdfast override grant --rule never-empty --at old.eu.example. --for 1h --reason 'shut down'"
@@ -48,18 +56,26 @@ import picocli.CommandLine.Option;
     })
 final class GrantOverride extends ClusterCommand {
 
+  private static final Duration USUAL_TIME_FOR_PLAN = Duration.ofHours(1);
+
+  @Option(
+      names = "--plan",
+      paramLabel = "GEN",
+      description =
+          "Lift all guards that refuse this sealed plan, in place of --rule and --at. The stages of"
+              + " a rollout still apply. 'holdfast plan diff GEN' shows the refusals first.")
+  private Optional<Long> plan = Optional.empty();
+
   @Option(
       names = "--rule",
-      required = true,
       split = ",",
       paramLabel = "RULE",
       completionCandidates = Liftable.class,
       description = "The guards that may be broken, separated by commas: ${COMPLETION-CANDIDATES}.")
-  private List<String> rules;
+  private List<String> rules = new ArrayList<>();
 
   @Option(
       names = "--at",
-      required = true,
       split = ",",
       paramLabel = "NAME",
       description =
@@ -67,7 +83,7 @@ final class GrantOverride extends ClusterCommand {
               + " signed-zone and max-endpoints-changed, name zones instead. An override of"
               + " never-empty also covers the DHCP leases below these names, that is, the names"
               + " with a DHCID record.")
-  private List<String> names;
+  private List<String> names = new ArrayList<>();
 
   @Option(
       names = "--for",
@@ -75,7 +91,7 @@ final class GrantOverride extends ClusterCommand {
       paramLabel = "TIME",
       description =
           "How long the override is valid, from 1s to 7d. For never-empty you can also give"
-              + " 'ever': that override does not expire, but only permits DHCP leases to end. This option is required, except for fail-closed, whose default is 'ever'.")
+              + " 'ever': that override does not expire, but only permits DHCP leases to end. This option is required, except with --plan, whose default is 1h, and for fail-closed, whose default is 'ever'.")
   private Optional<Duration> time = Optional.empty();
 
   @Option(
@@ -95,10 +111,10 @@ final class GrantOverride extends ClusterCommand {
 
   @Option(
       names = "--reason",
-      required = true,
       paramLabel = "TEXT",
-      description = "Why the guards may be broken. The store keeps this text with the override.")
-  private String reason;
+      description =
+          "Why the guards may be broken. The store keeps this text with the override. This option is required.")
+  private Optional<String> reason = Optional.empty();
 
   @Option(
       names = "--request-id",
@@ -135,13 +151,94 @@ final class GrantOverride extends ClusterCommand {
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
+    requireOptions();
+    return plan.isPresent()
+        ? grantForPlan(client, console, plan.get())
+        : grantForNames(client, console);
+  }
+
+  /// Which options are required depends on `--plan`.
+  private void requireOptions() {
+    List<String> missing = new ArrayList<>();
+    if (plan.isEmpty() && rules.isEmpty()) {
+      missing.add("'--rule=RULE'");
+    }
+    if (plan.isEmpty() && names.isEmpty()) {
+      missing.add("'--at=NAME'");
+    }
+    if (reason.isEmpty()) {
+      missing.add("'--reason=TEXT'");
+    }
+    if (!missing.isEmpty()) {
+      throw CommandException.usage(
+          "Missing required %s: %s. See 'holdfast override grant --help'."
+              .formatted(missing.size() == 1 ? "option" : "options", String.join(", ", missing)));
+    }
+  }
+
+  private ExitCode grantForPlan(HoldfastClient client, Console console, long generation) {
+    if (!rules.isEmpty() || !names.isEmpty() || uses != 0) {
+      throw CommandException.usage(
+          "--plan finds the guards and names itself. Leave out --rule, --at and --uses.");
+    }
+    DiffPlanResponse diff =
+        client
+            .plans()
+            .diff(
+                DiffPlanRequest.newBuilder()
+                    .setGeneration(generation)
+                    .setMode(EnactMode.ENACT_MODE_INDEPENDENT)
+                    .setWithOverride(true)
+                    .setPage(PageRequest.newBuilder().setPageSize(1))
+                    .build());
+    String otherRefusals = "'holdfast plan diff %d' shows why.".formatted(generation);
+    if (!diff.hasNeededOverride()) {
+      if (diff.getRefusedDespiteOverride()) {
+        throw CommandException.refused(
+            "Plan %d is refused or waits, but not for a guard that you can lift, so no override was granted. %s"
+                .formatted(generation, otherRefusals));
+      }
+      console.show(
+          GrantOverrideResponse.newBuilder().setHeader(diff.getHeader()),
+          () -> "No guard refuses plan %d, so no override was granted.".formatted(generation));
+      return ExitCode.DONE;
+    }
+    GrantOverrideResponse response =
+        client
+            .overrides()
+            .grant(
+                GrantOverrideRequest.newBuilder()
+                    .setHeader(ChangeOptions.header(reason.orElseThrow(), requestId))
+                    .setPlan(generation)
+                    .addAllRules(diff.getNeededOverride().getRulesList())
+                    .addAllEndpoints(diff.getNeededOverride().getEndpointsList())
+                    .setExpiresIn(TimeMessages.message(time.orElse(USUAL_TIME_FOR_PLAN)))
+                    .build());
+    GrantedOverride granted = response.getOverride();
+    console.show(
+        response,
+        () ->
+            "Override %d lifts %s at %s%nIt serves only the files of plan %d, until %s. Enactors use it by themselves."
+                .formatted(
+                    granted.getId(),
+                    String.join(", ", granted.getRulesList()),
+                    Texts.listed(granted.getEndpointsList(), false),
+                    generation,
+                    Times.print(granted.getExpiresAt())));
+    if (diff.getRefusedDespiteOverride()) {
+      console.note("A part of the plan still waits. " + otherRefusals);
+    }
+    return ExitCode.DONE;
+  }
+
+  private ExitCode grantForNames(HoldfastClient client, Console console) {
     if (time.isEmpty() && !failsClosed()) {
       throw CommandException.usage(
           "Missing required option: '--for=TIME'. Give the time for which the override is valid, such as --for 10m.");
     }
     GrantOverrideRequest.Builder request =
         GrantOverrideRequest.newBuilder()
-            .setHeader(ChangeOptions.header(reason, requestId))
+            .setHeader(ChangeOptions.header(reason.orElseThrow(), requestId))
             .addAllRules(rules)
             .addAllEndpoints(names)
             .setUses(uses)

@@ -73,6 +73,9 @@ final class ListOverrides extends ClusterCommand {
     if (failsClosed(granted)) {
       return "failovers";
     }
+    if (granted.getPlan() != 0) {
+      return "the files of plan " + granted.getPlan();
+    }
     if (!granted.getForEnactors()) {
       return "--override";
     }

@@ -3,7 +3,7 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.DryRun;
-import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
@@ -81,7 +81,7 @@ public final class RollBack extends ClusterCommand {
   private String type = "";
 
   @Mixin private ChangeOptions change = new ChangeOptions();
-  @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private WriteOverrides overrides = new WriteOverrides();
 
   @Mixin private DryRun dryRun = new DryRun();
 
@@ -96,10 +96,12 @@ public final class RollBack extends ClusterCommand {
             .addAllOverrideIds(overrides.ids());
     selection.plan.ifPresent(request::setAllOfPlan);
     to.ifPresent(request::setToGeneration);
+    overrides.check(request.getHeader(), dryRun.isAsked());
     if (dryRun.isAsked()) {
       return DryRun.show(client, console, OperatorAction.newBuilder().setRollBack(request));
     }
-    RollBackResponse response = client.plans().rollBack(request.build());
+    RollBackResponse response =
+        overrides.send(client, console, request.build(), client.plans()::rollBack);
     console.show(response, () -> EffectText.after(text(response), response.getHeader()));
     return ExitCode.DONE;
   }

@@ -3,7 +3,7 @@ package dev.holdfast.cli.records;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.DryRun;
-import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
 import dev.holdfast.cli.console.ExitCode;
@@ -23,11 +23,11 @@ import picocli.CommandLine.Parameters;
     description = {
       "Deletes one record set of a name or, without TYPE, all of its record sets.",
       "The guard never-empty refuses to delete a name's last addresses or its last"
-          + " record set. To do that, grant an override first with 'holdfast override grant'."
+          + " record set. To do that, add --override and --reason."
     },
     footer = {
       "  holdfast records delete api.eu.example. TXT",
-      "  holdfast records delete api.eu.example. --override 3 --reason 'service shut down'"
+      "  holdfast records delete api.eu.example. --override --reason 'service shut down'"
     })
 final class DeleteRecords extends ClusterCommand {
 
@@ -43,7 +43,7 @@ final class DeleteRecords extends ClusterCommand {
 
   @Mixin private PreconditionOptions preconditions = new PreconditionOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
-  @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private WriteOverrides overrides = new WriteOverrides();
 
   @Mixin private DryRun dryRun = new DryRun();
 
@@ -56,10 +56,12 @@ final class DeleteRecords extends ClusterCommand {
             .addAllPreconditions(preconditions.of(name))
             .addAllOverrideIds(overrides.ids())
             .build();
+    overrides.check(request.getHeader(), dryRun.isAsked());
     if (dryRun.isAsked()) {
       return DryRun.show(client, console, OperatorAction.newBuilder().setDelete(request));
     }
-    DeleteRecordSetsResponse response = client.recordSets().delete(request);
+    DeleteRecordSetsResponse response =
+        overrides.send(client, console, request, client.recordSets()::delete);
     console.show(
         response,
         () ->

@@ -3,7 +3,7 @@ package dev.holdfast.cli.records;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.DryRun;
-import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
@@ -82,7 +82,7 @@ final class PutRecords extends ClusterCommand {
 
   @Mixin private PreconditionOptions preconditions = new PreconditionOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
-  @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private WriteOverrides overrides = new WriteOverrides();
 
   @Mixin private DryRun dryRun = new DryRun();
 
@@ -102,10 +102,12 @@ final class PutRecords extends ClusterCommand {
             .addAllPreconditions(preconditions.of(name))
             .addAllOverrideIds(overrides.ids())
             .build();
+    overrides.check(request.getHeader(), dryRun.isAsked());
     if (dryRun.isAsked()) {
       return DryRun.show(console, new Replacement(request).preview(client, replace));
     }
-    PutRecordSetsResponse response = put(new Replacement(request), client);
+    PutRecordSetsResponse response =
+        overrides.send(client, console, request, it -> put(new Replacement(it), client));
     console.show(
         response,
         () ->

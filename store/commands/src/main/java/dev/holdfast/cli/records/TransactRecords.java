@@ -5,7 +5,7 @@ import com.google.protobuf.util.JsonFormat;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.DryRun;
-import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.EffectText;
@@ -48,7 +48,7 @@ final class TransactRecords extends ClusterCommand {
   private Path file;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
-  @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private WriteOverrides overrides = new WriteOverrides();
 
   @Mixin private DryRun dryRun = new DryRun();
 
@@ -56,10 +56,12 @@ final class TransactRecords extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
     TransactRequest request =
         read(file).setHeader(change.headerOfAct()).addAllOverrideIds(overrides.ids()).build();
+    overrides.check(request.getHeader(), dryRun.isAsked());
     if (dryRun.isAsked()) {
       return DryRun.show(client, console, OperatorAction.newBuilder().setTransact(request));
     }
-    TransactResponse response = client.recordSets().transact(request);
+    TransactResponse response =
+        overrides.send(client, console, request, client.recordSets()::transact);
     console.show(response, () -> EffectText.after(text(response), response.getHeader()));
     return ExitCode.DONE;
   }

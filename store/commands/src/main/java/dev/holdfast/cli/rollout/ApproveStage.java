@@ -2,7 +2,7 @@ package dev.holdfast.cli.rollout;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -42,7 +42,7 @@ final class ApproveStage extends ClusterCommand {
               + " prints. Default: the present step.")
   private Optional<Long> step = Optional.empty();
 
-  @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private WriteOverrides overrides = new WriteOverrides();
   @Mixin private ChangeOptions change = new ChangeOptions();
 
   @Override
@@ -53,16 +53,15 @@ final class ApproveStage extends ClusterCommand {
     }
     long approved =
         step.orElseGet(() -> RollOutCommands.withRollOut(client, zone).getRollout().getStep());
+    ApproveStageRequest request =
+        ApproveStageRequest.newBuilder()
+            .setHeader(change.header())
+            .setZone(zone)
+            .setStep(approved)
+            .addAllOverrideIds(overrides.ids())
+            .build();
     ApproveStageResponse response =
-        client
-            .rollOuts()
-            .approve(
-                ApproveStageRequest.newBuilder()
-                    .setHeader(change.header())
-                    .setZone(zone)
-                    .setStep(approved)
-                    .addAllOverrideIds(overrides.ids())
-                    .build());
+        overrides.send(client, console, request, client.rollOuts()::approve);
     RollOutResult result = response.getResult();
     console.show(
         response,

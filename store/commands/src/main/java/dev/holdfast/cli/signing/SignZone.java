@@ -3,7 +3,7 @@ package dev.holdfast.cli.signing;
 import com.google.protobuf.ByteString;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -100,7 +100,7 @@ public final class SignZone extends ClusterCommand {
 
   @Mixin private SigningOptions settings = new SigningOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
-  @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private WriteOverrides overrides = new WriteOverrides();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
@@ -125,7 +125,8 @@ public final class SignZone extends ClusterCommand {
     if (otherKeys.isPresent()) {
       request.addAllOtherKeys(read(otherKeys.get(), KeyFile::publicKeys));
     }
-    SignZoneResponse response = client.signing().sign(request.build());
+    SignZoneResponse response =
+        overrides.send(client, console, request.build(), client.signing()::sign);
     console.show(response, () -> SigningText.of(response.getSigning()));
     // The store has no record of a target that has only received imports and direct changes.
     if (response.getSigning().getStage() == SigningStage.SIGNING_STAGE_STARTING

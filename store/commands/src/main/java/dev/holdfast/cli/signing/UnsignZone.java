@@ -2,7 +2,7 @@ package dev.holdfast.cli.signing;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
@@ -39,7 +39,7 @@ public final class UnsignZone extends ClusterCommand {
 
   @Mixin private DsTtlOption dsTtl = new DsTtlOption();
   @Mixin private ChangeOptions change = new ChangeOptions();
-  @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private WriteOverrides overrides = new WriteOverrides();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
@@ -50,7 +50,8 @@ public final class UnsignZone extends ClusterCommand {
             .setAtOnce(now)
             .addAllOverrideIds(overrides.ids());
     dsTtl.message().ifPresent(request::setDsTtl);
-    UnsignZoneResponse response = client.signing().unsign(request.build());
+    UnsignZoneResponse response =
+        overrides.send(client, console, request.build(), client.signing()::unsign);
     console.show(response, () -> SigningText.of(response.getSigning()));
     return ExitCode.DONE;
   }

@@ -2,7 +2,7 @@ package dev.holdfast.cli.zone;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.OverrideOptions;
+import dev.holdfast.cli.connect.WriteOverrides;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
@@ -16,12 +16,12 @@ import picocli.CommandLine.Parameters;
     name = "delete",
     description = {
       "Deletes a zone with all its names, its guards and its rollout policy.",
-      "If the zone still has records, first grant an override of zone-not-empty with"
-          + " 'holdfast override grant'. A zone that the nodes sign also needs one of signed-zone."
+      "If the zone still has records, the guard zone-not-empty refuses, and signed-zone does if the nodes sign it."
+          + " To delete it anyway, add --override and --reason."
     },
     footer = {
       "  holdfast zone delete eu.example.",
-      "  holdfast zone delete eu.example. --override 3 --reason 'region closed'"
+      "  holdfast zone delete eu.example. --override --reason 'region closed'"
     })
 final class DeleteZone extends ClusterCommand {
 
@@ -29,7 +29,7 @@ final class DeleteZone extends ClusterCommand {
   private String zone;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
-  @Mixin private OverrideOptions overrides = new OverrideOptions();
+  @Mixin private WriteOverrides overrides = new WriteOverrides();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
@@ -39,7 +39,9 @@ final class DeleteZone extends ClusterCommand {
             .setName(zone)
             .addAllOverrideIds(overrides.ids())
             .build();
-    console.show(client.zones().delete(request), () -> "Zone %s was deleted.".formatted(zone));
+    console.show(
+        overrides.send(client, console, request, client.zones()::delete),
+        () -> "Zone %s was deleted.".formatted(zone));
     return ExitCode.DONE;
   }
 }

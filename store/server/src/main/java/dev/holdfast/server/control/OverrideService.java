@@ -84,14 +84,14 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
                   ::formatted)
           .toList();
     }
-    return command.forEnactors() && command.rules().contains(NeverEmpty.RULE)
+    return command.forEnactors() && command.plan() == 0 && command.rules().contains(NeverEmpty.RULE)
         ? command.endpoints().stream()
             .filter(owner ->
                 state.has(Feature.WORKING_ANSWERS)
                     && state.zones().at(owner).definition().failsClosed())
             .limit(1)
             .map(
-                "%s has the failure policy fail-closed, so no plan can use this override while the name has a healthy backend. For a lasting permission to fail closed, grant --rule fail-closed. To delete the name, grant never-empty without --for-enactors, and give its id to 'holdfast plan enact'."
+                "%s has the failure policy fail-closed, so no plan can use this override while the name has a healthy backend. For a lasting permission to fail closed, grant --rule fail-closed. To delete the name, run 'holdfast override grant --plan PLAN --reason TEXT'."
                     ::formatted)
             .toList()
         : List.of();
@@ -126,11 +126,14 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
     observer.onCompleted();
   }
 
-  /// A used-up override is not listed, unless a sealed plan relies on it. It stays in the state
-  /// until it expires, so that a refusal can say that it is used up.
+  /// A used-up override is not listed, unless a plan may rely on it. It stays in the state until it
+  /// expires, so that a refusal can say that it is used up.
   private static Optional<GrantedOverride> listed(GuardOverride override, State state) {
     return Optional.of(message(override, state))
-        .filter(message -> message.getUsesLeft() > 0 || message.getUsedByPlansCount() > 0);
+        .filter(message ->
+            message.getUsesLeft() > 0
+                || message.getUsedByPlansCount() > 0
+                || override.isForOnePlan());
   }
 
   @Override
@@ -168,8 +171,14 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
               "is allowed only for the rule never-empty, so that DHCP leases can end, and for fail-closed. For leases, never-empty alone also lifts max-removal, velocity and max-endpoints-changed");
     }
     int uses = Field.of("uses").number(request.getUses(), 0, Limits.OVERRIDE_USES);
+    long plan = Field.of("plan").number(request.getPlan(), 0, Long.MAX_VALUE);
+    if (plan != 0 && (failsClosed || request.getWithoutEnd() || uses > 1)) {
+      throw Field.of("plan")
+          .invalid(
+              "makes an override that expires and has one use; leave out fail-closed, without_end and uses");
+    }
     // Planners may put each name into a plan of its own.
-    int usual = request.getForEnactors() ? request.getEndpointsCount() : 1;
+    int usual = request.getForEnactors() && plan == 0 ? request.getEndpointsCount() : 1;
     return new Command.GrantOverride(
         rules(request.getRulesList()),
         Names.readDistinct(Field.of("endpoints"), request.getEndpointsList(), 1),
@@ -181,7 +190,8 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
                 Limits.OVERRIDE_LIFE_MIN,
                 Limits.OVERRIDE_LIFE_MAX),
         uses == 0 ? usual : uses,
-        request.getForEnactors());
+        request.getForEnactors() || plan != 0,
+        plan);
   }
 
   private static List<String> rules(List<String> rules) {
@@ -218,6 +228,7 @@ public final class OverrideService extends OverrideServiceGrpc.OverrideServiceIm
         .setExpiresAt(TimeMessages.message(override.expiresAt()))
         .setUsesLeft(override.usesLeft())
         .setForEnactors(override.forEnactors())
+        .setPlan(override.onlyForPlan())
         .addAllUsedByPlans(
             override.plans().stream()
                 .filter(plan -> state.plans().find(plan).orElse(null) instanceof Plan.Sealed)

@@ -161,7 +161,7 @@ public final class CommitProgress {
             if (response.getOrphansCount() < LISTED_ORPHANS) {
               response.addOrphans(
                   RetirementMessages.previewed(owner, fate, state).toBuilder()
-                      .setDetail(RetirementMessages.text(fate)));
+                      .setDetail(RetirementMessages.text(fate, state)));
             }
           }
         });

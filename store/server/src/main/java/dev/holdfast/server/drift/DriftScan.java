@@ -27,6 +27,7 @@ import dev.holdfast.server.translation.Advice;
 import dev.holdfast.server.translation.health.ConditionMessages;
 import dev.holdfast.server.translation.plan.DriftMessages;
 import dev.holdfast.server.translation.plan.RetirementMessages;
+import dev.holdfast.server.translation.refusal.NeededOverrides;
 import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.server.translation.refusal.RefusalText;
 import dev.holdfast.source.Branch;
@@ -503,11 +504,7 @@ public final class DriftScan {
             .setSince(TimeMessages.message(entry.since()))
             .setCause(cause)
             .setNextStep(
-                Advice.of(DriftMessages.nextStep(cause))
-                    .with(
-                        "ZONE",
-                        state.zones().enclosing(entry.name()).map(Zone::name).orElse(entry.name()))
-                    .text());
+                Advice.of(DriftMessages.nextStep(cause)).with("ZONE", zoneOf(entry, cause)).text());
     switch (entry) {
       case Reported reported ->
           message
@@ -516,7 +513,7 @@ public final class DriftScan {
               .setPlannerSilent(reported.isSilent());
       case Orphaned orphan ->
           message
-              .setDetail(RetirementMessages.text(orphan.fate()))
+              .setDetail(RetirementMessages.text(orphan.fate(), state))
               .setPlanner(Reporter.of(orphan.planner()).planner())
               .setSource(orphan.source());
       case OfSource(_, _, SourceDrift.Finding finding) ->
@@ -538,7 +535,7 @@ public final class DriftScan {
               .setNextStep(
                   ConditionMessages.lacksPermissionToFailClosed(held.condition())
                       ? ConditionMessages.nextStep(held.condition())
-                      : message.getNextStep())
+                      : message.getNextStep() + ConditionMessages.pastGuard(held.condition()))
               .setDetail(
                   cause == DriftCause.DRIFT_CAUSE_FROZEN
                       ? "a freeze keeps the answer from following health checks and drains"
@@ -546,6 +543,13 @@ public final class DriftScan {
                           .formatted(held.condition().guard()));
     }
     return message.build();
+  }
+
+  /// Empty if the zone is missing, because a plan does not say which zone its names are meant for.
+  private String zoneOf(Entry entry, DriftCause cause) {
+    return cause == DriftCause.DRIFT_CAUSE_NO_SUCH_ZONE
+        ? ""
+        : state.zones().enclosing(entry.name()).map(Zone::name).orElse(entry.name()).toString();
   }
 
   private void explain(Planned entry, DriftEntry.Builder message) {
@@ -563,6 +567,10 @@ public final class DriftScan {
         .setPlanner(plan.origin().planner())
         .setRule(refusal.map(Refusal::rule).orElse(""))
         .setDetail((instead + why + gate(entry)).strip());
+    refusal
+        .flatMap(it -> NeededOverrides.adviceForPlan(it, newest, state))
+        .ifPresent(
+            advice -> message.setNextStep("%s %s.".formatted(message.getNextStep(), advice)));
   }
 
   /// The caller may have no role for another zone, so its names and size are left out.
@@ -577,7 +585,7 @@ public final class DriftScan {
             && !broken.name().equals(name.zone().orElseThrow().name());
     return isOfOtherZone
         ? "the plan changes too many names of another zone at once (%s)".formatted(refusal.rule())
-        : RefusalText.withoutNextStep(refusal);
+        : RefusalText.withoutNextStep(refusal, state);
   }
 
   private DriftCause cause(Entry entry) {

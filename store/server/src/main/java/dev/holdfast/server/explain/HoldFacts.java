@@ -19,6 +19,7 @@ import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.explain.FactCollector.Kind;
 import dev.holdfast.server.translation.plan.DriftMessages;
+import dev.holdfast.server.translation.refusal.NeededOverrides;
 import dev.holdfast.server.translation.refusal.Redaction;
 import dev.holdfast.server.translation.refusal.RefusalText;
 import dev.holdfast.source.SourceZone;
@@ -128,11 +129,13 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
     }
     Refusal shown = Redaction.of(refusal, state, caller);
     findings.next(RefusalText.nextStep(shown));
+    NeededOverrides.adviceForPlan(shown, plan.generation(), state).ifPresent(findings::next);
     boolean isOfRollOut = refusal.rule().equals(RollOutPolicy.RULE);
     if (!isOfRollOut || name.zone().flatMap(Zone::rollOut).filter(RollOut::isAborted).isEmpty()) {
       findings.trouble(
           isOfRollOut ? Kind.STAGE : Kind.GUARD,
-          "Plan %d is held: %s".formatted(plan.generation(), RefusalText.withoutNextStep(shown)));
+          "Plan %d is held: %s"
+              .formatted(plan.generation(), RefusalText.withoutNextStep(shown, state)));
     }
   }
 
@@ -201,7 +204,8 @@ record HoldFacts(State state, String caller, Route.Hop hop, FactCollector findin
             Kind.FILES,
             "%s has left the plan files of source %s at %s"
                 .formatted(name.owner(), files.source(), Phrases.time(mark.at())));
-        findings.next(DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_NOT_IN_FILES));
+        findings.next(
+            Phrases.advice(DriftMessages.nextStep(DriftCause.DRIFT_CAUSE_NOT_IN_FILES), name));
       }
     }
   }

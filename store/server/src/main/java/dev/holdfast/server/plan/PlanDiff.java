@@ -82,9 +82,16 @@ record PlanDiff(
                 change.widensPools() && !(verdict instanceof PlanPreview.Verdict.Overtaken));
     live(owner).ifPresent(diff::setLive);
     for (Refusal refusal : verdict.refusals()) {
-      diff.addRefusals(Refusals.previewed(refusal, command, state));
+      diff.addRefusals(message(refusal));
     }
     return diff.build();
+  }
+
+  /// A preview of files has no digest, because it cannot be enacted.
+  dev.holdfast.v1.Refusal message(Refusal refusal) {
+    return digest.isEmpty()
+        ? Refusals.previewedInFiles(refusal, command, state)
+        : Refusals.previewed(refusal, command, state);
   }
 
   /// A plan that follows files is not refused for such values, so its verdict does not show them.

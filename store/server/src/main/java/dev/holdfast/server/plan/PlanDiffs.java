@@ -73,7 +73,11 @@ final class PlanDiffs {
       warnings.addAll(limits.warnings(command, moment.state()));
       warnings.addAll(judged.wildcardWarnings(Set.of()));
     }
-    return DiffPlanResponse.newBuilder()
+    DiffPlanResponse.Builder response =
+        request.getWithOverride() && after.isEmpty()
+            ? OverrideSearch.of(judged, moment.now()).toBuilder()
+            : DiffPlanResponse.newBuilder();
+    return response
         .setHeader(headers.of(moment).toBuilder().addAllWarnings(warnings))
         .addAllEndpoints(filled.messages())
         .setWouldEnactCount(endpoints.size() - preview.alreadyLiveCount() - preview.refusedCount())

@@ -24,7 +24,6 @@ import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
 import dev.holdfast.server.translation.plan.RetirementMessages;
-import dev.holdfast.server.translation.refusal.Refusals;
 import dev.holdfast.server.zone.ImportPreview;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
@@ -238,8 +237,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
         .setWouldEnactCount(endpoints.size() - unchanged - refused);
     preview.refusalsOfWholeChange().stream()
         .limit(Limits.NAMES_PER_CALL)
-        .forEach(
-            it -> part.addChangeRefusals(Refusals.previewed(it, files.command(), files.state())));
+        .forEach(it -> part.addChangeRefusals(diff.message(it)));
     endpoints.forEach((owner, desired) -> {
       EndpointDiff endpoint =
           planned.containsKey(owner)

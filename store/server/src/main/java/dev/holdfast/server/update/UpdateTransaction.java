@@ -8,6 +8,7 @@ import dev.holdfast.dns.message.DnsjavaRecords;
 import dev.holdfast.dns.tsig.UpdateLimit;
 import dev.holdfast.dns.update.UpdateEvaluation;
 import dev.holdfast.dns.update.UpdateResult;
+import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -316,10 +317,14 @@ public final class UpdateTransaction {
     return switch (failure) {
       case Failure.Refused refused -> {
         String rule = refused.refusals().getFirst().getRule();
+        String advice =
+            OverrideAdvice.needed(refused.refusals())
+                .map(needed -> ". " + OverrideAdvice.forNames(needed, false))
+                .orElse("");
         // A copy of the message was faster at another node; the next attempt finds its outcome.
         yield rule.equals(Rule.REQUEST_ID_REUSED)
             ? new Attempt.Busy(reason, Duration.ZERO)
-            : new Attempt.Decided(UpdateOutcome.refused(reason, rule));
+            : new Attempt.Decided(UpdateOutcome.refused(reason + advice, rule));
       }
       case Failure.NotPermitted _, Failure.Unauthenticated _, Failure.InvalidInput _ ->
           new Attempt.Decided(UpdateOutcome.refused(reason));

@@ -95,14 +95,14 @@ const source = ({ files, branch, zoneCount, liveZoneCount = 0 }) =>
 
 function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [], sources = [] }) {
   const total = (counts.causes || []).reduce((sum, { count }) => sum + Number(count), 0);
-  const steps = new Map(entries.map(entry => [entry.cause, entry.nextStep]));
+  const steps = new Map(entries.map(entry => [entry.nextStep, entry.cause]));
   return [
     warnings(counts),
     conditionCounts(counts),
     part('Names',
       cut(nextPageToken, `The first ${entries.length} of ${total} are shown. 'holdfast drift --limit ${total}' lists all.`),
       grid('Drifting names', ['name', 'since', 'why', 'detail', 'plan', 'planner'], entries.map(name), nothing(counts))),
-    steps.size > 0 && part('Next steps', ul({}, [...steps].map(([cause, step]) => li({}, strong({}, why(cause)), ': ', step)))),
+    steps.size > 0 && part('Next steps', ul({}, [...steps].map(([step, cause]) => li({}, strong({}, why(cause)), ': ', step)))),
     part('Planners', grid('Reports of planners', ['planner', 'state', 'last report', 'zones', 'notes'], planners.map(planner), 'None')),
     sources.length > 0 && part('Sources', grid('Versions of sources', ['source', 'fully applied in', 'version'], sources.map(source))),
   ];

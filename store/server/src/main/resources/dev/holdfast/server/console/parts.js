@@ -116,7 +116,9 @@ export function problem(error) {
   return error && div({ class: 'problem', role: 'alert' },
     p({}, error.message),
     error.refusals && error.refusals.length > 1
-      && ul({}, error.refusals.map(refusal => li({}, refusal.message))));
+      && ul({}, error.refusals.map(refusal => li({}, refusal.message))),
+    (error.refusals || []).map(refusal => refusal.neededOverride?.command).filter(Boolean)
+      .map(command => p({}, `To allow it, run '${command}', and enter the id that it prints.`)));
 }
 
 // A line of the last values, the highest one at the top.

@@ -102,7 +102,10 @@ public final class GuardMessages {
             + settings
                 .changeWindow()
                 .map(window -> "within " + DurationText.text(window))
-                .orElse("at once"));
+                .orElse("at once")
+            + (settings.changeFloor().isPresent()
+                ? ", or %d if that is more".formatted(settings.changeFloor().getAsInt())
+                : ""));
   }
 
   private static Optional<String> text(OptionalInt limit, String format) {

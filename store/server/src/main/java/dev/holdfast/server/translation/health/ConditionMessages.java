@@ -2,7 +2,9 @@ package dev.holdfast.server.translation.health;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.ConditionCount;
 import dev.holdfast.v1.ConditionKind;
@@ -88,9 +90,19 @@ public final class ConditionMessages {
       case GUARD ->
           lacksPermissionToFailClosed(condition)
               ? "To let the name fail closed, run 'holdfast override grant --rule fail-closed --at NAME --reason TEXT'."
-              : "Repair the backends, or change the limit that 'holdfast guards show NAME' shows.";
+              : "Repair the backends, or change the limit that 'holdfast guards show NAME' shows."
+                  + pastGuard(condition);
       case NONE, POLICY, LAST_VALUE -> nextStepForBackends(condition);
     };
+  }
+
+  /// The command that lets a failover pass its guard, after a space; empty if no guard holds it.
+  public static String pastGuard(NameCondition condition) {
+    if (!Guards.LIFTABLE.contains(condition.guard())) {
+      return "";
+    }
+    return " The guard holds up a failover. %s."
+        .formatted(OverrideAdvice.forNames(OverrideAdvice.needed(condition.guard(), "NAME"), true));
   }
 
   public static boolean lacksPermissionToFailClosed(NameCondition condition) {

@@ -101,7 +101,7 @@ public final class DriftMessages {
           "Old addresses are still answered. Repair the backends that 'holdfast conditions NAME'"
               + " lists as down, or change the limit that 'holdfast guards show NAME' shows.";
       case DRIFT_CAUSE_DEAD_ANSWER ->
-          "The edit goes live by itself when its backends work; 'holdfast health ZONE' shows why their checks fail. If it must go live before that, 'holdfast plan diff PLAN' shows the override.";
+          "The edit goes live by itself when its backends work; 'holdfast health ZONE' shows why their checks fail.";
       case DRIFT_CAUSE_ATOMIC_PLAN ->
           "The plan is atomic. 'holdfast plan diff PLAN' shows what holds it. If nothing does, run 'holdfast plan enact PLAN'. To give it up, run 'holdfast plan abandon PLAN'.";
       case DRIFT_CAUSE_NAME_ORDER ->
@@ -120,18 +120,16 @@ public final class DriftMessages {
       case DRIFT_CAUSE_FROZEN ->
           "The change continues when the freeze ends. 'holdfast freezes NAME' shows"
               + " the freeze, and 'holdfast unfreeze' ends it.";
-      case DRIFT_CAUSE_REFUSED_BY_GUARD ->
-          "If the change is a mistake, correct the plan file. If it is intended, 'holdfast plan"
-              + " diff PLAN' shows how to allow it.";
+      case DRIFT_CAUSE_REFUSED_BY_GUARD -> "If the change is a mistake, correct the plan file.";
       case DRIFT_CAUSE_WAITING_FOR_STAGE ->
           "Enactors continue when the gate has passed. 'holdfast rollout show ZONE' shows the stage and the gate.";
       case DRIFT_CAUSE_ROLLOUT_ABORTED ->
           "'holdfast rollout show ZONE' shows why. Correct the plan file, and then run 'holdfast rollout resume ZONE'.";
       case DRIFT_CAUSE_NOT_IN_FILES ->
-          "If the name is still needed, put it back into its plan file. Otherwise delete it; 'holdfast retire --help' shows how.";
+          "If the name is still needed, put it back into its plan file. Otherwise delete it with 'holdfast records delete NAME --override --reason TEXT', or see 'holdfast retire --help'.";
       case DRIFT_CAUSE_RETIRING -> "To keep the name, put it back into its plan file.";
       case DRIFT_CAUSE_NO_SUCH_ZONE ->
-          "Create the zone with 'holdfast zone create', or remove its plan files.";
+          "Create the zone after which the plan file is named, with 'holdfast zone create ZONE --name-server SERVER', or remove the file.";
       case DRIFT_CAUSE_NOT_EXAMINED, DRIFT_CAUSE_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("no entry has the cause " + cause);
     };

@@ -72,7 +72,7 @@ public final class RetirementMessages {
   public static Orphan previewed(DomainName owner, Fate fate, State state) {
     Orphan.Builder message = Orphan.newBuilder().setName(owner.toString());
     if (!fate.endsInRetirement()) {
-      return message.setDetail(text(fate)).build();
+      return message.setDetail(text(fate, state)).build();
     }
     if (fate instanceof Fate.Due(Instant at)) {
       Duration left = Duration.between(state.clock(), at).truncatedTo(ChronoUnit.SECONDS);
@@ -87,15 +87,15 @@ public final class RetirementMessages {
     return message
         .setDueAt(TimeMessages.message(state.clock()))
         .setWaits(true)
-        .setDetail("it would be deleted " + circumstance(fate))
+        .setDetail("it would be deleted " + circumstance(fate, state))
         .build();
   }
 
-  public static String text(Fate fate) {
-    return (fate.endsInRetirement() ? "it is deleted " : "it stays, ") + circumstance(fate);
+  public static String text(Fate fate, State state) {
+    return (fate.endsInRetirement() ? "it is deleted " : "it stays, ") + circumstance(fate, state);
   }
 
-  private static String circumstance(Fate fate) {
+  private static String circumstance(Fate fate, State state) {
     return switch (fate) {
       case Fate.Due(Instant at) -> "after " + at.truncatedTo(ChronoUnit.SECONDS);
       // The other name may be in a zone that the caller cannot read.
@@ -103,7 +103,7 @@ public final class RetirementMessages {
           "because its deletion would break %s at another name".formatted(broken.rule());
       case Fate.Refused(Refusal refusal) ->
           (fate.endsInRetirement() ? "later, because " : "because ")
-              + RefusalText.withoutNextStep(refusal);
+              + RefusalText.withoutNextStep(refusal, state);
       case Fate.Waits(OrphanScan.Reason reason) -> circumstance(reason);
       case Fate.Kept(OrphanScan.Reason reason) -> circumstance(reason);
     };

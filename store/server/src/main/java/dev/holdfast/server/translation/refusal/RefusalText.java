@@ -10,6 +10,7 @@ import dev.holdfast.guard.Guard.Violation;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -17,6 +18,8 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /// Writes refusals as sentences for people: what is wrong, the values, the rule, and the next step.
@@ -69,14 +72,33 @@ public final class RefusalText {
 
   private final LocalDate today;
 
+  /// When the refused change would pass, for a refusal that does not store that time.
+  private final Optional<Instant> fitsAt;
+
   /// @param now times of the same day are written without a date
   RefusalText(Instant now) {
+    this(now, Optional.empty());
+  }
+
+  private RefusalText(Instant now, Optional<Instant> fitsAt) {
+    this.fitsAt = fitsAt;
     this.today = LocalDate.ofInstant(now, ZoneOffset.UTC);
   }
 
   /// What is wrong, and what the caller can do.
   public static String of(Refusal refusal) {
     return new RefusalText(Instant.now()).withNextStep(refusal);
+  }
+
+  /// As [#of(Refusal)], and with the end of the wait if `state` shows it.
+  public static String of(Refusal refusal, State state) {
+    return new RefusalText(Instant.now(), WaitEnds.of(refusal, state)).withNextStep(refusal);
+  }
+
+  /// Only what is wrong, and the end of the wait if `state` shows it.
+  public static String withoutNextStep(Refusal refusal, State state) {
+    RefusalText text = new RefusalText(Instant.now(), WaitEnds.of(refusal, state));
+    return withRule(text.sentence(refusal), refusal);
   }
 
   /// Only what is wrong.
@@ -207,8 +229,13 @@ public final class RefusalText {
                   "Delete fewer names in one change, or raise the budget with 'holdfast retire allow'");
       case Refusal.OverRetirementBudget it ->
           text(
-                  "%s is beyond the budget for deletions: %d of %d within %s remain, and the change needs %d",
-                  it.name(), it.left(), it.budget(), DurationText.text(it.window()), it.names())
+                  "%s is beyond the budget for deletions: %d of %d within %s remain, and the change needs %d%s",
+                  it.name(),
+                  it.left(),
+                  it.budget(),
+                  DurationText.text(it.window()),
+                  it.names(),
+                  endOfWait())
               .then("Wait, or raise the budget with 'holdfast retire allow'");
       case Refusal.TooManyRetirements it ->
           text(
@@ -255,9 +282,7 @@ public final class RefusalText {
           text(
                   "%s keeps its working answer, because the plan would leave clients with only backends that are down: %s",
                   it.name(), String.join(", ", it.dead()))
-              .then(
-                  "The plan goes live by itself when they work. To let it pass before that, run 'holdfast override grant --rule dead-answer --at %s --for 1h --reason TEXT --for-enactors'"
-                      .formatted(it.name()));
+              .then("The plan goes live by itself when they work");
 
       // Rollbacks.
       case Refusal.Rejected it ->
@@ -648,14 +673,15 @@ public final class RefusalText {
                   .then(changeIt);
           case Violation.RemovedTooFast it ->
               text(
-                      "%s would lose %d of %d {address|addresses} within %s, %d of them before this change; %s allows %d %%",
+                      "%s would lose %d of %d {address|addresses} within %s, %d of them before this change; %s allows %d %%%s",
                       name,
                       it.removed(),
                       it.total(),
                       DurationText.text(it.window()),
                       it.removedEarlier(),
                       setting,
-                      it.percent())
+                      it.percent(),
+                      endOfWait())
                   .then(
                       it.fitsLater()
                           ? "Wait until the earlier removals no longer count, or grant %s an override"
@@ -665,31 +691,33 @@ public final class RefusalText {
           case Violation.TooManyChanged it ->
               text(
                       "%d of %d {name|names} of zone %s would change together; the"
-                          + " zone allows %d %%",
-                      it.endpoints(), it.answering(), name, it.percent())
+                          + " zone allows %d %%%s",
+                      it.endpoints(), it.answering(), name, it.percent(), orFloor(it.floor()))
                   .then(
                       NEVER_FITS
                           + "Check that this is meant; if it is, grant %s an override"
                               .formatted(name));
           case Violation.OverBudget it when it.endpoints() == 0 ->
               text(
-                      "zone %s has had %d {change|changes} within %s, which is over its budget of %d %% of %d {name|names}, so no name may be deleted",
+                      "zone %s has had %d {change|changes} within %s, which is over its budget of %d %% of %d {name|names}%s, so no name may be deleted",
                       name,
                       it.spent(),
                       DurationText.text(it.window()),
                       it.percent(),
-                      it.answering())
+                      it.answering(),
+                      orFloor(it.floor()))
                   .until(time(it.fitsAt().plusSeconds(60).minusNanos(1)))
                   .then("Wait until then, or grant %s an override".formatted(name));
           case Violation.OverBudget it ->
               text(
-                      "zone %s has had %d {change|changes} within %s, and %d more would exceed its budget of %d %% of %d {name|names}",
+                      "zone %s has had %d {change|changes} within %s, and %d more would exceed its budget of %d %% of %d {name|names}%s",
                       name,
                       it.spent(),
                       DurationText.text(it.window()),
                       it.endpoints(),
                       it.percent(),
-                      it.answering())
+                      it.answering(),
+                      orFloor(it.floor()))
                   .until(time(it.fitsAt().plusSeconds(60).minusNanos(1)))
                   .then("Wait until then, or grant %s an override".formatted(name));
           case Violation.StageFull it ->
@@ -738,6 +766,17 @@ public final class RefusalText {
             text("%s changes with %s: %s", name, changed, sentence.problem())
                 .then(sentence.nextStep()))
         .orElse(sentence);
+  }
+
+  /// The time is rounded up, so that the change passes in the minute that is shown.
+  private String endOfWait() {
+    return fitsAt
+        .map(at -> ", so the change has to wait until " + time(at.plusSeconds(60).minusNanos(1)))
+        .orElse("");
+  }
+
+  private static String orFloor(OptionalInt floor) {
+    return floor.isPresent() ? " or its floor of " + floor.getAsInt() : "";
   }
 
   private static String showRollOut(DomainName zone) {

@@ -3,12 +3,11 @@ package dev.holdfast.server.translation.refusal;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.contract.Plural;
-import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.mapping.OverrideAdvice;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
-import dev.holdfast.protocol.state.Refusal.GuardBroken;
 import dev.holdfast.protocol.state.Refusal.NoEarlierContents;
 import dev.holdfast.protocol.state.Refusal.RequestForgotten;
 import dev.holdfast.protocol.state.Rule;
@@ -75,7 +74,9 @@ public final class Refusals {
     Refusal.Builder detailed =
         message.toBuilder()
             .setMessage(
-                message.getMessage() + left(command, after) + nextSteps(refusal, command, after));
+                RefusalText.of(refusal, after)
+                    + left(command, after)
+                    + nextSteps(refusal, command, after));
     if (refusal.rule().equals(Rule.STALE_GENERATION)) {
       detailed
           .setOfferedGeneration(command.enactedPlan())
@@ -87,13 +88,32 @@ public final class Refusals {
   /// A refusal in a preview, as the caller of the current call may read it.
   public static Refusal previewed(
       dev.holdfast.protocol.state.Refusal refusal, Command command, State state) {
-    return message(Redaction.of(refusal, state, CallerInterceptor.name()), command, state);
+    Refusal.Builder message =
+        message(Redaction.of(refusal, state, CallerInterceptor.name()), command, state).toBuilder();
+    if (message.hasNeededOverride() && !(command instanceof Command.EnactPlan)) {
+      String grant = OverrideAdvice.commandForNames(message.getNeededOverride());
+      message.getNeededOverrideBuilder().setCommand(grant);
+    }
+    return message.build();
+  }
+
+  /// As [#previewed], for files that are no plan yet.
+  public static Refusal previewedInFiles(
+      dev.holdfast.protocol.state.Refusal refusal, Command command, State state) {
+    Refusal message = previewed(refusal, command, state);
+    return message.hasNeededOverride()
+        ? message.toBuilder()
+            .setMessage(RefusalText.of(refusal, state) + ". " + OverrideAdvice.FOR_FILES)
+            .build()
+        : message;
   }
 
   /// A refusal whose command is not known.
   public static Refusal message(dev.holdfast.protocol.state.Refusal refusal) {
     var text = refusal.text();
-    return Refusal.newBuilder()
+    Refusal.Builder message = Refusal.newBuilder();
+    NeededOverrides.of(refusal).ifPresent(message::setNeededOverride);
+    return message
         .setRule(text.rule())
         .setSubject(text.subject())
         .setLimit(text.limit())
@@ -116,16 +136,10 @@ public final class Refusals {
   /// The next steps that depend on the command.
   private static String nextSteps(
       dev.holdfast.protocol.state.Refusal refusal, Command command, State after) {
-    if (command instanceof Command.EnactPlan enact && refusal instanceof GuardBroken broken) {
-      if (broken.rule().equals(NeverEmpty.RULE)
-          && after.zones().at(broken.name()).definition().failsClosed()) {
-        return ". The name has the failure policy fail-closed, so enact the plan yourself: run 'holdfast override grant --rule never-empty --at %s --for 1h --reason TEXT', and then 'holdfast plan enact %d --override ID'"
-            .formatted(broken.name(), enact.generation());
-      }
-      return (". Enactors use an override from 'holdfast override grant --rule %s --at %s --for 1h"
-              + " --reason TEXT --for-enactors'; without --for-enactors, run 'holdfast plan"
-              + " enact %d --override ID' afterwards")
-          .formatted(broken.rule(), broken.name(), enact.generation());
+    if (command instanceof Command.EnactPlan enact) {
+      return NeededOverrides.adviceForPlan(refusal, enact.generation(), after)
+          .map(". "::concat)
+          .orElse("");
     }
     if (refusal instanceof NoEarlierContents
         && command instanceof Command.RollBack back

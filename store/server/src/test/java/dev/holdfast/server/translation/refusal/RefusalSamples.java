@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// An example of each cause of refusal, and of each variant of its wording.
 final class RefusalSamples {
@@ -220,6 +221,7 @@ final class RefusalSamples {
           new Refusal.OverRetirementBudget(A, 10, Duration.ofDays(1), 10, 11),
           byZone(API, new Violation.RemovedTooFast(50, Duration.ofHours(1), 3, 4, 2)),
           byZone(ZONE, new Violation.OverBudget(20, Duration.ofHours(1), 0, 7, 30, Instant.EPOCH)),
+          byZone(ZONE, new Violation.TooManyChanged(20, 6, 9, OptionalInt.of(5))),
           new Refusal.TooManyRetirements(A, 100),
           new Refusal.NoSuchDrain(41),
           new Refusal.TooManyDrains(1_000, 1_001),

@@ -1,0 +1,181 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Goal: each refusal by a guard prints one command, and that command gets the change past all
+/// guards, and no other change.
+@Tag("thorough")
+class OverrideCommandsIT {
+
+  private static final String REPEAT = "repeat the command with --override --reason TEXT";
+  private static final String TIME = "until (\\S+ )?\\d\\d:\\d\\d UTC";
+  private static final AtomicInteger TESTS = new AtomicInteger();
+
+  private final String zone = "past%d.test.".formatted(TESTS.incrementAndGet());
+  @TempDir Path directory;
+
+  @BeforeEach
+  void createTheZone() {
+    done("zone create ZONE --name-server ns1.example.net.");
+    done("guards set ZONE --max-removal 50% --velocity 60%/1h");
+    done("records put www.ZONE 60 A 192.0.2.1 192.0.2.2");
+  }
+
+  @Test
+  void aRefusedDeletionNamesTheOptionThatPermitsIt() {
+    assertThat(refused("records delete www.ZONE"))
+        .contains("(never-empty)", "(max-removal)", "(velocity)")
+        .containsOnlyOnce(REPEAT);
+    assertThat(refused("records delete www.ZONE --dry-run")).contains("--override --reason TEXT");
+    assertThat(run("records delete www.ZONE --override").exitCode()).isEqualTo(2);
+    assertThat(run("records delete www.ZONE --dry-run --override --reason x").exitCode())
+        .isEqualTo(2);
+    assertThat(done("records list --zone ZONE").out()).contains("192.0.2.1");
+
+    assertThat(done("records delete www.ZONE --override --reason closed").err())
+        .contains("has lifted max-removal, never-empty, velocity at www." + zone);
+
+    assertThat(done("records list --zone ZONE").out()).doesNotContain("192.0.2.1");
+    assertThat(done("override list").out()).doesNotContain(zone);
+  }
+
+  @Test
+  void aRefusalThatNoOverrideLiftsGetsNeitherAnOverrideNorAdvice() {
+    done("freeze --zone ZONE --reason maintenance");
+
+    assertThat(refused("records put www.ZONE 60 A 192.0.2.9 --override --reason moved"))
+        .contains("frozen")
+        .doesNotContain(REPEAT);
+    assertThat(done("override list").out()).doesNotContain(zone);
+    done("unfreeze --zone ZONE");
+  }
+
+  @Test
+  void oneOverrideCoversMoreRefusalsThanAnErrorHasSpaceFor() throws IOException {
+    String hosts =
+        IntStream.rangeClosed(1, 50)
+            .mapToObj("host%d A 192.0.2.%1$d\n"::formatted)
+            .collect(Collectors.joining());
+    done("zone import " + zoneFile(hosts));
+    String emptying = "zone import %s --replace".formatted(zoneFile(""));
+    assertThat(refused(emptying)).contains("more refusals", REPEAT);
+
+    assertThat(done(emptying + " --override --reason closed").err()).contains("at 51 names");
+
+    assertThat(done("records list --zone ZONE").out()).doesNotContain("192.0.2.");
+    assertThat(done("override list").out()).doesNotContain(zone);
+  }
+
+  @Test
+  void anOverrideForAPlanLiftsHiddenRefusalsTooAndServesNoOtherPlan() throws IOException {
+    Path transaction =
+        Files.writeString(
+            directory.resolve("variants.json"),
+            """
+            {"then": {"put": [{"name": "geo.%s", "type": "A", "ttlSeconds": 60, "values": ["192.0.2.1", "192.0.2.2"],
+              "variants": [{"subnets": ["10.0.0.0/8"], "values": ["192.0.2.3"]}]}]}}
+            """
+                .formatted(zone));
+    done("records transact " + transaction);
+    String other = submit("geo: {type: A, value: 192.0.2.8}");
+    String plan = submit("geo: {type: A, value: 192.0.2.9}");
+    String command = "override grant --plan %s --reason ".formatted(plan);
+    assertThat(refused("plan enact " + plan))
+        .contains("(keep-variants)", "'holdfast " + command + "TEXT'")
+        .doesNotContain("max-removal");
+
+    assertThat(done(command + "simpler").out())
+        .contains("lifts keep-variants, max-removal, velocity at geo." + zone);
+
+    assertThat(done("override list").out()).contains("the files of plan " + plan);
+    assertThat(refused("plan enact " + other)).contains("(keep-variants)");
+    done("plan enact " + plan);
+    assertThat(done(command + "again").out()).contains("No guard refuses");
+  }
+
+  @Test
+  void anOverrideForAPlanDoesNotSkipTheStagesOfARollout() throws IOException {
+    done("records put api.ZONE 60 A 192.0.2.1");
+    done("records put db.ZONE 60 A 192.0.2.1");
+    done("rollout set ZONE --stages 1%,100% --wait 1h --approval");
+    String plan =
+        submit(
+            """
+            api: {type: A, value: 192.0.2.9}
+            db: {type: A, value: 192.0.2.9}
+            www: {type: A, value: 192.0.2.9}
+            """);
+
+    Cli granted = done("override grant --plan %s --reason moved".formatted(plan));
+
+    assertThat(granted.out()).contains("lifts max-removal, velocity at www." + zone);
+    assertThat(granted.err()).contains("A part of the plan still waits");
+    assertThat(refused("plan enact " + plan)).contains("(staged-rollout)");
+  }
+
+  @Test
+  void aWaitSaysWhenItEnds() {
+    done("records put www.ZONE 60 A 192.0.2.1 192.0.2.3");
+    assertThat(refused("records put www.ZONE 60 A 192.0.2.3 192.0.2.4"))
+        .containsPattern(TIME + " .velocity.");
+
+    done("retire allow ZONE --delay 1h --budget 1/1d");
+    done("records put a.ZONE 60 A 192.0.2.1");
+    done("records put b.ZONE 60 A 192.0.2.1");
+    done("records delete a.ZONE");
+    assertThat(refused("records delete b.ZONE")).containsPattern(TIME + " .retirement.");
+  }
+
+  @Test
+  void theFloorIsSetAndShownWithItsShare() {
+    assertThat(done("guards set ZONE --max-names-changed 20%/1h --change-floor 2").out())
+        .contains("--max-endpoints-changed 20%/1h --change-floor 2");
+    assertThat(done("guards show www.ZONE").out()).contains("within 1 h, or 2 if that is more");
+    done("records put www.ZONE 60 A 192.0.2.3");
+    done("records put www.ZONE 60 A 192.0.2.4");
+
+    assertThat(refused("records put www.ZONE 60 A 192.0.2.5"))
+        .containsPattern("or its floor of 2 " + TIME);
+    assertThat(done("guards set ZONE --max-names-changed 20%/1h").err())
+        .contains("--change-floor 2");
+    assertThat(run("guards set ZONE --change-floor 2").exitCode()).isEqualTo(2);
+  }
+
+  private Path zoneFile(String hosts) throws IOException {
+    return Files.writeString(
+        directory.resolve(zone + "zone"),
+        "$ORIGIN %s\n$TTL 60\n@ SOA ns1 ops 1 3600 600 604800 60\n@ NS ns1.example.net.\n%s"
+            .formatted(zone, hosts));
+  }
+
+  /// Returns the generation of the plan.
+  private String submit(String entries) throws IOException {
+    Path file = Files.writeString(directory.resolve(zone + "yaml"), entries);
+    return done("plan submit " + file).out().split(" ")[1];
+  }
+
+  private Cli run(String line) {
+    return SharedNode.run(line.replace("ZONE", zone).split(" "));
+  }
+
+  private Cli done(String line) {
+    return run(line).succeeded();
+  }
+
+  private String refused(String line) {
+    Cli run = run(line);
+    assertThat(run.exitCode()).as(run.toString()).isEqualTo(1);
+    return run.err();
+  }
+}
