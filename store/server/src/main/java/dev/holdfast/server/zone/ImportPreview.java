@@ -4,6 +4,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -51,7 +52,8 @@ public final class ImportPreview {
     apply(ZoneImports.command(previewed.getRequest(), generation));
   }
 
-  private void apply(Command command) {
+  private void apply(Command asked) {
+    Command command = Formats.fitted(asked, copy.rules().format());
     AppliedCommand act = AppliedCommand.tried(copy, caller, command, real.clock());
     if (Redaction.of(act.outcome(), real, caller) instanceof Outcome.Refused refused) {
       throw Refusals.failure(refused, command, copy.with(real.access()), header).toException();
