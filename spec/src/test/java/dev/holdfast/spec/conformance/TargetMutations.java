@@ -37,16 +37,12 @@ final class TargetMutations {
             "ClaimEnactment",
             edit(
                 "protocol/plans/TargetTransitions.java",
+                "case PlanLookup.Found<Plan.Sealed> _ -> claim(state, command, change);",
                 """
-                    return switch (PlanLookup.sealed(state, command.generation())) {
-                      case PlanLookup.Found<Plan.Sealed> _ -> claim(state, command, change);
-                """,
-                """
-                    if (state.plans().find(command.generation()).isPresent()) {
-                      return claim(state, command, change);
-                    }
-                    return switch (PlanLookup.sealed(state, command.generation())) {
-                      case PlanLookup.Found<Plan.Sealed> _ -> claim(state, command, change);
+                case PlanLookup.Found<Plan.Sealed> _ -> claim(state, command, change);
+                case PlanLookup.Missing<Plan.Sealed> _
+                    when state.plans().find(command.generation()).isPresent() ->
+                    claim(state, command, change);
                 """)),
         Mutation.in(
             Mutation.CLAIMS,
