@@ -256,6 +256,7 @@ class SourceSubmitIT {
   void filesInAnUnreadableRepositoryPassOnlyInASourceWithoutCommits() throws Exception {
     Files.writeString(dns.root().resolve(".git/HEAD"), "nonsense");
     String added = "new." + zone;
+    done("zone create %s --name-server ns1.example.net.".formatted(added));
     String file = dns.write(added, hosts(7, "www")).file(added).toString();
     assertThat(as("job", "plan", "submit", file, "--source", source).err())
         .contains("the git repository cannot be read", "cannot be compared");

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -160,11 +159,11 @@ public final class FollowedHeads {
         .zones()
         .differences(next.directory().zones(), (zone, _, _) -> takeFilesOf(zone));
     before.digest().byZone().differences(next.digest().byZone(), (zone, _, _) -> takeFilesOf(zone));
-    if (labels.size() > 1) {
-      Set<Checkout> used = new HashSet<>();
-      next.directory().zones().values().forEach(it -> it.checkout().ifPresent(used::add));
-      labels.keySet().retainAll(used);
-    }
+    Collection<DirectoryContents.Zone> present = next.directory().zones().values();
+    labels
+        .keySet()
+        .removeIf(
+            plain -> present.stream().noneMatch(it -> it.checkout().equals(Optional.of(plain))));
   }
 
   private void takeFilesOf(DomainName name) {
@@ -467,15 +466,12 @@ public final class FollowedHeads {
         !zone.needsMove()
             && (isSubmission() || !zone.needsReport(lateSince))
             && !hasLostFiles(zone));
-    // Files that are behind may only lack a zone that a later commit has added.
     List<FollowedZone> due =
         unoffered.stream()
             .filter(zone ->
                 !unjudged.contains(zone)
                     && (zone.version().isEmpty()
-                        ? refused.isEmpty()
-                            && withheld.isEmpty()
-                            && !files.directory().zones().isEmpty()
+                        ? mayReportLoss(zone)
                         : !(zone.mayPlan() && zone.hasUnsettled(toPropose::has))))
             .toList();
     attempt(() -> byCheckout(due, Offer.MAX_ZONES).forEach(this::send));
@@ -529,13 +525,20 @@ public final class FollowedHeads {
   }
 
   private boolean hasLostFiles(FollowedZone zone) {
-    return !files.directory().zones().containsKey(zone.name())
-        && zone.hasLostFiles()
+    return !files.directory().zones().containsKey(zone.name()) && zone.hasLostFiles();
+  }
+
+  /// Files that are behind may only lack a zone that a later commit has added. A zone that is
+  /// missing beside the commit of its own head was deleted only in the work tree, and a strict
+  /// planner offers no edits.
+  private boolean mayReportLoss(FollowedZone zone) {
+    return refused.isEmpty()
+        && withheld.isEmpty()
+        && !files.directory().zones().isEmpty()
         && !(branches.isStrict() && isOwn(zone.head().orElseThrow().version().checkout()));
   }
 
-  /// Whether some of the planner's files have this commit or number. A zone that is missing beside
-  /// the commit of its own head was deleted only in the work tree.
+  /// Whether some of the planner's files have this commit or number.
   private boolean isOwn(Checkout checkout) {
     return labels.keySet().stream().anyMatch(it -> it.key().equals(checkout.key()));
   }

@@ -19,6 +19,7 @@ import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.PlanState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -294,6 +295,8 @@ class GitPlannersIT {
   @Test
   void loneStrictPlannerPublishesOnlyPushedCommitsAndReportsTheRest() throws Exception {
     branch = "main";
+    LiveZone removed = LiveZone.create(client);
+    write(origin, removed, 1);
     origin.git("config", "receive.denyCurrentBranch", "updateInstead");
     Site site = start(1).getFirst();
     write(site.clone, zone, 2);
@@ -306,6 +309,16 @@ class GitPlannersIT {
     await()
         .atMost(WAIT_LIMIT)
         .untilAsserted(() -> assertThat(drift(zone)).doesNotContain("--branch"));
+
+    Files.delete(site.clone.plans().resolve(removed.name() + "yaml"));
+    letAllCatchUp();
+    assertThat(site.heads()).noneMatch(it -> it.extent() == HeadProgress.Extent.NO_FILES);
+    site.clone.commit("Give up a zone");
+    site.clone.git("push");
+    await()
+        .atMost(WAIT_LIMIT)
+        .until(() ->
+            site.heads().stream().anyMatch(it -> it.extent() == HeadProgress.Extent.NO_FILES));
   }
 
   private void awaitBranchAt(String commit) {

@@ -106,7 +106,8 @@ public final class DriftMessages {
           "The plan is atomic. 'holdfast plan diff PLAN' shows what holds it. If nothing does, run 'holdfast plan enact PLAN'. To give it up, run 'holdfast plan abandon PLAN'.";
       case DRIFT_CAUSE_NAME_ORDER ->
           "The name goes live by itself, with or after the name in the detail. 'holdfast explain NAME' names the command that shows what holds that name.";
-      case DRIFT_CAUSE_FILE_ERROR -> "Correct the plan file. The planner reads it again by itself.";
+      case DRIFT_CAUSE_FILE_ERROR ->
+          "Correct the plan file or its git clone. The planner reads them again by itself.";
       case DRIFT_CAUSE_NOT_PROPOSED ->
           "Remove the cause that the detail names. The planner tries again by itself.";
       case DRIFT_CAUSE_LOOKUP_FAILED ->
