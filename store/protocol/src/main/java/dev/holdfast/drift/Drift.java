@@ -1,5 +1,7 @@
 package dev.holdfast.drift;
 
+import dev.holdfast.record.Excerpt;
+
 /// Why a planner leaves a name as it is, although its files and health checks ask for something
 /// else.
 ///
@@ -7,7 +9,7 @@ package dev.holdfast.drift;
 public record Drift(Cause cause, String detail) {
 
   /// The most characters of a text in a planner's report.
-  public static final int TEXT_CHARACTERS = 500;
+  public static final int TEXT_CHARACTERS = Excerpt.LINE_CHARACTERS;
 
   /// The reasons for drift that only the planner knows.
   public enum Cause {
@@ -37,11 +39,6 @@ public record Drift(Cause cause, String detail) {
   }
 
   public static String line(String text, int characters) {
-    StringBuilder line = new StringBuilder();
-    text.codePoints()
-        .limit(characters)
-        .forEach(
-            character -> line.appendCodePoint(Character.isISOControl(character) ? ' ' : character));
-    return line.toString();
+    return Excerpt.line(text, characters);
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.drift;
 
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.record.DomainName;
 import java.time.Instant;
 import java.util.Collection;
@@ -21,7 +22,7 @@ public record Orphans(List<Name> names, int unlisted, boolean areFilesEmpty) {
   public static final Orphans NONE = new Orphans(List.of(), 0, false);
 
   /// A longer list is over every budget anyway.
-  public static final int MAX_LISTED = 1_000;
+  public static final int MAX_LISTED = Retirement.Terms.MAX_BUDGET;
 
   /// @param since when the planner first reported the name
   /// @param isDisputed whether another planner still had the name when its report of the zone ended

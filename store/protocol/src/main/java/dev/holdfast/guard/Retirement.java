@@ -1,6 +1,5 @@
 package dev.holdfast.guard;
 
-import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
@@ -21,7 +20,7 @@ public record Retirement(DomainName suffix, Terms terms, Change by, BudgetUsage 
   /// @param budget how many names may be deleted within `window`
   public record Terms(Duration delay, int budget, Duration window) {
 
-    public static final int MAX_BUDGET = Orphans.MAX_LISTED;
+    public static final int MAX_BUDGET = 1_000;
     public static final Duration MIN = Duration.ofSeconds(1);
     public static final Duration MAX = Duration.ofDays(30);
 

@@ -4,6 +4,9 @@ package dev.holdfast.record;
 /// `\DDD`: a message must not contain a megabyte or terminal commands.
 public final class Excerpt {
 
+  /// The usual limit of a stored [#line].
+  public static final int LINE_CHARACTERS = 500;
+
   /// Characters of the longest excerpt.
   private static final int CHARACTERS = 80;
 
@@ -24,6 +27,16 @@ public final class Excerpt {
       }
     }
     return shown.toString();
+  }
+
+  /// `text` as the store keeps it: in one line, and cut if it is too long.
+  public static String line(String text, int characters) {
+    StringBuilder line = new StringBuilder();
+    text.codePoints()
+        .limit(characters)
+        .forEach(
+            character -> line.appendCodePoint(Character.isISOControl(character) ? ' ' : character));
+    return line.toString();
   }
 
   private static String printable(int c) {

@@ -1,6 +1,6 @@
 package dev.holdfast.rollout;
 
-import dev.holdfast.drift.Drift;
+import dev.holdfast.record.Excerpt;
 import java.time.Instant;
 
 /// What an enactor has found at a gate.
@@ -17,6 +17,6 @@ public record GateAnswer(Verdict verdict, String text, Instant askedAt) {
   }
 
   public GateAnswer {
-    text = Drift.line(text);
+    text = Excerpt.line(text, Excerpt.LINE_CHARACTERS);
   }
 }

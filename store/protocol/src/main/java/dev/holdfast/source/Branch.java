@@ -1,6 +1,6 @@
 package dev.holdfast.source;
 
-import dev.holdfast.drift.Drift;
+import dev.holdfast.record.Excerpt;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -22,7 +22,7 @@ public record Branch(String name, Optional<Commit> last, long acceptedAt) {
 
   /// A name from a clone, as the store keeps it. A long name must not stop a planner.
   public static String cut(String name) {
-    return Drift.line(name, NAME_CHARACTERS);
+    return Excerpt.line(name, NAME_CHARACTERS);
   }
 
   /// Checks a name that a person has typed.

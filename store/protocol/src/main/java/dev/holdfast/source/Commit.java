@@ -1,6 +1,6 @@
 package dev.holdfast.source;
 
-import dev.holdfast.drift.Drift;
+import dev.holdfast.record.Excerpt;
 import java.time.Instant;
 import java.util.regex.Pattern;
 
@@ -23,8 +23,8 @@ public record Commit(String id, Instant time, String author, String subject) {
       throw new IllegalArgumentException(
           "the id of a commit has 40 or 64 lower-case hexadecimal digits");
     }
-    author = Drift.line(author, AUTHOR_CHARACTERS);
-    subject = Drift.line(subject, SUBJECT_CHARACTERS);
+    author = Excerpt.line(author, AUTHOR_CHARACTERS);
+    subject = Excerpt.line(subject, SUBJECT_CHARACTERS);
   }
 
   public String key() {

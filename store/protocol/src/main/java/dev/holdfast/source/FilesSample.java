@@ -1,7 +1,7 @@
 package dev.holdfast.source;
 
-import dev.holdfast.drift.Drift;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Excerpt;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -25,8 +25,8 @@ public record FilesSample(String directory, String location, List<DomainName> na
       throw new IllegalArgumentException(
           "a sample has at most %d names, and no more than its total".formatted(SIZE));
     }
-    directory = Drift.line(directory);
-    location = Drift.line(location);
+    directory = Excerpt.line(directory, Excerpt.LINE_CHARACTERS);
+    location = Excerpt.line(location, Excerpt.LINE_CHARACTERS);
   }
 
   /// Takes the names with the lowest checksums, so that similar files give similar samples. Apexes
