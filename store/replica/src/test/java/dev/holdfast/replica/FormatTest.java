@@ -160,7 +160,7 @@ class FormatTest {
       lines.addAll(Listing.of("LogEntry", entry));
     }
 
-    assertThat(lines).containsSubsequence(Files.readAllLines(files.resolve("log.txt")));
+    assertThat(lines).containsSubsequence(recordedLines("log.txt"));
   }
 
   /// Nodes that read only format 1 must be able to read the entries that this version writes while
@@ -232,12 +232,19 @@ class FormatTest {
     }
   }
 
+  /// The listings of format 8 have an earlier name for the directory of a FilesSample.
+  private List<String> recordedLines(String listing) throws IOException {
+    return Files.readAllLines(files.resolve(listing)).stream()
+        .map(line -> line.replace(".files.folder = ", ".files.directory = "))
+        .toList();
+  }
+
   private void assertIsRecordedState(State state) throws IOException {
     // The listings of formats 3 to 5 have a line for an index that is derived and not stored.
     // They also have the author, reason and time of a zone's freeze without the component `by`.
     // Those of released formats have earlier names for ReporterSession.Liveness and BudgetUsage.
     List<String> recorded =
-        Files.readAllLines(files.resolve("state.txt")).stream()
+        recordedLines("state.txt").stream()
             .filter(line -> !line.startsWith("State.requests.spent.places"))
             .map(line ->
                 line.replaceFirst("^(State\\.freezes\\.zones\\[.*?]\\.)(?!by\\.|purpose)", "$1by."))
