@@ -8,6 +8,7 @@ import dev.holdfast.mapping.VersionMessages;
 import dev.holdfast.protocol.sources.VersionOrder;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.drift.ComparedHead;
 import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
@@ -133,7 +134,8 @@ public final class PreviewedVersions {
             .setOwn(VersionMessages.message(own))
             .setRejected(source.rejected().contains(own.checkout().key()));
     if (!stored.head().isPlaceholder()) {
-      message.setHead(VersionMessages.message(head));
+      message.setHead(
+          VersionMessages.message(ComparedHead.of(state, stored, own.checkout()).orElse(head)));
     }
     return Optional.of(message.build());
   }
