@@ -121,6 +121,8 @@ final class GoldenScriptTest {
       case "files" -> sources.files(parts[1]);
       case "finish" -> sources.finish(List.of(parts[1].split(" ")));
       case "accept" -> sources.accept(List.of(parts[1].split(" ")));
+      case "accept-files" -> sources.acceptFiles(parts[1]);
+      case "branch" -> sources.showBranch(parts[1]);
       case "read-heads" -> sources.read(List.of(parts[1].split(" ")));
       case "heads" -> sources.heads();
       case "review" -> sources.review(List.of(parts[1].split(" ")));

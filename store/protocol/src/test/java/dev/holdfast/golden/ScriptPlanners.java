@@ -9,6 +9,7 @@ import dev.holdfast.record.DomainName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Reads and shows the reports of planners in golden scripts.
@@ -22,7 +23,8 @@ final class ScriptPlanners {
   }
 
   /// `planner-1 part zone eu.example. broken us.example. by-hand a.example. resolved b.example.`,
-  /// with `knows-sources` for a planner of release 0.4.0 or later
+  /// with `knows-sources` for a planner of release 0.4.0 or later, and `on main` or `on main
+  /// strict` for its clone
   static Command report(List<String> words) {
     List<Command.ReportedZone> zones = new ArrayList<>();
     after("zone", words).forEach(zone -> zones.add(new Command.ReportedZone(zone, "")));
@@ -30,7 +32,15 @@ final class ScriptPlanners {
     Drift byHand = new Drift(Drift.Cause.CHANGED_BY_HAND, "");
     return new Command.ReportPlanner(
         key(words.getFirst()),
-        new PlannerStatus.Summary("", 0, 0, words.contains("knows-sources")),
+        new PlannerStatus.Summary(
+            "",
+            0,
+            0,
+            words.contains("knows-sources"),
+            ScriptSources.after("on", words)
+                .map(it ->
+                    new PlannerStatus.Clone(
+                        it, words.contains("strict"), Optional.empty(), Optional.empty()))),
         words.contains("part"),
         zones,
         List.of(),

@@ -20,6 +20,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.write.AnswerWriter;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Branch;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.FilesSample;
@@ -57,6 +58,12 @@ import java.util.stream.Stream;
 /// | `held` | the plan is not enacted |
 /// | `in eu.example.` | the files are those of another zone, or of a part of one |
 /// | `ahead` | it has read the heads in another cluster, at a revision that this one has not reached |
+/// | `edited` | the files differ from their commit |
+/// | `on main` | the commit is on that branch |
+/// | `from c1` | the offer lists that ancestor |
+/// | `last-after`, `last-before`, `last-apart`, `last-unknown` | what the clone knows of the branch's last commit; without such a word, the client knows no branches |
+/// | `last-unread` | it has read the branch before that had its last commit |
+/// | `strict`, `unreadable` | it runs with `--branch`, or cannot read its repository |
 ///
 /// The planner `one/team` is run by the caller `team`.
 final class ScriptSources {
@@ -81,7 +88,11 @@ final class ScriptSources {
   }
 
   private static DomainName zone(List<String> words) {
-    return words.contains("in") ? DomainName.of(words.get(words.indexOf("in") + 1)) : ZONE;
+    return after("in", words).map(DomainName::of).orElse(ZONE);
+  }
+
+  static Optional<String> after(String keyword, List<String> words) {
+    return words.stream().dropWhile(it -> !it.equals(keyword)).skip(1).findFirst();
   }
 
   /// `one dns`, or `one with a.example.,b.example.`, optionally with `at REPOSITORY`
@@ -156,9 +167,29 @@ final class ScriptSources {
         key(words.getFirst()),
         PlannerHeads.ofSource(store.state(), caller(words.getFirst()), source, 0).revision()
             + (words.contains("ahead") ? 1_000 : 0),
-        checkout(words.get(1)),
-        List.of(),
-        List.of(words.contains("report") ? zone : zone.with(new Offer.Move(extent, names, left))));
+        checkout(words.get(1)).on(after("on", words).orElse("")),
+        after("from", words).map(it -> checkout(it).key()).stream().toList(),
+        List.of(words.contains("report") ? zone : zone.with(new Offer.Move(extent, names, left))),
+        branchCheck(source, words));
+  }
+
+  private Optional<Offer.BranchCheck> branchCheck(String source, List<String> words) {
+    Optional<Branch> read =
+        PlannerHeads.ofSource(store.state(), caller(words.getFirst()), source, 0)
+            .branch()
+            .filter(_ -> !words.contains("last-unread"));
+    Checkout.Ancestry ancestry =
+        Stream.of(Checkout.Ancestry.values())
+            .filter(it -> words.contains("last-" + StepText.word(it)))
+            .findAny()
+            .orElse(Checkout.Ancestry.UNKNOWN);
+    return Optional.of(
+            new Offer.BranchCheck(
+                read.map(Branch::lastKey).orElse(""),
+                ancestry,
+                words.contains("strict"),
+                words.contains("unreadable")))
+        .filter(_ -> words.stream().anyMatch(it -> it.startsWith("last-")));
   }
 
   private static Checkout checkout(String word) {
@@ -239,6 +270,17 @@ final class ScriptSources {
     return StepText.lines(step);
   }
 
+  /// `ci c1 in eu.example.: www.eu.example. A 60 .1` accepts files that nobody has reported.
+  List<String> acceptFiles(String line) {
+    String[] parts = line.split(": ", 2);
+    List<String> words = List.of(parts[0].split(" "));
+    Offer offer = offer(words, parts[1].hashCode(), List.of());
+    Command.ZoneVersion version =
+        new Command.ZoneVersion(zone(words), offer.versionOf(offer.zones().getFirst()));
+    return StepText.lines(
+        apply("ada", new Command.AcceptVersions(offer.source(), List.of(version))));
+  }
+
   /// Accepts the version that a planner has reported.
   List<String> accept(List<String> words) {
     String planner = words.getFirst();
@@ -310,6 +352,23 @@ final class ScriptSources {
                 heads.total(),
                 heads.changed().stream().map(HeadStatus::zone).toList(),
                 heads.ofEarlierPlanners()));
+  }
+
+  List<String> showBranch(String source) {
+    return List.of(
+        store
+            .state()
+            .sources()
+            .byName()
+            .get(source)
+            .branch()
+            .map(it ->
+                it.name()
+                    + it.last()
+                        .map(last ->
+                            " at %s since revision %d".formatted(last.shortId(), it.acceptedAt()))
+                        .orElse(" without a last commit"))
+            .orElse("none"));
   }
 
   /// The lineages of a source, and the planners whose versions its heads have stored.

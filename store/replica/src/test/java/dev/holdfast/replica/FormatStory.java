@@ -95,6 +95,9 @@ final class FormatStory {
     if (has(Feature.OVERRIDES_FOR_PLANS)) {
       new GuardsStory(this).run();
     }
+    if (has(Feature.BRANCHES)) {
+      new BranchesStory(this).run();
+    }
   }
 
   private void zonesAndRecordSets() {

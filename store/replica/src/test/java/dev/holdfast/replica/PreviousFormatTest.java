@@ -100,6 +100,27 @@ class PreviousFormatTest {
   }
 
   @Test
+  void leavesOutBranchesAndPlaceholdersForFormatEight() throws IOException {
+    State state = story(Formats.NEWEST).getLast();
+    assertThat(state.sources().byName().values()).anyMatch(it -> it.branch().isPresent());
+    assertThat(state.sources().all()).anyMatch(it -> it.head().isPlaceholder());
+
+    State copy = read(previous(state, 8));
+
+    assertThat(copy.sources().byName().values()).allMatch(it -> it.branch().isEmpty());
+    assertThat(copy.sources().members().values()).allMatch(it -> it.branch().isEmpty());
+    assertThat(copy.planners().byKey().values()).allMatch(it -> it.summary().gitClone().isEmpty());
+    assertThat(copy.sources().all().map(it -> it.head().version().checkout()))
+        .containsExactlyElementsOf(
+            state
+                .sources()
+                .all()
+                .filter(it -> !it.head().isPlaceholder())
+                .map(it -> it.head().version().checkout().on(""))
+                .toList());
+  }
+
+  @Test
   void leavesOutDefinitionsForFormatSix() throws IOException {
     List<State> states = story(Formats.NEWEST);
     assertThat(endpoints(states.getLast())).anyMatch(it -> !it.live().definition().isEmpty());
