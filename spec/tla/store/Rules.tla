@@ -107,6 +107,10 @@ ASSUME Without \subseteq
       "DS gone first", "steady time counts", "unknown TTL is long", "DS fits", "trust ends",
       "cancel goes back", "confirmation ends", "later TTLs count",
       "algorithm signs first", "algorithm signs last", "past validity counts" }
+    \cup
+    { "plan decides mode", "part is refused", "import only",
+      "overtaken is abandoned", "pending is unclaimed", "parent first",
+      "any plan brings parent", "delegation first", "held keeps wildcard" }
 
 \* A name takes a generation only if it is newer than the live one.
 Fence == "fence" \notin Without
@@ -871,4 +875,31 @@ DepartureKeepsDelay == "departure keeps delay" \notin Without
 
 \* A retired name that was brought back manually is no orphan.
 RestoredIsKept == "restored is kept" \notin Without
+
+\* Every enactment of an atomic plan is atomic.
+PlanDecidesMode == "plan decides mode" \notin Without
+
+\* An enactment that leaves out a name of an atomic plan is refused.
+PartIsRefused == "part is refused" \notin Without
+
+\* No enactment makes the plan of an import live.
+ImportOnly == "import only" \notin Without
+
+\* A write that overtakes a pending atomic plan abandons it.
+OvertakenIsAbandoned == "overtaken is abandoned" \notin Without
+
+\* An atomic plan cannot be claimed until it is live.
+PendingIsUnclaimed == "pending is unclaimed" \notin Without
+
+\* A new name waits for a new parent for which a wildcard answers.
+ParentFirst == "parent first" \notin Without
+
+\* That parent may be in any waiting plan.
+AnyPlanBringsParent == "any plan brings parent" \notin Without
+
+\* A new name waits for a parent that gets NS or DNAME records.
+DelegationFirst == "delegation first" \notin Without
+
+\* No new name hides a wildcard from a held name of the same enactment.
+HeldKeepsWildcard == "held keeps wildcard" \notin Without
 =============================================================================

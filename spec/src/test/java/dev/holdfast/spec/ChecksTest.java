@@ -126,6 +126,8 @@ class ChecksTest {
             "Verdicts",
             "Policies",
             "AliasSlices",
+            "AtomicPlans",
+            "NameOrder",
             "StoredPools",
             "OutsideTargets",
             "Claims",

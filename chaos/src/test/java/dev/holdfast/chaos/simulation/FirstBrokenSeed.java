@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.simulation;
 
 import dev.holdfast.chaos.simulation.judge.BreachException;
+import dev.holdfast.chaos.simulation.plans.PlanSimulation;
 import dev.holdfast.chaos.simulation.programs.ProgramSimulation;
 import dev.holdfast.chaos.simulation.protections.Protections;
 import dev.holdfast.chaos.simulation.protections.RareFailOversTest;
@@ -57,6 +58,11 @@ public final class FirstBrokenSeed {
   /// As [#hunt], in the simulation of programs.
   public static String huntInPrograms(long first, long seeds) {
     return breachOf(ProgramSimulation.run(SimulationOptions.of(first, seeds), _ -> {}));
+  }
+
+  /// As [#hunt], in the simulation of plans.
+  public static String huntInPlans(long first, long seeds) {
+    return breachOf(PlanSimulation.run(SimulationOptions.of(first, seeds), _ -> {}));
   }
 
   private static String breachOf(ScenarioReport<?> report) {

@@ -64,6 +64,11 @@ final class Mutant implements AutoCloseable {
     return call("huntInPrograms", first, seeds);
   }
 
+  /// See [FirstBrokenSeed#huntInPlans].
+  String huntInPlans(long first, long seeds) {
+    return call("huntInPlans", first, seeds);
+  }
+
   /// See [FirstBrokenSeed#describe].
   String describe(long seed) {
     return call("describe", seed);

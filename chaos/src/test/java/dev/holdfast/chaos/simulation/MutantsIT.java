@@ -55,6 +55,10 @@ class MutantsIT {
     return sized(Stream.of(ProgramBugs.all(), SnapshotBugs.ofPrograms()));
   }
 
+  static List<Mutation> ofPlans() {
+    return sized(Stream.of(PlanBugs.all()));
+  }
+
   private static List<Mutation> sized(Stream<List<Mutation>> lists) {
     return Rotation.select(lists.flatMap(List::stream).toList());
   }
@@ -100,6 +104,14 @@ class MutantsIT {
       throws IOException {
     try (Mutant mutant = Mutant.of(mutation, directory)) {
       assertFound(mutation, mutant.huntInPrograms(mutation.firstSeed(), SEEDS));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("ofPlans")
+  void findsEachMissingRuleOfPlans(Mutation mutation, @TempDir Path directory) throws IOException {
+    try (Mutant mutant = Mutant.of(mutation, directory)) {
+      assertFound(mutation, mutant.huntInPlans(mutation.firstSeed(), SEEDS));
     }
   }
 

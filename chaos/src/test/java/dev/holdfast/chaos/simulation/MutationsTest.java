@@ -23,6 +23,7 @@ class MutationsTest {
     "dev.holdfast.chaos.simulation.UndoBugs#scripted",
     "dev.holdfast.chaos.simulation.SourceBugs#all",
     "dev.holdfast.chaos.simulation.ProgramBugs#all",
+    "dev.holdfast.chaos.simulation.PlanBugs#all",
     "dev.holdfast.chaos.simulation.SourceBugs#scripted",
     "dev.holdfast.chaos.simulation.ScriptedBugs#all",
     "dev.holdfast.chaos.simulation.SnapshotBugs#ofProtections",

@@ -37,6 +37,9 @@ class ModuleComparisonTest {
     "Undo_retried,        RollBackPlan RollBackName",
     "Undo_overtaken,      EnactPlan RollBackPlan",
     "PartialReturns,      EnactPlan",
+    "AtomicPlans,         SealPlan EnactPlan EnactRest ImportZone ClaimEnactment",
+    "NameOrder,           EnactPlan",
+    "NameOrder_delegation, EnactPlan",
     "ManualRepeats,       EnactPlan",
     "Reverts,             Retire",
     "Retirement_together, Delete"

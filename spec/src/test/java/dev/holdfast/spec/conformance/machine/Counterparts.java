@@ -13,6 +13,8 @@ public final class Counterparts {
       case "Verdicts" -> new VerdictsMachine(constants);
       case "Policies" -> new PoliciesMachine(constants);
       case "AliasSlices" -> new AliasSlicesMachine();
+      case "AtomicPlans" -> new AtomicPlansMachine();
+      case "NameOrder" -> new NameOrderMachine(constants);
       case "StoredPools" -> new StoredPoolsMachine();
       case "ZoneGuard" -> new ZoneGuardMachine(constants);
       case "FailBack" -> new FailBackMachine(constants);

@@ -4,6 +4,7 @@ import dev.holdfast.chaos.simulation.ScenarioReport;
 import dev.holdfast.chaos.simulation.Simulation;
 import dev.holdfast.chaos.simulation.SimulationOptions;
 import dev.holdfast.chaos.simulation.SimulationReport;
+import dev.holdfast.chaos.simulation.plans.PlanSimulation;
 import dev.holdfast.chaos.simulation.programs.ProgramSimulation;
 import dev.holdfast.chaos.simulation.protections.Protections;
 import dev.holdfast.chaos.simulation.sources.SourceSimulation;
@@ -92,6 +93,12 @@ public final class Simulate implements Callable<Integer> {
           "Simulate an ACME client, a DHCP server, Terraform, ExternalDNS and a faulty script under the recommended guards, with one copy of the state instead of a cluster. A failing run is printed in full.")
   private boolean programs;
 
+  @Option(
+      names = "--plans",
+      description =
+          "Simulate atomic plans and new names below wildcards, with enactors of this release and of 0.4.0, and with one copy of the state instead of a cluster. A failing run is printed in full.")
+  private boolean plans;
+
   @Spec private CommandSpec spec;
 
   private long printedMinutes;
@@ -100,7 +107,7 @@ public final class Simulate implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     SimulationOptions options = options();
     Progress progress = new Progress(spec.commandLine().getErr());
-    if (protections || sources || programs) {
+    if (protections || sources || programs || plans) {
       ScenarioReport<?> report =
           runScenario(options, soFar -> show(soFar.summary(), soFar.took(), progress));
       progress.clear();
@@ -114,6 +121,9 @@ public final class Simulate implements Callable<Integer> {
 
   private ScenarioReport<?> runScenario(
       SimulationOptions options, Consumer<ScenarioReport<?>> progress) {
+    if (plans) {
+      return PlanSimulation.run(options, progress::accept);
+    }
     if (programs) {
       return ProgramSimulation.run(options, progress::accept);
     }
@@ -141,9 +151,9 @@ public final class Simulate implements Callable<Integer> {
   }
 
   private SimulationOptions options() {
-    if (Stream.of(protections, sources, programs).filter(it -> it).count() > 1) {
+    if (Stream.of(protections, sources, programs, plans).filter(it -> it).count() > 1) {
       throw CommandException.usage(
-          "--protections, --sources and --programs are separate simulations. Give only one of them.");
+          "--protections, --sources, --programs and --plans are separate simulations. Give only one of them.");
     }
     if (seeds.filter(count -> count < 1).isPresent()) {
       throw CommandException.usage("--seeds is %d. It must be at least 1.".formatted(seeds.get()));
