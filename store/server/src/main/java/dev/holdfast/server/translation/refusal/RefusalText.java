@@ -12,6 +12,7 @@ import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.VersionComparison;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -189,8 +190,7 @@ public final class RefusalText {
           text(
                   "the files of zone %s are not newer than those that the store has from source %s",
                   it.zone(), it.source())
-              .then(
-                  "Update the files; 'holdfast source list' shows the version that the store has");
+              .then(stepFor(it.standing()));
       case Refusal.VersionMissing it ->
           text(
                   "plan %d is not sealed with a version for each zone of the files with which it was opened",
@@ -824,5 +824,16 @@ public final class RefusalText {
 
   private static Sentence text(String format, Object... values) {
     return new Sentence(Plural.format(format, values), true, "");
+  }
+
+  private static String stepFor(VersionComparison comparison) {
+    return switch (comparison) {
+      case DIVERGED ->
+          "Check out the newest commit of the source's production branch, or merge it; 'holdfast source list' shows that branch";
+      case CONTESTED, OUTVOTED ->
+          "Commit the change to the production branch, or give it to all planners; 'holdfast drift' shows their versions";
+      case AT_HEAD, NEWER, CHOSEN, BEHIND, NOT_COMPARABLE, FORBIDDEN, HEAD_MOVED ->
+          "Update the files; 'holdfast source list' shows the version that the store has";
+    };
   }
 }
