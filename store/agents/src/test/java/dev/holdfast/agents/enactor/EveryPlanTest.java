@@ -16,6 +16,8 @@ import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.GrantRoleRequest;
 import dev.holdfast.v1.GuardSettings;
+import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.PlanProgress;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RequestHeader;
@@ -123,6 +125,44 @@ class EveryPlanTest {
 
     assertThat(zone.addresses("db")).isEqualTo(NEW);
     assertThat(zone.generation("api")).isEqualTo(refused);
+  }
+
+  @Test
+  void anOrdinaryEnactorWritesALargeAtomicPlanInOneStepOnceNothingRefusesIt() throws Exception {
+    List<PlannedEndpoint> names = new ArrayList<>();
+    names.add(PlannedEndpoint.newBuilder().setName(zone.endpoint("db")).build());
+    for (int host = 0; host < Limits.NAMES_PER_CALL; host++) {
+      PlannedEndpoint.Builder name =
+          PlannedEndpoint.newBuilder().setName(zone.endpoint("h" + host));
+      name.addRecordSetsBuilder().setType("A").setTtlSeconds(60).addAllValues(NEW);
+      names.add(name.build());
+    }
+    OpenPlanRequest atomic = OpenPlanRequest.newBuilder().setAtomic(true).build();
+    long plan = client.plans().submit(atomic, _ -> names).getGeneration();
+    zone.seal(Map.of("api", NEW));
+    EnactorPass pass = pass(PATIENT);
+
+    pass.run(0);
+    assertThat(zone.live("h0")).isEmpty();
+    assertThat(zone.addresses("api")).isEqualTo(NEW);
+    assertThat(new StoredPlans(client).progress(plan, false, () -> false).kind())
+        .isEqualTo(PlanProgress.PLAN_PROGRESS_BLOCKED);
+
+    grantNeverEmpty(true, "db");
+    pass.run(0);
+    assertThat(zone.generation("h0")).isEqualTo(plan);
+    assertThat(zone.addresses("db")).isEmpty();
+  }
+
+  @Test
+  void aParentBelowAWildcardGoesBeforeItsChildrenInAPlanOfSeveralSlices() throws Exception {
+    zone.enact(zone.seal(Map.of("*", OLD)));
+    zone.seal(Map.of("shop", NEW, "a.shop", NEW, "b.shop", NEW));
+
+    pass(PATIENT.withSliceSize(1)).run(0);
+
+    assertThat(List.of("shop", "a.shop", "b.shop"))
+        .allSatisfy(label -> assertThat(zone.addresses(label)).isEqualTo(NEW));
   }
 
   @Test
