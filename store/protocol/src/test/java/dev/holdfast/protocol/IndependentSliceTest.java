@@ -5,9 +5,16 @@ import static dev.holdfast.protocol.StoreFixture.cname;
 import static dev.holdfast.protocol.StoreFixture.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Event;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -23,8 +30,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An independent slice merges most of its names into the zone together. The result must be that of
-/// one atomic enactment for each name, in the same order.
+/// one atomic enactment for each name, in the same order. From format 9 on, a slice also postpones
+/// and holds back new names.
 class IndependentSliceTest {
+  /// The last format in which no new name waits for another one.
+  private static final int UNORDERED = Feature.PARENTS_FIRST.format() - 1;
+
   private static final List<DomainName> OWNERS =
       Stream.of("a", "b", "c", "x.a", "y.x.a", "*.a", "*", "x.b")
           .map(label -> DomainName.of(label + ".example."))
@@ -40,31 +51,127 @@ class IndependentSliceTest {
           Optional.empty(),
           Optional.empty());
 
+  /// A zone with random records, and a random plan that waits.
+  private record Case(State state, long plan, List<DomainName> order) {
+
+    static Case of(int seed) {
+      Random random = new Random(seed);
+      StoreFixture store = StoreFixture.withZone();
+      store.format(UNORDERED);
+      store.apply(store.slice(IndependentSliceTest.plan(store, random), OWNERS));
+      if (random.nextBoolean()) {
+        store.guards("example.", TWO_ADDRESSES);
+      }
+      long plan = IndependentSliceTest.plan(store, random);
+      List<DomainName> order = new ArrayList<>(OWNERS);
+      Collections.shuffle(order, random);
+      return new Case(store.state(), plan, order);
+    }
+
+    /// A zone with a wildcard and an alias, and a plan that only adds names. The plan has no
+    /// dangling alias, because `never-empty` lets one pass only in some orders.
+    static Case ofNewNames(int seed) {
+      Random random = new Random(seed);
+      StoreFixture store = StoreFixture.withZone();
+      store.apply(store.put("*.example.", a(1, 2)));
+      store.apply(
+          store.put("www.example.", cname(OWNERS.get(random.nextInt(OWNERS.size())).toString())));
+      if (random.nextBoolean()) {
+        store.guards("example.", TWO_ADDRESSES);
+      }
+      List<Command.Desired> drawn =
+          OWNERS.stream()
+              .filter(owner -> store.state().zones().contents(owner).isEmpty())
+              .map(owner -> new Command.Desired(owner, contents(random)))
+              .filter(it -> !it.contents().isEmpty())
+              .toList();
+      List<DomainName> hosts =
+          drawn.stream()
+              .filter(it -> it.contents().has(RecordType.A))
+              .map(Command.Desired::owner)
+              .toList();
+      List<Command.Desired> added =
+          drawn.stream().filter(it -> hosts.containsAll(it.contents().aliasTargets())).toList();
+      long plan = store.plan(PlanOrigin.Source.OTHER, added);
+      return new Case(
+          store.state(), plan, added.stream().map(Command.Desired::owner).sorted().toList());
+    }
+
+    StoreFixture in(int format) {
+      StoreFixture store = new StoreFixture();
+      store.restore(state);
+      store.format(format);
+      return store;
+    }
+
+    StoreFixture singly(List<DomainName> owners) {
+      StoreFixture store = in(UNORDERED);
+      for (DomainName owner : owners) {
+        store.apply(
+            new Command.EnactPlan(
+                plan, new Command.Scope.Named(List.of(owner)), Command.Mode.ATOMIC, List.of()));
+      }
+      return store;
+    }
+
+    /// The refusals that are left when an enactor has repeated the slice.
+    List<Refusal> lastingRefusals(int format) {
+      StoreFixture store = in(format);
+      List<Refusal> refusals;
+      State before;
+      do {
+        before = store.state();
+        refusals = store.apply(store.slice(plan, order)).refusals();
+      } while (store.state().zones() != before.zones());
+      return refusals;
+    }
+  }
+
   @Tag("not-for-pit")
   @Test
   void aSliceChangesTheSameNamesAsOneCommandForEach() {
     for (int seed = 0; seed < 2_000; seed++) {
-      Random random = new Random(seed);
-      StoreFixture together = StoreFixture.withZone();
-      together.apply(together.slice(plan(together, random), OWNERS));
-      if (random.nextBoolean()) {
-        together.guards("example.", TWO_ADDRESSES);
-      }
-      long plan = plan(together, random);
-      StoreFixture singly = new StoreFixture();
-      singly.restore(together.state());
-      List<DomainName> order = new ArrayList<>(OWNERS);
-      Collections.shuffle(order, random);
+      Case it = Case.of(seed);
+      StoreFixture together = it.in(UNORDERED);
 
-      together.apply(together.slice(plan, order));
-      for (DomainName owner : order) {
-        singly.apply(
-            new Command.EnactPlan(
-                plan, new Command.Scope.Named(List.of(owner)), Command.Mode.ATOMIC, List.of()));
-      }
+      together.apply(together.slice(it.plan(), it.order()));
 
-      assertThat(contents(together)).as("seed %d", seed).isEqualTo(contents(singly));
+      assertThat(contents(together)).as("seed %d", seed).isEqualTo(contents(it.singly(it.order())));
     }
+  }
+
+  @Tag("not-for-pit")
+  @Test
+  void theChangesOfASliceThatOrdersNewNamesAlsoPassTheGuardsOneByOne() {
+    for (int seed = 0; seed < 500; seed++) {
+      Case it = Case.of(seed);
+      StoreFixture together = it.in(Formats.NEWEST);
+
+      Step step =
+          Protocol.apply(
+              together.state(),
+              Request.of("someone", together.slice(it.plan(), it.order())),
+              together.state().clock());
+      together.restore(step.state());
+
+      List<DomainName> changed =
+          step.events().stream().map(event -> ((Event.EndpointChanged) event).owner()).toList();
+      assertThat(contents(together)).as("seed %d", seed).isEqualTo(contents(it.singly(changed)));
+    }
+  }
+
+  @Tag("not-for-pit")
+  @Test
+  void theOrderOfNewNamesStopsNoPlanThatWouldGoLiveWithoutIt() {
+    int compared = 0;
+    for (int seed = 0; seed < 500; seed++) {
+      Case it = Case.ofNewNames(seed);
+      if (it.lastingRefusals(UNORDERED).isEmpty()) {
+        assertThat(it.lastingRefusals(Formats.NEWEST)).as("seed %d", seed).isEmpty();
+        compared++;
+      }
+    }
+    assertThat(compared).isGreaterThan(20);
   }
 
   private static long plan(StoreFixture store, Random random) {

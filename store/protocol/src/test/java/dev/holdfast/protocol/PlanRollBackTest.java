@@ -73,7 +73,7 @@ class PlanRollBackTest {
 
     assertThat(PlanChanges.of(store.state(), plan))
         .isEqualTo(new PlanChanges(List.of(), List.of(), List.of(WWW)));
-    assertThat(store.refusals(rollBack(plan))).containsExactly("not-live the rollback");
+    assertThat(store.refusals(rollBack(plan))).containsExactly("not-live the roll-back");
   }
 
   @Test

@@ -109,7 +109,7 @@ class PlanRoomTest {
 
     assertThat(store.refusals(back)).isEmpty();
     assertThat(store.state().zones().contents(DomainName.of("a.example."))).isEqualTo(only(a(1)));
-    assertThat(store.refusals(back)).containsExactly("not-live the rollback");
+    assertThat(store.refusals(back)).containsExactly("not-live the roll-back");
   }
 
   /// Enacts a plan with one address more than is live, and returns its generation.
