@@ -114,6 +114,11 @@ final class BranchOrder {
     return isRejected;
   }
 
+  /// Whether the source has a production branch, and the client knows of branches.
+  boolean isKnown() {
+    return branch.isPresent();
+  }
+
   boolean isStrict() {
     return check.filter(Offer.BranchCheck::isStrict).isPresent();
   }

@@ -213,7 +213,7 @@ public final class VersionOrder {
   }
 
   private boolean doAllAgree() {
-    List<Optional<Head.Copy>> peers = hasNoFiles() ? othersOfSource() : others();
+    List<Optional<Head.Copy>> peers = othersOfSource();
     return peers.isEmpty() ? !isOutvoted() : haveThisVersion(peers);
   }
 
@@ -271,7 +271,7 @@ public final class VersionOrder {
   /// Without an order, it is enough that all planners have the version and one of them had the
   /// head. A mistake is often taken back before every planner has read it.
   private boolean haveAllLeftTheHead() {
-    List<Optional<Head.Copy>> others = others();
+    List<Optional<Head.Copy>> others = branch.isKnown() ? othersOfSource() : others();
     if (others.isEmpty()) {
       return hadHead() && !isOutvoted();
     }
