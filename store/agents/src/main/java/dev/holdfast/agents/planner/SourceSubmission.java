@@ -185,13 +185,12 @@ public final class SourceSubmission {
         round++) {
       heads.follow();
       List<FollowedZone> zones = directory.zones().keySet().stream().map(heads::zone).toList();
-      if (heads.source().isEmpty()
-          || zones.stream().anyMatch(it -> it.comparison() == VersionComparison.HEAD_MOVED)) {
+      if (heads.source().isEmpty()) {
         continue;
       }
       List<Refused> refused =
           zones.stream()
-              .filter(it -> !it.mayPlan())
+              .filter(it -> !it.mayPlan() && it.comparison() != VersionComparison.HEAD_MOVED)
               .map(it ->
                   new Refused(
                       it.name(),
@@ -201,6 +200,10 @@ public final class SourceSubmission {
               .toList();
       if (!refused.isEmpty()) {
         return result(refused, List.of());
+      }
+      // A new zone within a refused one has this comparison too, and no retry would change it.
+      if (zones.stream().anyMatch(it -> it.comparison() == VersionComparison.HEAD_MOVED)) {
+        continue;
       }
       left =
           Math.max(hasChanged ? left : 0, zones.stream().mapToInt(FollowedZone::leftCount).sum());
