@@ -127,6 +127,9 @@ public final class PreviewedVersions {
     if (!OUTDATED.contains(standing)) {
       return Optional.empty();
     }
+    if (standing == VersionComparison.DIVERGED && precedesLastCommit(own.checkout(), source)) {
+      standing = VersionComparison.BEHIND;
+    }
     OutdatedZone.Builder message =
         OutdatedZone.newBuilder()
             .setZone(stored.zone().toString())
@@ -138,6 +141,17 @@ public final class PreviewedVersions {
           VersionMessages.message(ComparedHead.of(state, stored, own.checkout()).orElse(head)));
     }
     return Optional.of(message.build());
+  }
+
+  /// Planners with shallow clones send no ancestors, and the clone of a repeated job lacks the
+  /// later commits. Only the times then show that a commit of the production branch is an old one.
+  private static boolean precedesLastCommit(Checkout own, Source source) {
+    return source
+        .branch()
+        .filter(it -> it.name().equals(own.branch()))
+        .flatMap(Branch::last)
+        .flatMap(last -> own.commit().filter(it -> it.time().isBefore(last.time())))
+        .isPresent();
   }
 
   private static String id(Optional<Commit> commit) {
