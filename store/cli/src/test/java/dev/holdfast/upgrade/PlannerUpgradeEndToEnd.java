@@ -120,6 +120,86 @@ class PlannerUpgradeEndToEnd {
     }
   }
 
+  /// This upgrade begins with release 0.4.0, which knows the order of commits but no branches. Only
+  /// the web team takes part.
+  @Test
+  void mainKeepsDeployingWhileOneCloneIsOnASideBranch() throws Exception {
+    old = Release.V0_4.launcher();
+    try (MixedCluster started = new MixedCluster(directory)) {
+      cluster = started;
+      api = cluster.first.api();
+      startWithOneUpgradedNode();
+      deployThroughFirst(2);
+      commitOnSideBranch(1);
+      awaitStanding(SECOND, VersionStanding.VERSION_STANDING_DIVERGED);
+
+      start(FIRST, NEW);
+      deployThroughFirst(3);
+      cluster.first.start(NEW);
+      cluster.awaitNewestFormat();
+      deployThroughFirst(4);
+      start(SECOND, NEW);
+      deployThroughFirst(5);
+      assertThat(history("idea")).isEmpty();
+
+      letSideBranchDescendFromHead();
+      deployThroughFirst(6);
+      assertThat(history("idea")).isEmpty();
+      assertThat(history("www")).containsExactly("1", "2", "3", "4", "5", "6");
+      cluster.assertSameState("the upgrade of all planners");
+    }
+  }
+
+  private void startWithOneUpgradedNode() throws Exception {
+    cluster.first.start(old);
+    cluster.second.start(NEW);
+    createZones(ZONE);
+    git(".", "init", "--initial-branch", "main", "origin");
+    commit(1);
+    git(".", "clone", "origin", FIRST);
+    git(".", "clone", "origin", SECOND);
+    cluster.start("enactor", cluster.command(old, "enactor"));
+    start(FIRST, old);
+    start(SECOND, old);
+    awaitLive("www", "1");
+    awaitStanding(FIRST, VersionStanding.VERSION_STANDING_AT_HEAD);
+    awaitStanding(SECOND, VersionStanding.VERSION_STANDING_AT_HEAD);
+  }
+
+  private void deployThroughFirst(int www) throws Exception {
+    pull(commit(www), FIRST);
+    awaitLive("www", String.valueOf(www));
+  }
+
+  /// @param www the last octet that the side branch has from `main`
+  private void commitOnSideBranch(int www) throws Exception {
+    git(SECOND, "checkout", "-B", "idea");
+    write(SECOND, ZONE, entries(labels) + entry("www", www) + entry("idea", 1));
+    git(SECOND, "commit", "--all", "--message", "Try an idea");
+  }
+
+  /// The source gets its branch once both planners name it. Release 0.4.0 would then publish the
+  /// side branch, and refuse the next commit of `main`.
+  private void letSideBranchDescendFromHead() throws Exception {
+    git(SECOND, "checkout", "main");
+    pull(git("origin", "rev-parse", "HEAD"), SECOND);
+    cluster.until(
+        "the source has its branch", () -> heads(SECOND).getBranch().getName().equals("main"));
+    awaitStanding(SECOND, VersionStanding.VERSION_STANDING_AT_HEAD);
+    commitOnSideBranch(5);
+    awaitStanding(SECOND, VersionStanding.VERSION_STANDING_CONTESTED);
+  }
+
+  private void createZones(String... zones) {
+    for (String zone : zones) {
+      api.call(
+          "CreateZone",
+          new Subjects(api, cluster.dnsAddress())
+              .fill("name: '%s' $soa apex {$ns}".formatted(zone)));
+    }
+    api.call("SetHistoryLimit", "zone: '%s' contents: 20".formatted(ZONE));
+  }
+
   private void saveWithOldCommand(String backup) throws Exception {
     cluster.command(old, "backup", "save", backup, "--timeout", "3m").output();
   }
@@ -140,13 +220,7 @@ class PlannerUpgradeEndToEnd {
   private void startOldRelease() throws Exception {
     cluster.first.start(old);
     cluster.second.start(old);
-    for (String zone : List.of(ZONE, OWN_ZONE, POOLED_ZONE)) {
-      api.call(
-          "CreateZone",
-          new Subjects(api, cluster.dnsAddress())
-              .fill("name: '%s' $soa apex {$ns}".formatted(zone)));
-    }
-    api.call("SetHistoryLimit", "zone: '%s' contents: 20".formatted(ZONE));
+    createZones(ZONE, OWN_ZONE, POOLED_ZONE);
     api.call(
         "PutRecordSets",
         IntStream.range(0, NAMES_BY_HAND)
@@ -385,8 +459,13 @@ class PlannerUpgradeEndToEnd {
   }
 
   private FollowedHead head(String planner) {
-    var heads = (FollowHeadsResponse) api.call("FollowHeads", "planner: '%s'".formatted(planner));
-    return heads.getHeadsList().stream().findFirst().orElse(FollowedHead.getDefaultInstance());
+    return heads(planner).getHeadsList().stream()
+        .findFirst()
+        .orElse(FollowedHead.getDefaultInstance());
+  }
+
+  private FollowHeadsResponse heads(String planner) {
+    return (FollowHeadsResponse) api.call("FollowHeads", "planner: '%s'".formatted(planner));
   }
 
   /// Waits until a planner reports that it wants other records at a name, and fails if it writes

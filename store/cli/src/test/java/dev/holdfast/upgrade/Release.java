@@ -10,6 +10,7 @@ enum Release {
   V0_1("6cfaf5de"),
   V0_2("7b30743e"),
   V0_3("9d3a04a9"),
+  V0_4("467009d4"),
   LAST("last");
 
   private final String selector;
