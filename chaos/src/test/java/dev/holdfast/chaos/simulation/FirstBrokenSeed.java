@@ -7,6 +7,7 @@ import dev.holdfast.chaos.simulation.protections.Protections;
 import dev.holdfast.chaos.simulation.protections.RareFailOversTest;
 import dev.holdfast.chaos.simulation.protections.RareOrdersTest;
 import dev.holdfast.chaos.simulation.protections.RareUndosTest;
+import dev.holdfast.chaos.simulation.sources.RareBranchesTest;
 import dev.holdfast.chaos.simulation.sources.RareDeliveriesTest;
 import dev.holdfast.chaos.simulation.sources.SourceSimulation;
 import java.lang.reflect.InvocationTargetException;
@@ -72,8 +73,8 @@ public final class FirstBrokenSeed {
         .orElse("");
   }
 
-  /// Plays one script of [RareOrdersTest], [RareFailOversTest], [RareUndosTest] or
-  /// [RareDeliveriesTest].
+  /// Plays one script of [RareOrdersTest], [RareFailOversTest], [RareUndosTest],
+  /// [RareDeliveriesTest] or [RareBranchesTest].
   ///
   /// @return the broken property, and on the next line the failure; empty if the script passes
   public static String play(String script) throws ReflectiveOperationException {
@@ -82,7 +83,8 @@ public final class FirstBrokenSeed {
                 RareOrdersTest.class,
                 RareFailOversTest.class,
                 RareUndosTest.class,
-                RareDeliveriesTest.class)
+                RareDeliveriesTest.class,
+                RareBranchesTest.class)
             .flatMap(it -> Stream.of(it.getMethods()))
             .filter(it -> it.getName().equals(script))
             .findFirst()

@@ -16,12 +16,16 @@ final class SourceBugs {
   private static final String PLANNER =
       "../store/agents/src/main/java/dev/holdfast/agents/planner/";
   private static final String ORDER = SOURCES + "VersionOrder.java";
+  private static final String BRANCH = SOURCES + "BranchOrder.java";
+  private static final String NAMING = SOURCES + "SourceBranches.java";
   private static final String MOVES = SOURCES + "HeadMoves.java";
   private static final String LIVENESS = SOURCES + "HeadLiveness.java";
   private static final String MARKED = SOURCES + "MarkedNames.java";
   private static final String LIMIT = PROTOCOL + "protocol/write/RetirementLimit.java";
   private static final String ZONE = PLANNER + "FollowedZone.java";
   private static final List<String> BACK = List.of("no way back");
+  private static final List<String> STRAY = List.of("production branch");
+  private static final List<String> LOCKED_OUT = List.of("progress");
   private static final List<String> RACE = List.of("no way back", "fully applied", "retirement");
   private static final List<String> STUCK = List.of("newest or listed", "progress");
   private static final List<String> NOT_LIVE = List.of("fully applied", "newest or listed");
@@ -30,14 +34,24 @@ final class SourceBugs {
   private SourceBugs() {}
 
   static List<Mutation> all() {
-    return Stream.of(ofOrder(), ofWaysBack(), ofMoves(), ofLiveness(), ofRetirement(), ofUpgrade())
+    return Stream.of(
+            ofOrder(),
+            ofWaysBack(),
+            ofMoves(),
+            ofLiveness(),
+            ofRetirement(),
+            ofUpgrade(),
+            ofOtherBranches(),
+            ofProductionBranch())
         .flatMap(List::stream)
         .toList();
   }
 
-  /// The bug that each script of `RareDeliveriesTest` must find.
+  /// The bug that each script of `RareDeliveriesTest` and `RareBranchesTest` must find.
   static List<Mutation> scripted() {
-    return Stream.concat(ofScriptsOnHeads().stream(), ofScriptsOnNames().stream()).toList();
+    return Stream.of(ofScriptsOnHeads(), ofScriptsOnNames(), ofScriptsOnBranches())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static List<Mutation> ofScriptsOnHeads() {
@@ -109,6 +123,123 @@ final class SourceBugs {
             "aSourceDoesNotRetireTheOrphansOfAnotherTeam",
             "retirement",
             edit(LEGACY + "OldOrphanVotes.java", "owners(it).equals(owners(list))", "true")));
+  }
+
+  private static List<Mutation> ofScriptsOnBranches() {
+    return List.of(
+        ScriptedBugs.of(
+            "aHalfWrittenFileDoesNotPassWhenTheOtherPlannerStops",
+            "AssertionFailedError",
+            edit(ORDER, "peers.isEmpty() ? !isOutvoted()", "peers.isEmpty() ? true")),
+        ScriptedBugs.of(
+            "aSideBranchNeedsThePlannersThatLackItsZoneToo",
+            "production branch",
+            edit(ORDER, "peers = othersOfSource()", "peers = others()")),
+        ScriptedBugs.of(
+            "onePlannerDoesNotTakeBackAZoneThatTheOthersLack",
+            "no way back",
+            edit(ORDER, "branch.isKnown() ? othersOfSource() : others()", "others()")),
+        ScriptedBugs.of(
+            "aStrayCheckoutDuringAnOutageDoesNotLockMainOut",
+            "progress",
+            edit(NAMING, "!isHeldBySilentPlanner(noted, source)", "true")),
+        ScriptedBugs.of(
+            "aDroppedCommitDoesNotReturnThroughALatePlanner",
+            "no way back",
+            edit(BRANCH, "isCleanOnBranch(zone) && !isRejected", "isCleanOnBranch(zone)")),
+        Mutation.of(
+            "mainContinuesFromTheCommitThatPeopleWentBackTo",
+            LOCKED_OUT,
+            edit(BRANCH, "return branch.map(it -> it.at(commit, 0));", "return Optional.empty();"),
+            edit(
+                BRANCH,
+                "position == Position.NO_LAST || isLastRejected",
+                "position == Position.NO_LAST")),
+        ScriptedBugs.of(
+            "theLastCommitDoesNotUndoTheEditOfAJob",
+            "AssertionFailedError",
+            edit(BRANCH, "case SAME -> hasNotReached(head);", "case SAME -> true;")),
+        ScriptedBugs.of(
+            "anOutdatedCommitIsBehindInAZoneThatLags",
+            "no way back",
+            edit(ORDER, "if (branch.isOutdated()) {", "if (branch == null) {")),
+        ScriptedBugs.of(
+            "anOutdatedCommitIsBehindInAZoneWithoutAHead",
+            "no way back",
+            edit(
+                BRANCH,
+                "this.isOutdated = isAncestorOfAHead() || isAncestorOfLast();",
+                "this.isOutdated = false;")));
+  }
+
+  private static List<Mutation> ofOtherBranches() {
+    return List.of(
+        Mutation.of(
+                "one planner publishes a side branch",
+                STRAY,
+                edit(BRANCH, "&& !isCleanOnBranch(zone);", "&& zone.isEdited();"))
+            .from(9),
+        Mutation.of(
+                "one planner publishes a half-written file",
+                STRAY,
+                edit(
+                    BRANCH,
+                    "&& !isCleanOnBranch(zone);",
+                    "&& !isCleanOnBranch(zone) && !zone.isEdited();"))
+            .from(3),
+        Mutation.of(
+                "a commit that was not pushed counts as on the branch",
+                STRAY,
+                edit(
+                    PLANNER + "CloneBranches.java",
+                    "local.equals(production) ? \"\" : local",
+                    "local"))
+            .from(5),
+        Mutation.of(
+                "a strict planner offers any files",
+                STRAY,
+                edit(
+                    PLANNER + "FollowedHeads.java",
+                    "version.filter(_ -> objection.isEmpty())",
+                    "version"))
+            .from(5),
+        Mutation.of(
+                "a strict planner goes back by itself",
+                BACK,
+                edit(ORDER, "if (branch.isStrict()) {", "if (branch == null) {"))
+            .from(189),
+        Mutation.of(
+                "one planner changes the production branch",
+                List.of("production branch", "progress"),
+                edit(NAMING, "&& doAllName(noted, source, named)", ""),
+                edit(NAMING, "!isHeldBySilentPlanner(noted, source)", "true"))
+            .from(9),
+        Mutation.of(
+                "a job changes the production branch",
+                LOCKED_OUT,
+                edit(
+                    NAMING,
+                    "boolean isNamedByJob =",
+                    "boolean isNamedByJob = offer.planner().isEmpty() && !offer.checkout().branch().isEmpty() ||"))
+            .from(7));
+  }
+
+  private static List<Mutation> ofProductionBranch() {
+    return List.of(
+        Mutation.of(
+                "a new commit of the branch must descend from the head",
+                LOCKED_OUT,
+                edit(BRANCH, "case LATER -> true;", "case LATER -> false;"))
+            .from(7),
+        Mutation.of(
+                "a new commit of the branch passes only in its first zone",
+                LOCKED_OUT,
+                edit(BRANCH, "case SAME -> hasNotReached(head);", "case SAME -> false;"))
+            .from(7),
+        Mutation.of(
+            "the names of a missing inner zone go to the zone around it",
+            LOCKED_OUT,
+            edit(PLANNER + "FileZones.java", "waits(owner, zone, stored, files));", "false);")));
   }
 
   private static List<Mutation> ofOrder() {

@@ -122,7 +122,8 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
         offer.base(),
         offer.checkout(),
         offer.ancestors(),
-        offer.zones());
+        offer.zones(),
+        offer.branchCheck());
   }
 
   @Override

@@ -43,12 +43,12 @@ public record SimulatedPlans(StoreCalls client, Duration openOlderThan) implemen
   public Waiting waiting(long generation, String token) {
     State state = client.read();
     var endpoints = sealed(state, generation).contents().endpoints();
-    var rest = token.isEmpty() ? endpoints : endpoints.tailMap(DomainName.of(token), false);
+    var rest = token.isEmpty() ? endpoints : endpoints.tailMap(DomainName.ofEndpoint(token), false);
     if (rest.isEmpty()) {
       return new Waiting(List.of(), "", List.of());
     }
     DomainName owner = rest.keySet().iterator().next();
-    long live = state.zones().enclosing(owner).map(zone -> zone.generationAt(owner)).orElse(0L);
+    long live = state.zones().at(owner).generation();
     List<String> page = live < generation ? List.of(owner.toString()) : List.of();
     return new Waiting(
         page, owner.toString(), state.zones().find(owner).isPresent() ? page : List.of());
@@ -66,7 +66,7 @@ public record SimulatedPlans(StoreCalls client, Duration openOlderThan) implemen
   public Due due(long generation, List<String> endpoints) {
     State state = client.read();
     Plan.Sealed plan = sealed(state, generation);
-    List<DomainName> owners = endpoints.stream().map(DomainName::of).toList();
+    List<DomainName> owners = endpoints.stream().map(DomainName::ofEndpoint).toList();
     PlanPreview preview = PlanPreview.ofSlice(state, plan, owners, state.clock());
     List<String> due =
         owners.stream()
@@ -80,8 +80,8 @@ public record SimulatedPlans(StoreCalls client, Duration openOlderThan) implemen
   private static boolean isLive(State state, DomainName owner, long generation) {
     return state
         .zones()
-        .enclosing(owner)
-        .flatMap(zone -> zone.endpoint(owner))
+        .at(owner)
+        .endpoint()
         .filter(endpoint -> endpoint.live().fence() == generation)
         .isPresent();
   }
@@ -96,7 +96,7 @@ public record SimulatedPlans(StoreCalls client, Duration openOlderThan) implemen
   public EnactmentOutcome enact(long generation, List<String> endpoints) {
     return enact(
         generation,
-        new Command.Scope.Named(endpoints.stream().map(DomainName::of).toList()),
+        new Command.Scope.Named(endpoints.stream().map(DomainName::ofEndpoint).toList()),
         Command.Mode.INDEPENDENT);
   }
 
@@ -104,7 +104,7 @@ public record SimulatedPlans(StoreCalls client, Duration openOlderThan) implemen
   public EnactmentOutcome enactTogether(long generation, List<String> endpoints) {
     return enact(
         generation,
-        new Command.Scope.Named(endpoints.stream().map(DomainName::of).toList()),
+        new Command.Scope.Named(endpoints.stream().map(DomainName::ofEndpoint).toList()),
         Command.Mode.ATOMIC);
   }
 

@@ -27,6 +27,22 @@ final class Agents {
     void step() {
       caller.take(work);
     }
+
+    /// Takes or continues a step, which may pause or lose a reply.
+    void stepAtRandom(SeededRandom random) {
+      switch (random.below(10)) {
+        case 0, 1 -> caller.takeUntil(1 + random.below(10), true, work);
+        case 2, 3 -> caller.takeUntil(1 + random.below(3), false, work);
+        case 4 -> caller.takeWithLoss(1 + random.below(4), work);
+        default -> {
+          if (caller.isPaused()) {
+            caller.resume();
+          } else {
+            step();
+          }
+        }
+      }
+    }
   }
 
   final List<Machine> machines = new ArrayList<>();
@@ -66,11 +82,21 @@ final class Agents {
   }
 
   Machine addMachine(Repository repository, boolean isOfEarlierRelease) {
+    return add(repository, isOfEarlierRelease, Machine.Setup.DETACHED);
+  }
+
+  /// @param isStrict whether its planner runs with `--branch main`
+  Machine addCloneOfMain(Repository repository, boolean isStrict) {
+    return add(repository, false, isStrict ? Machine.Setup.STRICT : Machine.Setup.ON_MAIN);
+  }
+
+  private Machine add(Repository repository, boolean isOfEarlierRelease, Machine.Setup setup) {
     machines.add(
         new Machine(
             repository.team + "-" + (machines.size() + 1),
             repository,
             isOfEarlierRelease,
+            setup,
             world,
             store,
             random));
@@ -83,7 +109,15 @@ final class Agents {
 
   /// A job that runs `holdfast plan submit --source` with these files.
   Agent job(Snapshot files) {
+    return job(files, false);
+  }
+
+  /// @param isStrict whether the job runs with `--branch main`
+  Agent job(Snapshot files, boolean isStrict) {
     Caller caller = caller("job-" + (jobs.size() + 1));
+    if (isStrict) {
+      store.branches().orElseThrow().startedStrictly(caller.name);
+    }
     caller.workFrom(files);
     jobs.add(
         new Agent(
@@ -91,9 +125,11 @@ final class Agents {
             () -> {
               try {
                 SourceSubmission.submit(
-                        SourceSubmission.Request.ofDirectory(files.team().source(), "plans"),
+                        SourceSubmission.Request.ofDirectory(files.team().source(), "plans")
+                            .onBranch(isStrict ? Repository.MAIN : ""),
                         files.directory,
-                        files.repository.newClone(),
+                        files.repository.newClone(
+                            () -> store.branches().isPresent() ? files.branch : ""),
                         new SimulatedPlannerStore(
                             caller.name, random, EventLog.OFF, caller, () -> {}),
                         world::now)

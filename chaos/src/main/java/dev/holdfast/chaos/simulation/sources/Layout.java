@@ -18,6 +18,11 @@ final class Layout {
   static final DomainName BRAND = DomainName.of("brand.test.");
   static final List<DomainName> ZONES = List.of(SHOP, BRAND);
 
+  /// An inner zone, whose file can come before the zone exists.
+  static final DomainName LAB = DomainName.of("lab.shop.test.");
+
+  static final DomainName IN_LAB = DomainName.of("git.lab.shop.test.");
+
   /// The only name that two teams can have.
   static final DomainName SHARED = DomainName.of("shared.shop.test.");
 
@@ -76,7 +81,21 @@ final class Layout {
   }
 
   static DomainName zoneOf(DomainName owner) {
+    if (owner.isWithin(LAB)) {
+      return LAB;
+    }
     return owner.isWithin(SHOP) ? SHOP : BRAND;
+  }
+
+  static void addLabFile(SortedMap<DomainName, RecordSets> files) {
+    files.put(LAB, address(2));
+    files.put(IN_LAB, address(1));
+  }
+
+  /// The entry for [#LAB] in the file of the zone around it.
+  static RecordSets delegation() {
+    return RecordSets.of(
+        RecordSet.of(RecordType.NS, TTL_SECONDS, RdataText.parse(RecordType.NS, "ns.invalid.")));
   }
 
   /// Nothing contacts these addresses.

@@ -11,7 +11,19 @@ import java.util.List;
 
 /// A clone of a repository, and the planner that reads it.
 final class Machine {
+
+  /// How the clone and its planner were installed.
+  enum Setup {
+    /// The clone has no local branch.
+    DETACHED,
+    ON_MAIN,
+
+    /// The planner runs with `--branch main`.
+    STRICT
+  }
+
   final Repository repository;
+  private final Setup setup;
   private final World world;
   private final Store store;
   private final SeededRandom random;
@@ -19,6 +31,10 @@ final class Machine {
   private Caller caller;
   private Caller.Work planning;
   private int position;
+
+  /// The local branch that is checked out; empty if there is none.
+  private String branch;
+
   private boolean hasWork;
   private boolean isOfEarlierRelease;
 
@@ -30,19 +46,30 @@ final class Machine {
       String name,
       Repository repository,
       boolean isOfEarlierRelease,
+      Setup setup,
       World world,
       Store store,
       SeededRandom random) {
     this.repository = repository;
+    this.setup = setup;
+    this.branch = usualBranch();
     this.world = world;
     this.store = store;
     this.random = random;
-    this.history = repository.newClone();
+    this.history = repository.newClone(() -> branch);
     this.isOfEarlierRelease = isOfEarlierRelease;
     start(name);
   }
 
+  private String usualBranch() {
+    return setup == Setup.DETACHED ? "" : Repository.MAIN;
+  }
+
   private void start(String name) {
+    if (setup == Setup.STRICT) {
+      world.eventLog().log(name, () -> "starts with --branch main");
+      store.branches().orElseThrow().startedStrictly(name);
+    }
     caller =
         new Caller(
             name, world, store, command -> hasOpenedPlan |= command instanceof Command.OpenPlan);
@@ -53,7 +80,11 @@ final class Machine {
     }
     Planner planner =
         new Planner(
-            new Planner.Identity(name, "plans", repository.team.source()),
+            new Planner.Identity(
+                name,
+                "plans",
+                repository.team.source(),
+                setup == Setup.STRICT ? Repository.MAIN : ""),
             () -> poll().directory,
             history,
             new SimulatedHealth(name, caller, _ -> List.of()),
@@ -105,8 +136,26 @@ final class Machine {
     return isOfEarlierRelease;
   }
 
+  String branch() {
+    return branch;
+  }
+
   void pull() {
-    checkOut(repository.lastPosition());
+    switchTo(usualBranch());
+    checkOut(repository.tipPosition());
+  }
+
+  /// @param localBranch empty for a detached checkout
+  void checkOut(Snapshot files, String localBranch) {
+    switchTo(localBranch);
+    checkOut(files.number);
+  }
+
+  private void switchTo(String next) {
+    if (!next.equals(branch)) {
+      branch = next;
+      world.eventLog().log(caller.name, () -> "is on " + (next.isEmpty() ? "no branch" : next));
+    }
   }
 
   void checkOut(int next) {

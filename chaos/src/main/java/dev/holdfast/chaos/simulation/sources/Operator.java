@@ -134,14 +134,16 @@ final class Operator {
 
   /// Runs `holdfast source accept` for these files.
   void accept(Snapshot files) {
-    for (DomainName zone : files.team().layout().zones) {
+    for (DomainName zone : files.zones()) {
       store
           .stored(new Ledger.Part(files.repository, zone))
           .ifPresent(stored -> {
             Version version =
                 new Version(
-                    FilesDigest.of(files.directory.contents()).ofZone(zone), files.checkout, false);
-            store.order().acceptedByOperator(files, zone);
+                    FilesDigest.of(files.directory.contents()).ofZone(zone),
+                    files.checkout,
+                    !files.in(zone).equals(files.commit()));
+            store.order().acceptedByOperator(files.in(zone), zone);
             store.apply(
                 "operator",
                 Optional.of(files),

@@ -126,19 +126,7 @@ final class People {
   }
 
   private void step(Agents.Agent agent) {
-    Caller caller = agent.caller();
-    switch (random.below(10)) {
-      case 0, 1 -> caller.takeUntil(1 + random.below(10), true, agent.work());
-      case 2, 3 -> caller.takeUntil(1 + random.below(3), false, agent.work());
-      case 4 -> caller.takeWithLoss(1 + random.below(4), agent.work());
-      default -> {
-        if (caller.isPaused()) {
-          caller.resume();
-        } else {
-          agent.step();
-        }
-      }
-    }
+    agent.stepAtRandom(random);
   }
 
   private void restart() {

@@ -7,6 +7,7 @@ import java.util.Locale;
 /// The properties that the judges check.
 enum Property {
   NO_WAY_BACK,
+  PRODUCTION_BRANCH,
   NEWEST_OR_LISTED,
   KEEPS_ANSWERING,
   RETIREMENT,

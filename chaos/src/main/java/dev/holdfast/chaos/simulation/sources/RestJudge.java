@@ -34,6 +34,11 @@ final class RestJudge {
             .filter(it -> !it.caller().isPaused() && !it.isOfEarlierRelease())
             .toList();
     running.forEach(it -> store.readings().rested(it.caller().name));
+    if (store.branches().isPresent()) {
+      running.forEach(
+          it -> store.branches().get().delivered(it.files(), store.zonesOf(it.files())));
+      return;
+    }
     for (Repository repository : running.stream().map(it -> it.repository).distinct().toList()) {
       Machine newest =
           running.stream()
@@ -47,7 +52,9 @@ final class RestJudge {
   private void judge(Snapshot files, DomainName zone) {
     Optional<Snapshot> head = store.ledger().head(new Ledger.Part(files.repository, zone));
     boolean isHead = head.filter(it -> it.looksLike(files, zone)).isPresent();
-    if (!isHead && head.map(it -> isPlainlyNewer(files, it, zone)).orElse(true)) {
+    if (!isHead
+        && !isOutdated(files)
+        && head.map(it -> isPlainlyNewer(files, it, zone)).orElse(true)) {
       throw Property.NEWEST_OR_LISTED.broken(
           "the store does not take newer files", zone, files, head);
     }
@@ -63,6 +70,14 @@ final class RestJudge {
             "the drift lacks a name that differs from the newest files", owner, files, head);
       }
     }
+  }
+
+  /// Whether the head of some zone descends from the files. They are then behind in every zone.
+  private boolean isOutdated(Snapshot files) {
+    return files.checkout.isOrdered()
+        && files.team().layout().zones.stream()
+            .flatMap(zone -> store.ledger().head(new Ledger.Part(files.repository, zone)).stream())
+            .anyMatch(head -> !head.equals(files) && head.contains(files));
   }
 
   /// Whether the files descend from the head, and nobody has gone back from them.

@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The run of one seed: random actions with a few rests, and then the check of progress.
+/// The run of one seed: random actions with a few rests, and then the check of progress. Its clones
+/// name no branch, as those of git-sync. With an odd seed, a [BranchRun] with a new store follows.
 final class Run implements Scenario.Play<Situation> {
   private static final int PERIODS = 3;
   private static final int MAX_ACTIONS = 30;
@@ -25,10 +26,12 @@ final class Run implements Scenario.Play<Situation> {
   private final Operator operator;
   private final List<Repository> repositories = new ArrayList<>();
   private final boolean isUpgrade;
+  private final boolean hasBranchRun;
 
   Run(long seed, boolean isLogged) {
     this.random = new SeededRandom(seed);
     this.isUpgrade = seed % 5 == 0;
+    this.hasBranchRun = seed % 2 != 0;
     this.world = new World(isLogged);
     this.store = new Store(world, isUpgrade ? Feature.SOURCES.format() - 1 : Formats.NEWEST);
     this.agents =
@@ -54,6 +57,10 @@ final class Run implements Scenario.Play<Situation> {
       judgeProgress();
     } finally {
       agents.all().forEach(it -> it.caller().kill());
+    }
+    if (hasBranchRun) {
+      world.beginNextRun();
+      new BranchRun(world, random.fork("branches")).play();
     }
   }
 

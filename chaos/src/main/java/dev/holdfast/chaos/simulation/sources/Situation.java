@@ -29,6 +29,17 @@ public enum Situation implements Scenario.Counted {
   RETIRED("names retired"),
   RETIRED_FOR_WILDCARD("retired names for which a wildcard answers"),
   HIDDEN_BY_NEW_NAME("names whose wildcard a new name has hidden"),
+  SQUASH_MERGE("squash merges"),
+  REBASE_MERGE("rebase merges"),
+  PULL_REQUEST_ABANDONED("pull requests abandoned"),
+  STRAY_CHECKOUT("stray checkouts"),
+  HALF_WRITTEN("half-written files"),
+  BRANCH_CHANGED("changes of the production branch by all planners"),
+  OTHER_BRANCH_ASKED_FOR(
+      "side branches and edits that a job or all reporting planners have deployed"),
+  MAIN_REPLACED_BRANCH("new commits of main that have replaced a head which they do not contain"),
+  JOB_WITHOUT_SOURCE_REFUSED("outdated submissions without a source refused"),
+  INNER_ZONE_CREATED("inner zones created after their files"),
   ARRIVED("runs in which the newest files arrived everywhere");
 
   private final String words;

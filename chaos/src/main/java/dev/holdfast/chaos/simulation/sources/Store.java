@@ -2,6 +2,7 @@ package dev.holdfast.chaos.simulation.sources;
 
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.judge.SnapshotsAgree;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Protocol;
@@ -15,6 +16,8 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.SourceZone;
 import java.time.Duration;
@@ -38,6 +41,10 @@ final class Store {
   private Ledger ledger;
   private OrderJudge order;
   private NameJudge names;
+
+  /// If present, it judges the heads in place of [#order].
+  private Optional<BranchJudge> branches = Optional.empty();
+
   private Instant changedAt;
   private Optional<Backup> backup = Optional.empty();
 
@@ -45,6 +52,13 @@ final class Store {
     this.world = world;
     this.readings = new Readings(world);
     begin(State.begunIn(format), new Ledger());
+  }
+
+  /// A store for one team that works with branches. It is never restored.
+  static Store withBranches(World world) {
+    Store store = new Store(world, Formats.NEWEST);
+    store.branches = Optional.of(new BranchJudge(world, store.readings, store.ledger));
+    return store;
   }
 
   private void begin(State first, Ledger known) {
@@ -69,6 +83,15 @@ final class Store {
 
   OrderJudge order() {
     return order;
+  }
+
+  Optional<BranchJudge> branches() {
+    return branches;
+  }
+
+  /// The zones of these files that exist.
+  List<DomainName> zonesOf(Snapshot files) {
+    return files.zones().stream().filter(it -> state.zones().find(it).isPresent()).toList();
   }
 
   /// What the store keeps of a team's files in a zone.
@@ -165,6 +188,22 @@ final class Store {
     } else if (outcome instanceof Outcome.PlannerReported
         && state.sources().membershipOf(new Reporter(caller, caller).key()).isPresent()) {
       readings.reported(caller);
+      String branch =
+          ((Command.ReportPlanner) command)
+              .summary()
+              .gitClone()
+              .map(PlannerStatus.Clone::branch)
+              .orElse("");
+      branches.ifPresent(it -> it.reported(caller, branch, files.repository));
+    } else if (branches.isPresent()) {
+      if (command instanceof Command.OfferVersions || command instanceof Command.SealPlan) {
+        state
+            .sources()
+            .all()
+            .filter(it -> it.head().movedAt() > before.revision())
+            .filter(it -> it.extent() != HeadProgress.Extent.NO_FILES)
+            .forEach(it -> branches.get().taken(caller, files, it.zone()));
+      }
     } else if (outcome instanceof Outcome.VersionsOffered) {
       state
           .sources()
@@ -184,7 +223,10 @@ final class Store {
   private void judgeRecords(State before, Command command, List<DomainName> changed) {
     for (DomainName owner : changed) {
       if (command instanceof Command.EnactPlan enact) {
-        order.enacted(enact.generation(), owner, state.zones().contents(owner));
+        RecordSets contents = state.zones().contents(owner);
+        branches.ifPresentOrElse(
+            it -> it.enacted(owner, contents),
+            () -> order.enacted(enact.generation(), owner, contents));
       } else if (command instanceof Command.PutRecordSets) {
         ledger.manuallyChanged().add(owner);
       }

@@ -11,10 +11,17 @@ import java.util.Map;
 final class World {
   private final Timeline timeline = new Timeline();
   private final Map<Situation, Long> counts = new EnumMap<>(Situation.class);
-  private final EventLog eventLog;
+  private final boolean isLogged;
+  private EventLog eventLog;
 
   World(boolean isLogged) {
+    this.isLogged = isLogged;
     this.eventLog = new EventLog(timeline, isLogged);
+  }
+
+  /// The log of a failure shows only the run that has failed.
+  void beginNextRun() {
+    eventLog = new EventLog(timeline, isLogged);
   }
 
   Instant now() {

@@ -2,11 +2,13 @@
 /// planner, the submission of a source, the enactor's pass and the drift are production code.
 ///
 /// Each [Team] has a [Repository], and each [Machine] has a clone of it with a planner. In a [Run],
-/// [People] push, disturb the machines and give orders, while the [Agents] work on the [Store].
+/// [People] push, disturb the machines and give orders, while the [Agents] work on the [Store]. A
+/// [BranchRun] adds side branches, stray checkouts and half-written files.
 ///
 /// | property | judge |
 /// |---|---|
 /// | no way back | [OrderJudge] |
+/// | production branch; no way back and progress with branches | [BranchJudge] |
 /// | newest or listed, progress | [RestJudge] |
 /// | keeps answering, retirement, fully applied | [NameJudge] |
 ///

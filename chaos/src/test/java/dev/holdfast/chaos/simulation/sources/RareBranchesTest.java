@@ -1,0 +1,187 @@
+package dev.holdfast.chaos.simulation.sources;
+
+import static dev.holdfast.chaos.simulation.sources.Layout.IN_LAB;
+import static dev.holdfast.chaos.simulation.sources.Layout.RED;
+import static dev.holdfast.chaos.simulation.sources.Layout.address;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.chaos.simulation.QuietAgents;
+import dev.holdfast.chaos.simulation.actor.SimulatedNames;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// As [RareDeliveriesTest], for a source with the production branch `main`.
+@ExtendWith(QuietAgents.class)
+public class RareBranchesTest {
+  private static final DomainName API = RED.name("api");
+
+  private final SeededRandom random = new SeededRandom(0);
+  private final World world = new World(false);
+  private final Store store = Store.withBranches(world);
+  private final Agents agents = new Agents(world, store, 1000, random);
+  private final Operator operator = new Operator(world, store);
+  private final Repository red =
+      new Repository(new Team(RED, Team.Order.GIT, "red"), world, random);
+  private Machine first;
+  private Machine second;
+
+  @Test
+  public void aHalfWrittenFileDoesNotPassWhenTheOtherPlannerStops() {
+    begin();
+    second.checkOut(red.halfWritten(red.tip(), Layout.SHOP), Repository.MAIN);
+    restFor(Duration.ofMinutes(3));
+    agents.machines.remove(first);
+    restFor(Duration.ofMinutes(2));
+    assertThat(live(API)).isEqualTo(address(1));
+  }
+
+  @Test
+  public void aSideBranchNeedsThePlannersThatLackItsZoneToo() {
+    begin();
+    deployLabThroughFirst();
+    first.checkOut(red.commitAside(red.tip(), "idea"), "idea");
+    agents.rest();
+    assertThat(headOf(Layout.LAB)).isEqualTo(red.tip().checkout.key());
+  }
+
+  @Test
+  public void onePlannerDoesNotTakeBackAZoneThatTheOthersLack() {
+    begin();
+    Snapshot older = deployLabThroughFirst();
+    red.commit(files -> files.put(IN_LAB, address(2)));
+    deliver(first);
+    first.checkOut(older, "");
+    agents.rest();
+    assertThat(live(IN_LAB)).isEqualTo(address(2));
+  }
+
+  @Test
+  public void aStrayCheckoutDuringAnOutageDoesNotLockMainOut() {
+    begin();
+    agents.machines.remove(first);
+    restFor(Duration.ofMinutes(2));
+    second.checkOut(red.commitAside(red.tip(), "idea"), "idea");
+    agents.rest();
+    agents.machines.add(first);
+    commit(2);
+    deliver(first);
+    assertThat(live(API)).isEqualTo(address(2));
+  }
+
+  @Test
+  public void aDroppedCommitDoesNotReturnThroughALatePlanner() {
+    begin();
+    Snapshot dropped = deployAndDrop();
+    agents.addCloneOfMain(red, false).checkOut(dropped, Repository.MAIN);
+    agents.rest();
+    assertThat(live(API)).isEqualTo(address(1));
+  }
+
+  @Test
+  public void mainContinuesFromTheCommitThatPeopleWentBackTo() {
+    begin();
+    deployAndDrop();
+    agents.job(red.commitAside(red.tip(), "idea")).step();
+    commit(3);
+    deliver(first);
+    assertThat(live(API)).isEqualTo(address(3));
+  }
+
+  @Test
+  public void anOutdatedCommitIsBehindInAZoneWithoutAHead() {
+    begin();
+    operator.send(SimulatedNames.creation(Layout.LAB));
+    red.commit(Layout::addLabFile);
+    Snapshot mistake = red.tip();
+    red.revert();
+    deliver(first);
+    second.checkOut(mistake, Repository.MAIN);
+    agents.rest();
+    assertThat(live(IN_LAB)).isEqualTo(RecordSets.NONE);
+    assertThat(JobWithoutSource.refuses(store.state(), mistake, Layout.LAB)).isTrue();
+  }
+
+  @Test
+  public void anOutdatedCommitIsBehindInAZoneThatLags() {
+    begin();
+    commit(2);
+    Snapshot outdated = red.tip();
+    commit(3);
+    first.pull();
+    // The planner opens, stages and seals the plan of one zone, and pauses before the other zone.
+    first.caller().takeUntil(4, false, first::work);
+    second.checkOut(outdated, Repository.MAIN);
+    agents.rest();
+    assertThat(headOf(Layout.BRAND)).isEqualTo(red.at(0).checkout.key());
+
+    first.caller().resume();
+    assertThat(headOf(Layout.BRAND)).isEqualTo(red.tip().checkout.key());
+  }
+
+  @Test
+  public void theLastCommitDoesNotUndoTheEditOfAJob() {
+    begin();
+    commit(2);
+    deliver(first);
+    Snapshot edited = red.halfWritten(red.tip(), Layout.SHOP);
+    operator.accept(edited);
+    agents.job(edited).step();
+    agents.rest();
+    assertThat(live(API)).isEqualTo(edited.at(API));
+  }
+
+  private void begin() {
+    operator.createZones();
+    first = agents.addCloneOfMain(red, false);
+    second = agents.addCloneOfMain(red, false);
+    agents.rest();
+  }
+
+  private Snapshot deployLabThroughFirst() {
+    operator.send(SimulatedNames.creation(Layout.LAB));
+    red.commit(Layout::addLabFile);
+    deliver(first);
+    return red.tip();
+  }
+
+  /// Both planners get a commit, and then the force push that drops it.
+  private Snapshot deployAndDrop() {
+    commit(2);
+    Snapshot dropped = red.tip();
+    deliver(first);
+    deliver(second);
+    red.forceBack(1);
+    deliver(first);
+    deliver(second);
+    return dropped;
+  }
+
+  private void commit(int address) {
+    red.commit(files -> files.put(API, address(address)));
+  }
+
+  private void deliver(Machine machine) {
+    machine.pull();
+    agents.rest();
+  }
+
+  private void restFor(Duration time) {
+    Instant end = world.now().plus(time);
+    while (world.now().isBefore(end)) {
+      agents.rest();
+    }
+  }
+
+  private String headOf(DomainName zone) {
+    return store.stored(new Ledger.Part(red, zone)).orElseThrow().head().version().checkout().key();
+  }
+
+  private RecordSets live(DomainName owner) {
+    return store.state().zones().contents(owner);
+  }
+}
