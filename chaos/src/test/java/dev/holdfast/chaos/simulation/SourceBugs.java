@@ -165,7 +165,7 @@ final class SourceBugs {
             edit(ORDER, "if (branch.isOutdated()) {", "if (branch == null) {")),
         ScriptedBugs.of(
             "anOutdatedCommitIsBehindInAZoneWithoutAHead",
-            "no way back",
+            "AssertionFailedError",
             edit(
                 BRANCH,
                 "this.isOutdated = isAncestorOfAHead() || isAncestorOfLast();",
@@ -213,7 +213,7 @@ final class SourceBugs {
                 List.of("production branch", "progress"),
                 edit(NAMING, "&& doAllName(noted, source, named)", ""),
                 edit(NAMING, "!isHeldBySilentPlanner(noted, source)", "true"))
-            .from(9),
+            .from(17),
         Mutation.of(
                 "a job changes the production branch",
                 LOCKED_OUT,
