@@ -8,7 +8,8 @@ import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceZone;
 import java.util.Optional;
 
-/// The order of versions in format 8, which asks other zones only about a zone without files.
+/// The order of versions in format 8, which asks other zones only about a zone without files. It
+/// still holds for version numbers.
 public final class OldVersionOrder {
 
   private OldVersionOrder() {}

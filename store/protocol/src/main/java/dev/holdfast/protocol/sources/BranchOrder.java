@@ -28,7 +28,8 @@ import java.util.Optional;
 /// S and A are outdated, so a repeated job brings neither back.
 ///
 /// The first two rules need a source with a branch, and a client that sends an [Offer.BranchCheck].
-/// Before [Feature#BRANCHES], none of the rules applies.
+/// None of the rules applies before [Feature#BRANCHES], or to version numbers, because each zone
+/// may have numbers of its own.
 final class BranchOrder {
 
   /// How the offered commit stands to the last commit of the branch.
@@ -64,7 +65,7 @@ final class BranchOrder {
     this.check = source.flatMap(_ -> offer.branchCheck());
     this.branch = source.flatMap(Source::branch).filter(_ -> check.isPresent());
     this.position = branch.flatMap(Branch::last).map(this::positionTo).orElse(Position.NO_LAST);
-    this.isRejected = hasRejected(checkout.key());
+    this.isRejected = checkout.commit().isPresent() && hasRejected(checkout.key());
     this.isLastRejected = hasRejected(branch.map(Branch::lastKey).orElse(""));
     this.isOutdated = isAncestorOfAHead() || isAncestorOfLast();
   }
@@ -96,7 +97,8 @@ final class BranchOrder {
   }
 
   private boolean isAncestorOfAHead() {
-    return source.flatMap(it -> it.successorOf(checkout)).isPresent();
+    return checkout.commit().isPresent()
+        && source.flatMap(it -> it.successorOf(checkout)).isPresent();
   }
 
   /// The client's clone also knows the ancestors that the source has never seen, or has forgotten.
@@ -104,12 +106,12 @@ final class BranchOrder {
     return position == Position.ANCESTOR && !isLastRejected;
   }
 
-  /// Whether the source has accepted a later commit or number, in whichever zone.
+  /// Whether the source has accepted a later commit, in whichever zone.
   boolean isOutdated() {
     return isOutdated;
   }
 
-  /// Whether people have gone back from the commit or number.
+  /// Whether people have gone back from the commit.
   boolean isRejected() {
     return isRejected;
   }

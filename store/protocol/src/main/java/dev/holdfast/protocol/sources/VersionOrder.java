@@ -122,13 +122,12 @@ public final class VersionOrder {
   }
 
   private VersionComparison judge() {
-    if (!state.has(Feature.BRANCHES)
+    if ((!state.has(Feature.BRANCHES) || offer.checkout().number() > 0)
         && OldVersionOrder.isOutdatedElsewhere(state, offer, offered.zone())) {
       return VersionComparison.BEHIND;
     }
     // A later commit may have removed the zone's file, and moved its names into the file of the
-    // zone
-    // around it. Only the source's other zones show that.
+    // zone around it. Only the source's other zones show that.
     if (hasNoFiles() && !isAccepted() && (branch.isOutdated() || branch.isRejected())) {
       return branch.isOutdated() ? VersionComparison.BEHIND : VersionComparison.DIVERGED;
     }
