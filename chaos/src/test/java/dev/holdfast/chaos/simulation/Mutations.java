@@ -94,10 +94,11 @@ final class Mutations {
                 List.of("as wanted or listed"),
                 edit(
                     SIMULATION + "actor/SimulatedPlans.java",
-                    "zone -> zone.generationAt(owner)",
-                    "zone -> zone.name().equals(SimulatedNames.RECONCILED)"
-                        + " && zone.settings().guards().guardsEndpoints()"
-                        + " ? generation : zone.generationAt(owner)"))
+                    "state.zones().at(owner).generation()",
+                    "state.zones().enclosing(owner).filter(zone ->"
+                        + " zone.name().equals(SimulatedNames.RECONCILED)"
+                        + " && zone.settings().guards().guardsEndpoints()).isPresent()"
+                        + " ? generation : state.zones().at(owner).generation()"))
             .from(10),
         Mutation.of(
                 "deleted names forgotten although late plans have them",

@@ -100,8 +100,8 @@ final class ProgramBugs {
             List.of("true advice"),
             edit(
                 PROTOCOL + "guard/MaxEndpointsChanged.java",
-                "changed <= 1 ||",
-                "changed <= 1000 ||"),
+                "if (changed <= budget(",
+                "if (changed <= 1000 || changed <= budget("),
             edit(
                 WRITE + "ChangeLimit.java",
                 "effect.waiting() - retired.getOrDefault(zone.name(), 0)",
