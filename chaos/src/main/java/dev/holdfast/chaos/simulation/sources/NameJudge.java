@@ -162,7 +162,7 @@ final class NameJudge {
   void shownAsLive(State state, Ledger.Part part) {
     List<DomainName> names = outstanding(state, part);
     if (!names.isEmpty()) {
-      throw Property.WHOLLY_LIVE.broken(
+      throw Property.FULLY_APPLIED.broken(
           "a head counts as live while names differ from it",
           ledger.head(part).orElseThrow(),
           names);

@@ -11,7 +11,7 @@ enum Property {
   NEWEST_OR_LISTED,
   KEEPS_ANSWERING,
   RETIREMENT,
-  WHOLLY_LIVE,
+  FULLY_APPLIED,
   PROGRESS;
 
   /// @param details the values that show the breach
