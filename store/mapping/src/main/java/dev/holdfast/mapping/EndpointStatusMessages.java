@@ -77,7 +77,6 @@ public final class EndpointStatusMessages {
             .setPlanner(plan.origin().planner())
             .setFilesVersion(PlannerMessages.message(plan.origin().files()))
             .setKeepsHandEdits(plan.origin().keepsHandEdits())
-            .setAtomic(plan.origin().atomicity().isPresent())
             .setStatesDefinitions(plan.origin().statesDefinitions())
             .setOpenedRevision(plan.openedAt())
             .setHeld(plan.isHeld())
@@ -85,6 +84,7 @@ public final class EndpointStatusMessages {
             .addAllKeptTypes(texts(intent.keptTypes()))
             .setEndsHandEdit(intent.endsHandEdit());
     plan.origin().sourceFiles().map(VersionMessages::message).ifPresent(message::setFiles);
+    plan.origin().atomicity().map(PlannerMessages::message).ifPresent(message::setAtomicity);
     return withDefinitions && !intent.definition().isEmpty()
         ? message.setDefinition(DefinitionMessages.message(intent.definition()))
         : message.addAllPools(PoolMessages.messages(plan.pools()));
@@ -140,15 +140,15 @@ public final class EndpointStatusMessages {
         plan.getGeneration(),
         plan.getOpenedRevision(),
         new PlanOrigin(
-                PlannerMessages.source(plan.getSource()).orElse(PlanOrigin.Source.FILES),
-                plan.getPlanner(),
-                PlannerMessages.files(Field.FROM_NODE, plan.getFilesVersion(), plan.hasFiles()),
-                plan.getKeepsHandEdits(),
-                plan.getStatesDefinitions(),
-                Optional.of(plan.getFiles())
-                    .filter(_ -> plan.hasFiles())
-                    .map(it -> VersionMessages.files(Field.FROM_NODE, it)))
-            .atomicIf(plan.getAtomic()),
+            PlannerMessages.source(plan.getSource()).orElse(PlanOrigin.Source.FILES),
+            plan.getPlanner(),
+            PlannerMessages.files(Field.FROM_NODE, plan.getFilesVersion(), plan.hasFiles()),
+            plan.getKeepsHandEdits(),
+            plan.getStatesDefinitions(),
+            Optional.of(plan.getFiles())
+                .filter(_ -> plan.hasFiles())
+                .map(it -> VersionMessages.files(Field.FROM_NODE, it)),
+            PlannerMessages.atomicity(plan.getAtomicity())),
         RecordSetMessages.contents(plan.getRecordSetsList()),
         PoolMessages.pools(Field.FROM_NODE, plan.getPoolsList()),
         plan.getHeld(),

@@ -5,6 +5,7 @@ import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;
@@ -12,12 +13,14 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.ForgetPlannerRequest;
 import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.PlanAtomicity;
 import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlannerClone;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.ReportedDrift;
 import dev.holdfast.v1.ReportedZone;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Converts the origins of plans and the reports of planners to messages, and back.
 public final class PlannerMessages {
@@ -84,6 +87,19 @@ public final class PlannerMessages {
       case HEALTH -> PlanSource.PLAN_SOURCE_HEALTH;
       case OTHER -> PlanSource.PLAN_SOURCE_OTHER;
     };
+  }
+
+  public static PlanAtomicity message(Atomicity status) {
+    return switch (status) {
+      case PENDING -> PlanAtomicity.PLAN_ATOMICITY_PENDING;
+      case APPLIED -> PlanAtomicity.PLAN_ATOMICITY_APPLIED;
+      case OVERTAKEN -> PlanAtomicity.PLAN_ATOMICITY_OVERTAKEN;
+      case IMPORT -> PlanAtomicity.PLAN_ATOMICITY_IMPORT;
+    };
+  }
+
+  static Optional<Atomicity> atomicity(PlanAtomicity message) {
+    return Stream.of(Atomicity.values()).filter(it -> message(it) == message).findFirst();
   }
 
   public static DriftCause message(Drift.Cause cause) {

@@ -8,6 +8,7 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.TtlRange;
 import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.legacy.Pools;
 import dev.holdfast.protocol.reports.EndpointStatus;
@@ -148,7 +149,13 @@ record Samples(int n) {
                     files, contents(61), List.of(RecordType.A), definition.apply(31))));
     var waiting =
         new EndpointStatus.Waiting(
-            13, 14, origin(), contents(62), pools.apply(21), flag(3), intent(definition.apply(32)));
+            13,
+            14,
+            origin().with(oneOf(Atomicity.values())),
+            contents(62),
+            pools.apply(21),
+            flag(3),
+            intent(definition.apply(32)));
     return new EndpointStatus(
         WWW,
         15,

@@ -5,11 +5,9 @@ import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.mapping.PlannerMessages;
 import dev.holdfast.mapping.VersionMessages;
-import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.v1.Plan;
-import dev.holdfast.v1.PlanAtomicity;
 import dev.holdfast.v1.PlanEvent;
 import dev.holdfast.v1.PlanState;
 
@@ -32,7 +30,7 @@ public final class PlanMessages {
             .setSource(PlannerMessages.message(origin.source()))
             .setPlanner(origin.planner());
     origin.sourceFiles().map(VersionMessages::message).ifPresent(message::setFiles);
-    origin.atomicity().map(PlanMessages::message).ifPresent(message::setAtomicity);
+    origin.atomicity().map(PlannerMessages::message).ifPresent(message::setAtomicity);
     if (origin.isPlanner()) {
       message.setFilesVersion(PlannerMessages.message(origin.files()));
     }
@@ -51,15 +49,6 @@ public final class PlanMessages {
               .setCleanedAt(TimeMessages.message(cleaned.cleaned().at()));
     }
     return message.build();
-  }
-
-  private static PlanAtomicity message(Atomicity status) {
-    return switch (status) {
-      case PENDING -> PlanAtomicity.PLAN_ATOMICITY_PENDING;
-      case APPLIED -> PlanAtomicity.PLAN_ATOMICITY_APPLIED;
-      case OVERTAKEN -> PlanAtomicity.PLAN_ATOMICITY_OVERTAKEN;
-      case IMPORT -> PlanAtomicity.PLAN_ATOMICITY_IMPORT;
-    };
   }
 
   public static PlanEvent event(PlanEvent.Kind kind, dev.holdfast.plan.Plan plan) {
