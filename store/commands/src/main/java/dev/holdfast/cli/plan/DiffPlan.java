@@ -182,16 +182,19 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
   }
 
   private ExitCode diffPlan(HoldfastClient client, Console console) {
-    GetPlanRequest head =
-        GetPlanRequest.newBuilder()
-            .setGeneration(generation)
-            .setWaitingOnly(true)
-            .setRead(reading.message())
-            .build();
-    atomic =
-        atomic
-            || client.plans().page(head).getPlan().getAtomicity()
-                == PlanAtomicity.PLAN_ATOMICITY_PENDING;
+    // A caller that names some names may lack the role to read the whole plan.
+    if (names.isEmpty()) {
+      GetPlanRequest head =
+          GetPlanRequest.newBuilder()
+              .setGeneration(generation)
+              .setWaitingOnly(true)
+              .setRead(reading.message())
+              .build();
+      atomic =
+          atomic
+              || client.plans().page(head).getPlan().getAtomicity()
+                  == PlanAtomicity.PLAN_ATOMICITY_PENDING;
+    }
     DiffPlanResponse.Builder whole = DiffPlanResponse.newBuilder();
     do {
       DiffPlanResponse page = client.plans().diff(request(whole.getNextPageToken()));
