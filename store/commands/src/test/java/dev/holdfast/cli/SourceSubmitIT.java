@@ -12,6 +12,7 @@ import dev.holdfast.agents.planner.ClusterSources;
 import dev.holdfast.agents.planner.ClusterStore;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.agents.planner.SourceSubmission;
+import dev.holdfast.cli.connect.NewZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.source.Offer;
@@ -37,6 +38,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -386,8 +389,14 @@ class SourceSubmitIT {
   @Test
   void moreZonesThanFitIntoOneOfferGetTheirHeads() throws Exception {
     int count = Offer.MAX_ZONES + 1;
-    for (int i = 0; i < count; i++) {
-      dns.write("z%d.%s".formatted(i, zone), hosts(1, "www"));
+    try (HoldfastClient client = cluster.client("ada");
+        ExecutorService threads = Executors.newFixedThreadPool(32)) {
+      for (int i = 0; i < count; i++) {
+        String name = "z%d.%s".formatted(i, zone);
+        var request = NewZone.request(name, "--name-server", List.of("ns1.example.net."), 60);
+        threads.execute(() -> client.zones().create(request.build()));
+        dns.write(name, hosts(1, "www"));
+      }
     }
     String added = dns.commit("Add many files");
     assertThat(submit("--enact").succeeded().lines()).hasSize(3);
