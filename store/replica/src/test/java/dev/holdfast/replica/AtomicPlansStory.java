@@ -1,6 +1,5 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.plan.Atomicity;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -16,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The part of [FormatStory] about atomic plans and the order of new names. It leaves a plan of
-/// each [Atomicity].
+/// each `Atomicity`.
 final class AtomicPlansStory {
 
   private static final DomainName ZONE = DomainName.of("atomic.example.");

@@ -1,13 +1,12 @@
 package dev.holdfast.protocol.legacy;
 
-import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.traits.Traits;
 import java.util.List;
 
-/// The subjects and results of audit entries as formats before [Feature#AUDIT_WORDING] store them.
+/// The subjects and results of audit entries as formats before `Feature.AUDIT_WORDING` store them.
 /// Members of different releases compare checksums that include these texts, so they must never
 /// change. A command or an outcome without a case here has the same text in all formats.
 public final class OldAuditTexts {
