@@ -165,6 +165,9 @@ final class Samples {
     if (type == Checkout.class) {
       return checkout();
     }
+    if (type == Commit.class) {
+      return commit();
+    }
     if (type == FilesSample.class) {
       return new FilesSample(
           (String) of(String.class), (String) of(String.class), List.of(name()), 1 + weight());
@@ -209,6 +212,9 @@ final class Samples {
           ? new Command.SetGuards(name(), Optional.empty(), guards())
           : new Command.SetGuards(name(), Optional.of(name()), GuardSettings.NONE);
     }
+    if (type == Command.GrantOverride.class) {
+      return grantOverride();
+    }
     if (type == Command.SetHistoryLimit.class) {
       return new Command.SetHistoryLimit(name(), random.nextInt(ZoneSettings.MAX_HISTORY + 1));
     }
@@ -248,6 +254,11 @@ final class Samples {
               ? "team-" + random.nextInt(100)
               : of(component.getGenericType());
       case "ancestors" -> List.of(HexFormat.of().formatHex(octets(Commit.KEY_DIGITS / 2)));
+      case "comparedWith" -> commit().key();
+      case "branch" ->
+          component.getType() == String.class
+              ? "release/" + random.nextInt(100)
+              : of(component.getGenericType());
       case "tsig" -> Optional.of(of(TsigAlgorithm.class));
       case "token" -> "ci-" + random.nextInt(100);
       case "weight" -> random.nextInt(Limits.WEIGHT + 1);
@@ -255,14 +266,30 @@ final class Samples {
     };
   }
 
+  /// An override for one plan is for enactors, and has one use.
+  private Command.GrantOverride grantOverride() {
+    boolean isForPlan = random.nextBoolean();
+    return new Command.GrantOverride(
+        List.of((String) of(String.class), (String) of(String.class)),
+        List.of(name(), name()),
+        (Duration) of(Duration.class),
+        isForPlan ? 1 : (int) of(int.class),
+        isForPlan || random.nextBoolean(),
+        isForPlan ? (long) of(long.class) : 0);
+  }
+
   private Checkout checkout() {
-    Commit commit =
-        new Commit(
-            HexFormat.of().formatHex(octets(20)),
-            (Instant) of(Instant.class),
-            (String) of(String.class),
-            (String) of(String.class));
-    return random.nextBoolean() ? Checkout.of(commit) : Checkout.of(random.nextInt(3));
+    return random.nextBoolean()
+        ? Checkout.of(commit()).on(random.nextBoolean() ? "main" : "")
+        : Checkout.of(random.nextInt(3));
+  }
+
+  private Commit commit() {
+    return new Commit(
+        HexFormat.of().formatHex(octets(20)),
+        (Instant) of(Instant.class),
+        (String) of(String.class),
+        (String) of(String.class));
   }
 
   private Definition definition() {

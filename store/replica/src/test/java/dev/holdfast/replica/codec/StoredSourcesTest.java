@@ -104,7 +104,11 @@ class StoredSourcesTest {
               assertThat(is.names()).isEqualTo(was.names());
               assertThat(is.marks()).isEqualTo(was.marks());
               assertThat(is.head().movedAt()).isEqualTo(restored.revision());
-              assertThat(is.extent()).isEqualTo(HeadProgress.Extent.PARTLY_PLANNED);
+              assertThat(is.extent())
+                  .isEqualTo(
+                      was.head().isPlaceholder()
+                          ? HeadProgress.Extent.NO_FILES
+                          : HeadProgress.Extent.PARTLY_PLANNED);
             });
   }
 
