@@ -27,12 +27,12 @@ class TwoColumnsTest {
         .row(
             Duration.ofMillis(12_340),
             List.of(
-                List.of(Line.plain("cleanup deletes plan 2 and nothing else that anybody needs")),
+                List.of(Line.plain("cleanup deletes plan 12 and nothing else that anybody needs")),
                 List.of(Line.bad("short"), Line.plain("dig: NOERROR, no address"))));
 
     assertThat(lines())
         .containsExactly(
-            " 12.3 s  cleanup deletes plan 2 and        | short",
+            " 12.3 s  cleanup deletes plan 12 and       | short",
             "           nothing else that anybody needs  | dig: NOERROR, no address");
   }
 
