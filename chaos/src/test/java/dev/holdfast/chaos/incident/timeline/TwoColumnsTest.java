@@ -32,7 +32,7 @@ class TwoColumnsTest {
 
     assertThat(lines())
         .containsExactly(
-            " 12.3 s  cleanup deletes plan 12 and       | short",
+            " 12.3 s  cleanup deletes plan 12 and        | short",
             "           nothing else that anybody needs  | dig: NOERROR, no address");
   }
 
