@@ -230,7 +230,7 @@ class ChangeTest {
 
     assertThatExceptionOfType(OutcomeUnknownException.class)
         .isThrownBy(() -> client.recordSets().put(identified("hurt")))
-        .withMessageContaining("failed inside: See the log. The outcome is unknown");
+        .withMessageContaining("had an internal error: See the log. The outcome is unknown");
     assertThat(cluster.tries).containsExactly("node-2 hurt");
   }
 

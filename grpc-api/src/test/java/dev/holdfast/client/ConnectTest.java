@@ -75,7 +75,7 @@ class ConnectTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> HoldfastClient.connect(List.of("localhost:7201", address), options))
         .withMessageContaining(address)
-        .withMessageContaining("authority")
+        .withMessageContaining("the cluster's CA")
         .withMessageNotContaining("secret");
     try (HoldfastClient client =
         HoldfastClient.connect(List.of("127.0.0.1:7201", "[::1]:7201"), options)) {

@@ -58,7 +58,7 @@ class ZoneFileRemarksTest {
       textBlock =
           """
           @ 60 NS ns1                                        | 1 | the name server ns1.example.com. of example.com. has no address; add its A or AAAA record
-          @ 60 NS a~a 60 CNAME b~b 60 A 192.0.2.1            | 1 | the name server a.example.com. of example.com. is an alias
+          @ 60 NS a~a 60 CNAME b~b 60 A 192.0.2.1            | 1 | the name server a.example.com. of example.com. is a CNAME
           s 60 NS ns.s                                       | 3 | the name server ns.s.example.com. of s.example.com. has no address
           d 60 DNAME e~x.d 60 A 192.0.2.1~d1 60 A 192.0.2.1  | 4 | x.d.example.com. is never answered: it lies below the DNAME at d.example.com.
           s 60 NS ns.example.org.~s 60 DNAME a               | 4 | DNAME of s.example.com. is never answered: the name servers of s.example.com. answer for it
