@@ -16,8 +16,8 @@ final class FailOverBugs {
   private static final String WRITE = PROTOCOL + "protocol/write/";
   private static final List<String> VERDICTS = List.of("verdicts");
 
-  private static final List<String> FAIL_OVER = List.of("failover");
-  private static final List<String> WRONG_ANSWER = List.of("steadiness", "failover", "truth");
+  private static final List<String> FAIL_OVER = List.of("fail-over");
+  private static final List<String> WRONG_ANSWER = List.of("steadiness", "fail-over", "truth");
   private static final List<String> ROOM = List.of("room");
 
   private FailOverBugs() {}
@@ -240,7 +240,7 @@ final class FailOverBugs {
             edit(SELECTION + "Facts.java", "state.has(Feature.VERDICTS)", "false")),
         ScriptedBugs.of(
             "aDeadAddressThatAGuardKeepsIsNoHeavierThanTheSpare",
-            "failover",
+            "fail-over",
             edit(
                 SELECTION + "RemovalLimit.java", "hasWorkingAnswers && next.isPresent()", "false")),
         Mutation.of(
@@ -250,7 +250,7 @@ final class FailOverBugs {
             edit(SELECTION + "Backends.java", "value()) ? weight(member) : 0", "value()) ? 1 : 0")),
         ScriptedBugs.of(
             "aDrainSparesTheLastWorkingAddress",
-            "failover",
+            "fail-over",
             edit(
                 SELECTION + "Selection.java",
                 "has(drained, backends::works)",
@@ -272,18 +272,18 @@ final class FailOverBugs {
             edit(BALLOT, "own.map(Vote::checkedAfter)", "own.map(_ -> 0L)")),
         ScriptedBugs.of(
             "aForcedDrainBringsNoDeadBackendBackWhileVerdictsAreOld",
-            "failover",
+            "fail-over",
             edit(SELECTION + "Selection.java", "has(conservative, withoutStale::works)", "true")),
         ScriptedBugs.of(
             "noSpareStaysOnceAllBackendsAreHealthy",
-            "failover",
+            "fail-over",
             edit(
                 SELECTION + "RemovalLimit.java",
                 "selected.equals(pooled.usual(variant).rdata())",
                 "false")),
         ScriptedBugs.of(
             "aNewNameWaitsWhileItWouldHideAWorkingWildcard",
-            "failover",
+            "fail-over",
             edit(
                 WRITE + "DeadAnswers.java",
                 "AliasResolver.answeringUntilEdit(zones, name)",
@@ -297,7 +297,7 @@ final class FailOverBugs {
                 "name")),
         ScriptedBugs.of(
             "anEditWaitsForTheClientsOfARuleThatItRemoves",
-            "failover",
+            "fail-over",
             edit(
                 WRITE + "DeadAnswers.java",
                 "!conditions.contains(set.conditions().get(number - 1))",
@@ -308,7 +308,7 @@ final class FailOverBugs {
             edit(WRITE + "Proposals.java", "&& writer instanceof Writer.OfPlan\n", "\n")),
         ScriptedBugs.of(
             "anEditMovesNoClientOnAnOldVerdict",
-            "failover",
+            "fail-over",
             edit(WRITE + "Proposals.java", "it.getValue().isOld() &&", "false &&")),
         ScriptedBugs.of(
             "anOverrideOfNeverEmptyLetsNoPlanEmptyAHealthyNameThatMayFailClosed",
@@ -316,7 +316,7 @@ final class FailOverBugs {
             edit(WRITE + "GuardCheck.java", "&& hasHealthyBackend(name)", "&& false")),
         ScriptedBugs.of(
             "aScheduleThatNobodyHasReportedKeepsADeadBackendOut",
-            "failover",
+            "fail-over",
             edit(SELECTION + "Facts.java", "verdicts.siblings(check)", "List.<String>of()")),
         ScriptedBugs.of(
             "clientsDoNotMoveToAPoolBecauseOfItsFirstSuccess",

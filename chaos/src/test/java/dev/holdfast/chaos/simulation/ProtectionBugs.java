@@ -14,7 +14,7 @@ final class ProtectionBugs {
   private static final String SELECTION = PROTOCOL + "protocol/selection/";
   private static final String MARKED = PROTOCOL + "protocol/sources/MarkedNames.java";
   private static final List<String> RETIREMENT = List.of("retirement");
-  private static final List<String> FAIL_OVER = List.of("failover");
+  private static final List<String> FAIL_OVER = List.of("fail-over");
   private static final List<String> CONTAINMENT = List.of("containment");
   private static final List<String> TRUTH = List.of("truth");
   private static final List<String> PROGRESS = List.of("progress");

@@ -53,15 +53,15 @@ final class ScriptedBugs {
             edit(PLANNER + "FilesDigest.java", "return others.isEmpty()", "return true")),
         of(
             "anAliasBesideAStaticFamilyLosesWhatItsTargetLoses",
-            "failover",
+            "fail-over",
             edit(SELECTION + "Answers.java", "&& contents.has(other)", "&& false")),
         of(
             "velocityMayKeepAnAddressBesideADeadLastResort",
-            "failover",
+            "fail-over",
             NO_EXCUSE_BESIDE_LAST_RESORT),
         of(
             "minAddressesMayKeepAnAddressBesideADeadLastResort",
-            "failover",
+            "fail-over",
             NO_EXCUSE_BESIDE_LAST_RESORT),
         of(
             "aPlannerWithdrawsTwoPlansInOneStep",
@@ -87,7 +87,7 @@ final class ScriptedBugs {
             edit(JUDGES + "LimitJudge.java", "&& !waitsForPerson.test(owner)", "")),
         of(
             "anAnswerFromTwoPoolsKeepsNoDeadAddressOfThePoolThatItLeaves",
-            "failover",
+            "fail-over",
             edit(
                 SELECTION + "RemovalLimit.java",
                 "|| Stream.concat(",

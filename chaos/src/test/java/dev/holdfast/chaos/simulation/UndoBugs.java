@@ -25,7 +25,7 @@ final class UndoBugs {
   /// The bugs that random runs must find.
   static List<Mutation> all() {
     return List.of(
-        of("the rules of format 7", EARLIER_RULES, "undo", "containment", "failover").from(10),
+        of("the rules of format 7", EARLIER_RULES, "undo", "containment", "fail-over").from(10),
         of(
                 "a rollback leaves the rest of its plan",
                 edit(UNDO + "Rejecting.java", "this::rejectRest", "_ -> {}"),
@@ -55,9 +55,9 @@ final class UndoBugs {
         of(
                 "a put of a TTL drops the pool",
                 edit(DIRECT, "state.has(Feature.ONE_UNDO)", "false"),
-                "failover")
+                "fail-over")
             .from(30),
-        of("a static put keeps the pool", edit(DIRECT, "put.isStatic()", "false"), "failover")
+        of("a static put keeps the pool", edit(DIRECT, "put.isStatic()", "false"), "fail-over")
             .from(20),
         of(
                 "a static name counts as normal",
@@ -70,7 +70,7 @@ final class UndoBugs {
   static List<Mutation> scripted() {
     return List.of(
         of("theRollBackOfAFirstStageHoldsUntilItIsGivenBack", EARLIER_RULES, "undo"),
-        of("aNameFailsOverUnderTheFreezeOfItsRollBack", EARLIER_RULES, "failover"),
+        of("aNameFailsOverUnderTheFreezeOfItsRollBack", EARLIER_RULES, "fail-over"),
         of(
             "theRollBackOfOneNameKeepsItsValueFromTheRestOfTheRollOut",
             edit(UNDO + "Rejecting.java", "undone.contains(Value.of(it))", "false"),
