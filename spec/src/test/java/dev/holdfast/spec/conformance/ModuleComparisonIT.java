@@ -89,7 +89,6 @@ class ModuleComparisonIT {
     "Branches_zones,            PushAside RunJob",
     "Branches_forced,           ForcePush RunJob",
     "Branches_outvoted,         Edit Wait",
-    "Branches_naming,           ReportPlanner SetSourceBranch",
     "Branches_merged,           Merge CheckOut",
     "Branches_limit_far_behind, RunJob",
     "Branches_long,             Merge ForcePush AcceptVersions"
@@ -98,6 +97,14 @@ class ModuleComparisonIT {
     assertThat(ModuleComparisonTest.compare(configuration, WIDTH).taken())
         .contains("OfferVersions")
         .contains(taken.split(" "));
+  }
+
+  /// An operator sets the branch only after the planners have changed it, which a narrower sample
+  /// does not reach.
+  @Test
+  void specAndMachineAgreeOnWhoNamesTheBranch() {
+    assertThat(ModuleComparisonTest.compare("Branches_naming", Math.max(WIDTH, 200)).taken())
+        .contains("OfferVersions", "ReportPlanner", "SetSourceBranch");
   }
 
   @Test
