@@ -219,7 +219,9 @@ class PlanCommandsIT {
     Cli plans = SharedNode.done("plan", "list", "--limit", "1");
     assertThat(plans.lines()).hasSize(2);
     assertThat(plans.err()).contains("stops after 1 plan", "--limit");
-    assertThat(SharedNode.done("plan", "list", "--limit", "100000").err()).isEmpty();
+    // The list has the plans of all tests, and so may have notes on their atomic plans.
+    assertThat(SharedNode.done("plan", "list", "--limit", "100000").err())
+        .doesNotContain("stops after", "--limit");
 
     String[] records = {"records", "list", "--zone", zone, "--type", "A", "--limit"};
     assertThat(SharedNode.done(Cli.with(records, "1")).err())
