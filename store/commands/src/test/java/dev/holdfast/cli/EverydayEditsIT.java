@@ -142,7 +142,8 @@ class EverydayEditsIT {
     if (!commands.isEmpty()) {
       assertThat(commands).as(subject).hasSize(1);
       neededCommand.add(subject);
-      run(filledIn(commands.getFirst()));
+      // The store's clock is days ahead, so it could take an id with today's date for an old one.
+      run(filledIn(commands.getFirst()) + " --request-id edit-" + edits.size());
     }
     await(subject)
         .atMost(TestTimeouts.WAIT)

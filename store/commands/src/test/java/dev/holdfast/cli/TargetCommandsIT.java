@@ -65,7 +65,7 @@ class TargetCommandsIT {
     assertThat(report.exitCode()).isEqualTo(1);
     assertThat(report.out())
         .contains("1 name reported, 0 reported before, 1 refused")
-        .contains("does not name c.two.target.test. (not-in-plan)");
+        .contains("does not contain c.two.target.test. (not-in-plan)");
   }
 
   @Test
