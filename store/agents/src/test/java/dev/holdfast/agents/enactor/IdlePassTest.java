@@ -71,7 +71,9 @@ class IdlePassTest {
 
     calls.clear();
     pass.run(plan);
-    assertThat(calls).contains("progress").isSubsetOf("newestFirst", "isFailOver", "progress");
+    assertThat(calls)
+        .contains("progress")
+        .isSubsetOf("newestFirst", "isFailOver", "atomicity", "progress");
     assertThat(zone.generation("allowed")).isEqualTo(atomic ? 0 : plan);
 
     requireAddresses(1);
