@@ -635,7 +635,8 @@ NewMembers(n)  == /\ Has("members") /\ MayAppend(n) /\ role[n] = "leader"
                         /\ ChangeMembers(n, LastIndex(log[n]) + 1, c)
 
 (* A node loses its data directory, or gets an old copy of it.             *)
-LostDirectory(n)  == /\ Has("directories")
+LostDirectory(n) ==
+                  /\ Has("directories")
                   /\ IsCalm => /\ \A m \in Nodes : IsMajority(Remaining \ {n}, Members(m))
                                /\ role[n] = "leader" => term[n] < Terms
                   /\ IF DirectoriesAreChecked THEN LoseDirectory(n, 0, -1)

@@ -78,7 +78,7 @@ class WatchedConfigurationTest extends DirectoryFixture {
         CONFIGURATION.formatted(
             30,
             EU
-                + ", us.example.: {sources: [files], CPUs: [mine]}, no.example.: {sources: [unshared]}, parked.example.: {sources: [files]}"));
+                + ", us.example.: {sources: [files], processors: [mine]}, no.example.: {sources: [unshared]}, parked.example.: {sources: [files]}"));
     DirectoryContents read =
         pollUntil(it ->
             zone(it, "us.example.").problem().isPresent() && ttl(it, "www.eu.example.") == 30);

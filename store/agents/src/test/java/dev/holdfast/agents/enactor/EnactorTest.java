@@ -75,7 +75,7 @@ class EnactorTest {
   }
 
   @Test
-  void writesANameAfterTheSlicesWithTheNamesBelowIt() throws Exception {
+  void writesAParentInTheFirstSliceOfTheNamesBelowIt() throws Exception {
     List<String> address = List.of("192.0.2.1");
     long generation =
         zone.seal(
@@ -88,11 +88,11 @@ class EnactorTest {
       assertThat(
               enactor
                   .steps(EnactorStep.Wrote.class, generation)
-                  .getLast()
+                  .getFirst()
                   .response()
                   .getVerdictsList())
           .extracting(Verdict::getName)
-          .containsExactly(zone.endpoint("top"));
+          .contains(zone.endpoint("top"));
     }
   }
 
