@@ -130,7 +130,7 @@ class ConsoleIT {
     try (Page page = open("")) {
       assertThat(region(page, "Nodes").locator("li")).hasCount(3);
       assertThat(region(page, "Nodes")).containsText("leader");
-      assertThat(page.locator("details")).containsText("stale-generation");
+      assertThat(page.locator("details").first()).containsText("stale-generation");
       assertThat(concerns(page)).containsText("maintenance of the network");
     }
   }
@@ -326,7 +326,7 @@ class ConsoleIT {
                   .setAllEndpoints(true)
                   .setMode(EnactMode.ENACT_MODE_INDEPENDENT)
                   .build());
-      assertThat(page.locator("details")).containsText("name-7.eu.example. was frozen by");
+      assertThat(page.locator("details").first()).containsText("name-7.eu.example. was frozen by");
     }
   }
 

@@ -27,7 +27,7 @@ class WatchedConfigurationTest extends DirectoryFixture {
           shared_filename: all.yaml
           default_ttl: %d
         unshared: {class: octodns.provider.yaml.YamlProvider, directory: zones}
-      CPUs: {mine: {class: my.Filter}}
+      processors: {mine: {class: my.Filter}}
       zones: {%s}
       """;
 
