@@ -291,7 +291,8 @@ public final class Node implements AutoCloseable {
             config.dns().transfers().catalog(),
             closing.add(PrivateZoneMonitor.start(privateZones, views, metrics.registry())),
             keys::secret,
-            places);
+            places,
+            () -> config.dns().clients());
     Services services = Services.on(dependencies);
     closing.add(
         new KeyManager(config, replica, keys, dependencies::askMembers, secondaries::secondaries));
@@ -400,7 +401,12 @@ public final class Node implements AutoCloseable {
             .addressesMayComeLater(!config.listen().dns().isEmpty())
             .threads(config.dns().threads())
             .connections(shares.dns())
-            .responses(new ResponseOptions(Optional.of(config.node()), limits.cookies(), places))
+            .responses(
+                new ResponseOptions(
+                    Optional.of(config.node()),
+                    limits.cookies(),
+                    places,
+                    () -> config.dns().clients().internalNetworks()))
             .rateLimit(rateLimit)
             .updates(updates)
             .transfers(

@@ -3,6 +3,7 @@ package dev.holdfast.dns.responder;
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.subnet.ClientSubnet;
 import dev.holdfast.dns.subnet.GeoIpTable;
+import dev.holdfast.dns.subnet.InternalNetworks;
 import dev.holdfast.dns.subnet.VariantSelector;
 import java.util.function.Supplier;
 
@@ -25,6 +26,7 @@ public final class CachedResponder {
   private final ServerCookies cookies;
   private final RateLimit limit;
   private final Supplier<GeoIpTable> geoIp;
+  private final Supplier<InternalNetworks> internal;
   private final FastPathQuery query = new FastPathQuery();
   private Rcode rcode = Rcode.NOERROR;
   private int scopeBits;
@@ -45,6 +47,7 @@ public final class CachedResponder {
     this.cookies = options.cookies();
     this.limit = limit;
     this.geoIp = options.geoIp();
+    this.internal = options.internalNetworks();
   }
 
   /// Writes the response to the first `length` octets of `request`, and returns its length. Returns
@@ -83,12 +86,9 @@ public final class CachedResponder {
     CompiledVariants variants = all.variants().orElseThrow();
     boolean hasSubnet = query.hasSubnet(request);
     VariantSelector.Choice choice =
-        variants
-            .selector()
-            .choose(
-                hasSubnet ? query.subnet(request) : ClientSubnet.ofSender(sender),
-                sender,
-                geoIp.get());
+        hasSubnet
+            ? variants.selector().choose(query.subnet(request), sender, internal.get(), geoIp.get())
+            : variants.selector().choose(ClientSubnet.ofSender(sender), sender, geoIp.get());
     scopeBits = hasSubnet ? choice.scopeBits() : 0;
     CompiledAnswer answer = variants.find(choice.variant());
     return answer != null ? answer : compiler.compileVariant(version, query, all, choice.variant());

@@ -4,6 +4,7 @@ import dev.holdfast.dns.message.Edns;
 import dev.holdfast.dns.message.EdnsOption;
 import dev.holdfast.dns.subnet.ClientSubnet;
 import dev.holdfast.dns.subnet.GeoIpTable;
+import dev.holdfast.dns.subnet.InternalNetworks;
 import dev.holdfast.dns.subnet.VariantSelector;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
@@ -15,17 +16,19 @@ import java.util.function.UnaryOperator;
 final class ClientChoice implements UnaryOperator<RecordSet> {
   private final Optional<byte[]> option;
   private final Client sender;
+  private final InternalNetworks internal;
   private final GeoIpTable geoIp;
   private final WeightedDraw draw;
   private int scopeBits;
 
-  ClientChoice(Edns edns, Client sender, GeoIpTable geoIp, WeightedDraw draw) {
+  ClientChoice(Edns edns, Client sender, ResponseOptions options, WeightedDraw draw) {
     this.option =
         edns instanceof Edns.Offered offered
             ? offered.option(EdnsOption.CLIENT_SUBNET).map(EdnsOption::data)
             : Optional.empty();
     this.sender = sender;
-    this.geoIp = geoIp;
+    this.internal = options.internalNetworks().get();
+    this.geoIp = options.geoIp().get();
     this.draw = draw;
   }
 
@@ -44,7 +47,7 @@ final class ClientChoice implements UnaryOperator<RecordSet> {
       return selector.choose(ClientSubnet.ofSender(resolver), resolver, geoIp).variant();
     }
     VariantSelector.Choice choice =
-        selector.choose(ClientSubnet.ofOption(option.get(), 0), resolver, geoIp);
+        selector.choose(ClientSubnet.ofOption(option.get(), 0), resolver, internal, geoIp);
     scopeBits = Math.max(scopeBits, choice.scopeBits());
     return choice.variant();
   }

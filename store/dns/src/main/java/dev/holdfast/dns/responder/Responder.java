@@ -176,7 +176,7 @@ public final class Responder {
   }
 
   private ClientChoice choice(Request.Query query, Client client) {
-    return new ClientChoice(query.edns(), client, options.geoIp().get(), draw);
+    return new ClientChoice(query.edns(), client, options, draw);
   }
 
   private Response write(

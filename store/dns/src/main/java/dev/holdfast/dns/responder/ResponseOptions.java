@@ -5,6 +5,7 @@ import dev.holdfast.dns.message.Edns;
 import dev.holdfast.dns.message.EdnsOption;
 import dev.holdfast.dns.subnet.GeoIpFile;
 import dev.holdfast.dns.subnet.GeoIpTable;
+import dev.holdfast.dns.subnet.InternalNetworks;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,16 +18,22 @@ public final class ResponseOptions {
   private final Optional<EdnsOption> serverId;
   private final ServerCookies cookies;
   private final Supplier<GeoIpTable> geoIp;
+  private final Supplier<InternalNetworks> internalNetworks;
 
-  /// For a server without a GeoIP database.
+  /// For a server without a GeoIP database and without internal networks.
   public ResponseOptions(Optional<String> serverId, ServerCookies cookies) {
-    this(serverId, cookies, GeoIpFile.of(Optional.empty()));
+    this(serverId, cookies, GeoIpFile.of(Optional.empty()), () -> InternalNetworks.NONE);
   }
 
   /// @param serverId sent to clients that ask which server answers (NSID, RFC 5001)
   /// @param geoIp called for each query that needs a variant; must be quick and must not block
+  /// @param internalNetworks likewise
   public ResponseOptions(
-      Optional<String> serverId, ServerCookies cookies, Supplier<GeoIpTable> geoIp) {
+      Optional<String> serverId,
+      ServerCookies cookies,
+      Supplier<GeoIpTable> geoIp,
+      Supplier<InternalNetworks> internalNetworks) {
+    this.internalNetworks = internalNetworks;
     this.geoIp = geoIp;
     this.serverId =
         serverId.map(
@@ -41,6 +48,10 @@ public final class ResponseOptions {
 
   Supplier<GeoIpTable> geoIp() {
     return geoIp;
+  }
+
+  Supplier<InternalNetworks> internalNetworks() {
+    return internalNetworks;
   }
 
   ServerCookies cookies() {

@@ -68,6 +68,13 @@ public record ClientSubnet(boolean isV6, long high, long low, int bits) {
     return read(message[at + 1] == 2, message, at + HEAD_OCTETS, Math.ceilDiv(bits, 8), bits);
   }
 
+  /// How many leading bits the first addresses of both subnets have in common.
+  int bitsSharedWith(ClientSubnet other) {
+    return high == other.high
+        ? Long.SIZE + Long.numberOfLeadingZeros(low ^ other.low)
+        : Long.numberOfLeadingZeros(high ^ other.high);
+  }
+
   private static ClientSubnet read(boolean isV6, byte[] octets, int at, int length, int bits) {
     return new ClientSubnet(isV6, word(octets, at, length), word(octets, at + 8, length - 8), bits);
   }

@@ -19,7 +19,7 @@ public final class VariantSelector {
   /// The heap for this object and the headers of its arrays.
   private static final int OVERHEAD_BYTES = 80;
 
-  /// Networks whose addresses show nothing about a client's location. None is longer than 64 bits.
+  /// Networks whose addresses show nothing about a client's location.
   private static final List<ClientSubnet> UNROUTABLE =
       Stream.of(
               "10.0.0.0/8",
@@ -116,6 +116,23 @@ public final class VariantSelector {
         : new Choice(variantAt(found.code()), scope);
   }
 
+  /// The choice for the client subnet of a query. An outside sender that claims an internal subnet
+  /// gets the variant of its own address.
+  ///
+  /// @param sender in 4 or 16 octets
+  public Choice choose(
+      ClientSubnet claimed, byte[] sender, InternalNetworks internal, GeoIpTable table) {
+    if (internal.networks().isEmpty() || internal.holdsStartOf(ClientSubnet.ofSender(sender))) {
+      return choose(claimed, sender, table);
+    }
+    int scope = internal.scopeBits(claimed);
+    if (internal.holdsStartOf(claimed)) {
+      return new Choice(choose(ClientSubnet.ofSender(sender), sender, table).variant(), scope);
+    }
+    Choice believed = choose(claimed, sender, table);
+    return new Choice(believed.variant(), Math.max(scope, believed.scopeBits()));
+  }
+
   /// The choice for a client that asks without a resolver.
   public Choice choose(Network client, GeoIpTable table) {
     return choose(ClientSubnet.of(client), client.base().toBytes(), table);
@@ -128,7 +145,7 @@ public final class VariantSelector {
     int scope = leastScope;
     for (ClientSubnet network : UNROUTABLE) {
       if (network.isV6() == client.isV6()) {
-        int common = Long.numberOfLeadingZeros(client.high() ^ network.high());
+        int common = network.bitsSharedWith(client);
         if (common >= network.bits()) {
           long location = table.find(ClientSubnet.ofSender(resolver), detail).code();
           return new Choice(variantAt(location), Math.max(scope, network.bits()));

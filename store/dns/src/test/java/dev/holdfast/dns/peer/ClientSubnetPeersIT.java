@@ -10,6 +10,7 @@ import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.server.DnsServerListener;
 import dev.holdfast.dns.server.DnsServerOptions;
 import dev.holdfast.dns.subnet.GeoIpFile;
+import dev.holdfast.dns.subnet.InternalNetworks;
 import dev.holdfast.dns.subnet.Varied;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.lab.FreePorts;
@@ -147,7 +148,10 @@ class ClientSubnetPeersIT {
             DnsServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .responses(
                     new ResponseOptions(
-                        Optional.empty(), ServerCookies.random(), GeoIpFile.of(Optional.of(geoIp))))
+                        Optional.empty(),
+                        ServerCookies.random(),
+                        GeoIpFile.of(Optional.of(geoIp)),
+                        () -> InternalNetworks.NONE))
                 .build(),
             () -> zones,
             () -> queries.incrementAndGet() > 0,

@@ -1,5 +1,6 @@
 package dev.holdfast.server.config;
 
+import dev.holdfast.dns.subnet.InternalNetworks;
 import dev.holdfast.dns.view.PrivateZones;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
@@ -8,11 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// How a node identifies its DNS clients, and which zones they get.
+/// How a node identifies its DNS clients, and which zones and variants they get.
 ///
 /// @param proxies the senders that use the PROXY protocol
-public record DnsClients(PrivateZones privateZones, List<Network> proxies) {
-  static final DnsClients UNRESTRICTED = new DnsClients(PrivateZones.NONE, List.of());
+public record DnsClients(
+    PrivateZones privateZones, List<Network> proxies, InternalNetworks internalNetworks) {
+  public static final DnsClients UNRESTRICTED =
+      new DnsClients(PrivateZones.NONE, List.of(), InternalNetworks.NONE);
 
   /// One entry of `dns.private_zones`.
   record PrivateZone(DomainName apex, List<Network> networks) {}
@@ -26,10 +29,11 @@ public record DnsClients(PrivateZones privateZones, List<Network> proxies) {
                         PrivateZone::apex,
                         Collectors.flatMapping(
                             it -> it.networks().stream(), Collectors.toList())))),
-        values.find(Keys.DNS_PROXIES).orElse(List.of()));
+        values.find(Keys.DNS_PROXIES).orElse(List.of()),
+        new InternalNetworks(values.find(Keys.DNS_INTERNAL_NETWORKS).orElse(List.of())));
   }
 
-  /// Reports the settings that contradict the private zones.
+  /// Reports the settings that contradict the private zones, or that trust every sender.
   void check(Values values) {
     TransferConfig transfers = TransferConfig.of(values);
     transfers.to().forEach(it -> checkInside(values, Keys.DNS_TRANSFER_TO, it.zone(), it.value()));
@@ -51,6 +55,13 @@ public record DnsClients(PrivateZones privateZones, List<Network> proxies) {
             Keys.DNS_PROXIES.name(),
             "%s lets every sender claim any address; list only the networks of the proxies"
                 .formatted(proxy));
+      }
+    }
+    for (Network network : internalNetworks.networks()) {
+      if (network.prefixBits() == 0) {
+        values.problem(
+            Keys.DNS_INTERNAL_NETWORKS.name(),
+            "%s makes every sender internal; list only your own networks".formatted(network));
       }
     }
   }

@@ -271,7 +271,12 @@ final class Keys {
       optional(
           "dns.private_zones",
           ValueTypes.list(ValueTypes.PRIVATE_ZONE),
-          "The [private zones](../tasks/private-zones.md), each with the networks of its clients (split-horizon DNS). For all other clients, the zone does not exist. List the same zones on all nodes.");
+          "The [private zones](../tasks/split-horizon.md#make-a-zone-private), each with the networks of its clients (split-horizon DNS). For all other clients, the zone does not exist. List the same zones on all nodes.");
+  static final Key<List<Network>> DNS_INTERNAL_NETWORKS =
+      optional(
+          "dns.internal_networks",
+          ValueTypes.list(ValueTypes.NETWORK),
+          "The [internal networks](../tasks/split-horizon.md#give-a-name-an-internal-answer). The node believes an EDNS Client Subnet within them only from a sender within them. List the same networks on all nodes.");
   static final Key<List<Network>> DNS_PROXIES =
       optional(
           "dns.proxies",

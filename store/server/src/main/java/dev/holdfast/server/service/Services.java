@@ -21,6 +21,7 @@ import dev.holdfast.server.cluster.BackupService;
 import dev.holdfast.server.cluster.ClusterService;
 import dev.holdfast.server.cluster.MembershipService;
 import dev.holdfast.server.cluster.TrafficService;
+import dev.holdfast.server.config.DnsClients;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.control.AccessService;
 import dev.holdfast.server.control.ActionPreviews;
@@ -137,7 +138,8 @@ public final class Services {
       Optional<DomainName> catalog,
       PrivateZoneMonitor privateZones,
       Supplier<ClusterSecret> secret,
-      Supplier<GeoIpTable> places) {
+      Supplier<GeoIpTable> places,
+      Supplier<DnsClients> clients) {
 
     /// Asks all members for their status.
     public MemberReports askMembers() {

@@ -39,6 +39,8 @@ class DnsClientsTest {
         "dns.private_zones | corp.example.=10.0.0.1/8 | write 10.0.0.0/8",
         "dns.transfer_to | corp.example.=127.0.0.3/32 | outside the networks of the private zone",
         "dns.notify | corp.example.=127.0.0.3:53 | outside the networks of the private zone",
+        "dns.internal_networks | 10.0.0.1 | needs a prefix length",
+        "dns.internal_networks | 10.0.0.0/8, 0.0.0.0/0 | makes every sender internal",
         "dns.proxies | ::/0 | lets every sender claim any address"
       })
   void reportsAMistakeWithItsKey(String key, String value, String cause) {
