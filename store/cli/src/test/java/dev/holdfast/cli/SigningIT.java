@@ -132,7 +132,7 @@ class SigningIT {
       started.add(server);
       servers.add(server.address());
     }
-    await().atMost(TIMEOUT).until(() -> !run("zone", "secondaries").contains("behind"));
+    await().atMost(TIMEOUT).until(() -> !run("zone", "secondaries").matches("(?s).* for \\d+ s.*"));
     for (InetSocketAddress server : servers) {
       Path own = directory.resolve("unbound-" + server.getPort());
       resolvers.add(Unbound.before(steady.dnsAddress(), server, ZONE, anchor, own));

@@ -53,6 +53,24 @@ class ZoneCommandsIT {
   }
 
   @Test
+  void aSerialCanOnlyBeRaised() {
+    SharedNode.done("zone", "create", "serial.test.", "--name-server", "ns.invalid.");
+
+    assertThat(SharedNode.done("zone", "set-soa", "serial.test.", "--serial", "2026120101").out())
+        .contains("was changed", " 2026120101 ");
+    assertThat(SharedNode.done("zone", "set-soa", "serial.test.", "--serial", "2026120101").out())
+        .contains("is unchanged", " 2026120101 ");
+    for (String older : List.of("2026120100", "4173603749")) {
+      assertThat(SharedNode.run("zone", "set-soa", "serial.test.", "--serial", older).err())
+          .contains("has serial 2026120101", "RFC 1982");
+    }
+    for (String wrong : List.of("0", "4294967296", "today")) {
+      assertThat(SharedNode.run("zone", "set-soa", "serial.test.", "--serial", wrong).err())
+          .contains("is not a serial from 1 to 4294967295");
+    }
+  }
+
+  @Test
   void exportReproducesAnImportedZoneFile() throws IOException {
     Path in = directory.resolve("in.zone");
     StringBuilder text = new StringBuilder();

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.lab.FreePorts;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.v1.DeleteZoneRequest;
+import dev.holdfast.v1.ListSecondariesRequest;
+import dev.holdfast.v1.Secondary;
+import dev.holdfast.v1.SecondaryState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,24 +16,34 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// Secondaries that read the catalog zone add and remove zones by themselves.
+/// Secondaries that read the catalog zone add and remove zones by themselves, and their copy of the
+/// catalog is not reported as behind.
 @Tag("thorough")
 class CatalogSecondaryTest {
 
+  private static final String CATALOG = "catalog.example.";
   private static final int SECONDARY = FreePorts.next();
 
   @RegisterExtension
   private final OneNode one =
-      new OneNode(file -> file.withSecondary(SECONDARY).with("dns.catalog", "catalog.example."));
+      new OneNode(file -> file.withSecondary(SECONDARY).with("dns.catalog", CATALOG));
 
   @TempDir private Path directory;
 
-  @Test
-  void knotFollowsTheCatalog() throws IOException {
+  /// Knot answers queries for a catalog only from those who may transfer it.
+  @ParameterizedTest
+  @CsvSource({"'notify, transfer', SECONDARY_STATE_CURRENT", "notify, SECONDARY_STATE_NOTIFIED"})
+  void knotFollowsTheCatalog(String actions, SecondaryState state) throws IOException {
     follow(
         SecondaryServer.Kind.KNOT,
+        state,
         """
+          - id: nodes
+            address: 127.0.0.1
+            action: [ACTIONS]
         remote:
           - id: holdfast
             address: 127.0.0.1@%1$d
@@ -42,17 +55,19 @@ class CatalogSecondaryTest {
         zone:
           - domain: catalog.example.
             master: holdfast
-            acl: here
+            acl: nodes
             zonefile-sync: -1
             catalog-role: interpret
             catalog-template: member
-        """);
+        """
+            .replace("ACTIONS", actions));
   }
 
   @Test
   void bindFollowsTheCatalog() throws IOException {
     follow(
         SecondaryServer.Kind.BIND,
+        SecondaryState.SECONDARY_STATE_CURRENT,
         """
         view "all" {
           catalog-zones {
@@ -67,14 +82,19 @@ class CatalogSecondaryTest {
         """);
   }
 
-  private void follow(SecondaryServer.Kind kind, String configuration) throws IOException {
-    new Planner(one.node(), "first.example.").importZone();
+  private void follow(SecondaryServer.Kind kind, SecondaryState state, String configuration)
+      throws IOException {
+    assertThat(new Dig(one.config().self().dns().port()).ask(CATALOG, "SOA").rcode())
+        .isEqualTo("NOERROR");
     try (SecondaryServer server =
         SecondaryServer.start(
             kind,
             directory,
             SECONDARY,
             configuration.formatted(one.config().self().dns().port()))) {
+      awaitCatalog(state);
+
+      new Planner(one.node(), "first.example.").importZone();
       awaitResponse(server, "first.example.", "NOERROR");
       awaitResponse(server, "second.example.", "REFUSED");
 
@@ -86,7 +106,23 @@ class CatalogSecondaryTest {
           .deleteZone(DeleteZoneRequest.newBuilder().setName("second.example.").build());
       awaitResponse(server, "second.example.", "REFUSED");
       awaitResponse(server, "first.example.", "NOERROR");
+      awaitCatalog(state);
     }
+  }
+
+  private void awaitCatalog(SecondaryState state) {
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(() ->
+            assertThat(
+                    one.node()
+                        .zones()
+                        .listSecondaries(ListSecondariesRequest.getDefaultInstance())
+                        .getSecondariesList())
+                .filteredOn(it -> it.getZone().equals(CATALOG))
+                .singleElement()
+                .returns(state, Secondary::getState)
+                .returns(false, Secondary::hasBehind));
   }
 
   private static void awaitResponse(SecondaryServer server, String zone, String rcode) {

@@ -10,6 +10,7 @@ import dev.holdfast.v1.ListSecondariesResponse;
 import dev.holdfast.v1.Secondary;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,7 +21,9 @@ import picocli.CommandLine.Parameters;
       "Lists which serial of each zone each secondary server has.",
       "The secondaries are those that the key dns.notify lists in the nodes' configuration. They"
           + " get NOTIFY messages and transfer zones by AXFR/IXFR, so Holdfast can be their"
-          + " hidden primary."
+          + " hidden primary.",
+      "A secondary is current if its serial equals the zone's. For one that is ahead, and so"
+          + " transfers nothing, the output has the command that raises the zone's serial."
     },
     footer = {"  holdfast zone secondaries", "  holdfast zone secondaries --output json"})
 final class ListSecondaries extends ClusterCommand {
@@ -59,14 +62,30 @@ final class ListSecondaries extends ClusterCommand {
             one.hasSerial() ? Integer.toUnsignedString(one.getSerial()) : "-",
             Integer.toUnsignedString(one.getCurrentSerial()),
             state(one)));
-    return table.toString();
+    String steps =
+        secondaries.stream()
+            .map(Secondary::getNextStep)
+            .filter(step -> !step.isEmpty())
+            .distinct()
+            .collect(Collectors.joining("\n"));
+    return steps.isEmpty() ? table.toString() : table + "\n" + steps;
   }
 
   private static String state(Secondary secondary) {
-    if (!secondary.hasBehind()) {
-      return "current";
-    }
-    String behind = "behind for %d s".formatted(secondary.getBehind().getSeconds());
-    return secondary.getProblem().isEmpty() ? behind : behind + ": " + secondary.getProblem();
+    return switch (secondary.getState()) {
+      case SECONDARY_STATE_CURRENT -> "current";
+      case SECONDARY_STATE_NOTIFIED -> "notified: it refuses queries for the catalog's serial";
+      case SECONDARY_STATE_BEHIND -> differing("behind", secondary);
+      case SECONDARY_STATE_AHEAD -> differing("ahead", secondary);
+      case SECONDARY_STATE_FOREIGN -> differing("foreign", secondary);
+      case SECONDARY_STATE_UNKNOWN -> differing("unknown", secondary);
+      case SECONDARY_STATE_UNSPECIFIED, UNRECOGNIZED ->
+          secondary.hasBehind() ? differing("behind", secondary) : "current";
+    };
+  }
+
+  private static String differing(String state, Secondary secondary) {
+    String text = "%s for %d s".formatted(state, secondary.getBehind().getSeconds());
+    return secondary.getProblem().isEmpty() ? text : text + ": " + secondary.getProblem();
   }
 }

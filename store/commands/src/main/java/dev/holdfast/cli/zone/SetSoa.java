@@ -13,6 +13,7 @@ import dev.holdfast.v1.ImportZoneResponse;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.Soa;
 import dev.holdfast.v1.Zone;
+import dev.holdfast.zone.Serial;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,9 +25,13 @@ import picocli.CommandLine.Parameters;
     name = "set-soa",
     description = {
       "Changes the SOA record of a zone.",
-      "The fields that you do not give stay as they are, and the serial rises by itself."
+      "The fields that you do not give stay as they are, and the serial rises by itself unless"
+          + " you give --serial."
     },
-    footer = {"  holdfast zone set-soa eu.example. --mailbox dns@example.com --minimum 300"})
+    footer = {
+      "  holdfast zone set-soa eu.example. --mailbox dns@example.com --minimum 300",
+      "  holdfast zone set-soa eu.example. --serial 2026120101"
+    })
 final class SetSoa extends ClusterCommand {
 
   @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
@@ -44,6 +49,15 @@ final class SetSoa extends ClusterCommand {
       paramLabel = "SECONDS",
       description = "The TTL of the SOA record.")
   private Optional<Integer> ttlSeconds = Optional.empty();
+
+  @Option(
+      names = "--serial",
+      converter = SerialConverter.class,
+      paramLabel = "NUMBER",
+      description =
+          "Raise the serial to this number, by at most 2147483647 (RFC 1982). Use this if a"
+              + " secondary has a higher serial from a former primary.")
+  private Optional<Serial> serial = Optional.empty();
 
   @Option(
       names = "--reason",
@@ -67,6 +81,7 @@ final class SetSoa extends ClusterCommand {
     primary.map(it -> SoaOptions.name("--primary", it)).ifPresent(soa::setPrimaryNameServer);
     ttlSeconds.ifPresent(soa::setTtlSeconds);
     refuseIfSignedElsewhere(zone, client);
+    serial.ifPresent(wanted -> refuseIfOlder(wanted, zone));
 
     ImportZoneResponse response =
         client
@@ -76,11 +91,14 @@ final class SetSoa extends ClusterCommand {
                     .setHeader(ChangeOptions.header(reason, ""))
                     .setZone(name)
                     .setSoa(soa)
-                    .setSerial(zone.getSerial())
+                    .setSerial(serial.map(Serial::bits).orElse(zone.getSerial()))
                     .addEndpoints(absentName(zone))
                     .build());
+    boolean raised = serial.filter(wanted -> wanted.bits() != zone.getSerial()).isPresent();
     String result =
-        response.getZone().getSoa().equals(zone.getSoa()) ? "is unchanged" : "was changed";
+        raised || !response.getZone().getSoa().equals(zone.getSoa())
+            ? "was changed"
+            : "is unchanged";
     console.show(
         response,
         () ->
@@ -94,6 +112,16 @@ final class SetSoa extends ClusterCommand {
   private static PlannedEndpoint absentName(Zone zone) {
     String parent = zone.getName().equals(".") ? "" : zone.getName();
     return PlannedEndpoint.newBuilder().setName("_holdfast-set-soa." + parent).build();
+  }
+
+  /// The store would ignore such a serial, as it does that of an outdated zone file.
+  private static void refuseIfOlder(Serial wanted, Zone zone) {
+    Serial current = new Serial(zone.getSerial());
+    if (!wanted.equals(current) && !wanted.isAfter(current)) {
+      throw CommandException.refused(
+          "Zone %s has serial %s, and secondaries would take %s for an older one. A serial can only rise, by at most 2147483647 at a time (RFC 1982)."
+              .formatted(zone.getName(), current, wanted));
+    }
   }
 
   private static void refuseIfSignedElsewhere(Zone zone, HoldfastClient client) {

@@ -131,20 +131,36 @@ public final class SecondaryClient {
         .sendAsync(message)
         .thenApply(response -> {
           if (response.getRcode() != Rcode.NOERROR) {
-            throw new IllegalStateException(
-                Opcode.string(message.getHeader().getOpcode())
-                    + " gets "
-                    + Rcode.string(response.getRcode()));
+            throw new ErrorResponse(message.getHeader().getOpcode(), response.getRcode());
           }
           return response;
         });
   }
 
+  /// A response whose code is not NOERROR.
+  private static final class ErrorResponse extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final int rcode;
+
+    ErrorResponse(int opcode, int rcode) {
+      super(Opcode.string(opcode) + " gets " + Rcode.string(rcode));
+      this.rcode = rcode;
+    }
+  }
+
+  static boolean isRefusal(Throwable failure) {
+    return cause(failure) instanceof ErrorResponse response && response.rcode == Rcode.REFUSED;
+  }
+
+  private static Throwable cause(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+
   static String reason(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = cause(failure);
     return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
   }
 }

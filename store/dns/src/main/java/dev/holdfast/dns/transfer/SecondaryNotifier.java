@@ -1,13 +1,15 @@
 package dev.holdfast.dns.transfer;
 
 import dev.holdfast.contract.RepeatedWork;
+import dev.holdfast.dns.lookup.SignedZones;
+import dev.holdfast.dns.transfer.Secondary.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Sends NOTIFY (RFC 1996) to the secondaries of each zone that changes, and asks them for their
-/// serials until they have the current one.
+/// serials until they have the current one. [ZoneCopy] judges the answers.
 ///
 /// There is one entry for each zone and secondary, so changes merge while a message waits. NOTIFY
 /// is repeated with growing pauses.
@@ -42,12 +44,14 @@ public final class SecondaryNotifier implements AutoCloseable {
   /// Secondaries that are up to date are polled at most ten times per second in total.
   private static final long IDLE_NANOS_PER_ENTRY = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private static final String FOREIGN =
-      "it answers with a copy that the nodes have not signed, and its serial keeps it from copying theirs; force a transfer there";
+  /// A query normally follows an acknowledged NOTIFY. If the zone never rests or NOTIFY keeps
+  /// failing, a query goes out together with a NOTIFY after this time.
+  private static final long MAX_UNASKED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Supplier<Zones> zones;
   private final BooleanSupplier active;
   private final Function<DomainName, List<SecondaryAddress>> secondaries;
+  private final Function<DomainName, Optional<Serial>> catalogLimit;
   private final SecondaryClient client;
   private final Map<String, Entry> entries = new TreeMap<>();
   private final TreeSet<Entry> due =
@@ -59,14 +63,18 @@ public final class SecondaryNotifier implements AutoCloseable {
 
   /// @param active whether this node is the one that notifies; others do nothing
   /// @param secondaries the addresses to notify of a zone
+  /// @param catalogLimit for the catalog zone, the highest serial that a node can have given it;
+  ///   empty for other zones
   public SecondaryNotifier(
       Supplier<Zones> zones,
       BooleanSupplier active,
       Function<DomainName, List<SecondaryAddress>> secondaries,
+      Function<DomainName, Optional<Serial>> catalogLimit,
       SecondaryClient client) {
     this.zones = zones;
     this.active = active;
     this.secondaries = secondaries;
+    this.catalogLimit = catalogLimit;
     this.client = client;
     this.thread = RepeatedWork.thread("notifying secondaries", () -> !closed, this::run);
   }
@@ -74,19 +82,18 @@ public final class SecondaryNotifier implements AutoCloseable {
   /// One zone at one secondary.
   private static final class Entry {
     private final String id;
-    private final SecondaryAddress address;
-    private Zone zone;
-    private Optional<Serial> seen = Optional.empty();
-    private List<Integer> signers = List.of();
-    private String problem = "";
+    private final ZoneCopy copy;
+    private SecondaryAddress address;
     private boolean notify;
     private int attempts;
     private long due;
-    private long behindSince;
 
-    Entry(Zone zone, SecondaryAddress address) {
+    /// When the last query was sent, or when the copy was last current.
+    private long asked;
+
+    Entry(Zone zone, SecondaryAddress address, long now) {
       this.id = id(zone.name(), address);
-      this.zone = zone;
+      this.copy = new ZoneCopy(zone, now);
       this.address = address;
     }
 
@@ -97,25 +104,30 @@ public final class SecondaryNotifier implements AutoCloseable {
     long due() {
       return due;
     }
-
-    boolean isCurrent() {
-      return seen.filter(serial -> !zone.serial().isAfter(serial)).isPresent() && !isForeign();
-    }
-
-    /// Whether the secondary keeps a copy from elsewhere, because its serial is not behind.
-    boolean isForeign() {
-      if (zone.signing().isEmpty()
-          || seen.filter(serial -> !zone.serial().isAfter(serial)).isEmpty()) {
-        return false;
-      }
-      return seen.get().isAfter(zone.serial())
-          || !signers.contains(zone.signing().get().zsk().active().dnskey().tag());
-    }
   }
 
   public SecondaryNotifier start() {
     thread.start();
     return this;
+  }
+
+  /// Reads the secondaries of all zones again. Those that stay keep their state.
+  public synchronized void reconfigure() {
+    for (Entry entry : List.copyOf(entries.values())) {
+      DomainName apex = entry.copy.zone().name();
+      Optional<SecondaryAddress> listed =
+          secondaries.apply(apex).stream()
+              .filter(address -> Entry.id(apex, address).equals(entry.id))
+              .findFirst();
+      if (listed.isEmpty()) {
+        remove(entry.id);
+      } else if (!listed.get().equals(entry.address)) {
+        entry.address = listed.get();
+        entry.attempts = 0;
+        schedule(entry, System.nanoTime());
+      }
+    }
+    last.all().forEach(zone -> changed(zone.name(), Optional.of(zone), System.nanoTime()));
   }
 
   private void run() {
@@ -152,26 +164,29 @@ public final class SecondaryNotifier implements AutoCloseable {
     for (SecondaryAddress address : secondaries.apply(apex)) {
       String id = Entry.id(apex, address);
       if (zone.isEmpty()) {
-        Entry removed = entries.remove(id);
-        if (removed != null) {
-          due.remove(removed);
-        }
+        remove(id);
         continue;
       }
       Entry entry = entries.get(id);
       if (entry == null) {
-        entry = new Entry(zone.get(), address);
-        entry.behindSince = now;
+        entry = new Entry(zone.get(), address, now);
         entries.put(id, entry);
         schedule(entry, now);
-      } else if (!entry.zone.serial().equals(zone.get().serial())) {
-        entry.behindSince = entry.isCurrent() ? now : entry.behindSince;
-        entry.zone = zone.get();
+      } else if (!entry.copy.zone().serial().equals(zone.get().serial())) {
+        entry.asked = entry.copy.state() == State.CURRENT ? now : entry.asked;
+        entry.copy.changed(zone.get(), now);
         long soon = now + FOLLOWER_LAG_NANOS;
         schedule(entry, entry.notify ? Math.min(entry.due, soon) : soon);
         entry.notify = true;
         entry.attempts = 0;
       }
+    }
+  }
+
+  private void remove(String id) {
+    Entry removed = entries.remove(id);
+    if (removed != null) {
+      due.remove(removed);
     }
   }
 
@@ -183,16 +198,18 @@ public final class SecondaryNotifier implements AutoCloseable {
 
   private void send(Entry entry, long now) {
     schedule(entry, now + pause(entry));
+    Zone zone = entry.copy.zone();
+    boolean ask = !entry.notify || now - entry.asked > MAX_UNASKED_NANOS;
     if (entry.notify) {
       entry.notify = false;
       nextNotify = Math.max(nextNotify, now - TimeUnit.SECONDS.toNanos(1)) + BETWEEN_NOTIFIES_NANOS;
       client
-          .notify(entry.zone, entry.address)
-          .whenComplete((_, failure) -> notified(entry, failure));
-    } else {
-      client
-          .soa(entry.zone, entry.address)
-          .whenComplete((soa, failure) -> answered(entry, soa, failure));
+          .notify(zone, entry.address)
+          .whenComplete((_, failure) -> notified(entry, zone.serial(), failure));
+    }
+    if (ask) {
+      entry.asked = now;
+      client.soa(zone, entry.address).whenComplete((soa, failure) -> answered(entry, soa, failure));
     }
   }
 
@@ -201,14 +218,17 @@ public final class SecondaryNotifier implements AutoCloseable {
     return Math.min(MAX_PAUSE_NANOS, FIRST_PAUSE_NANOS << entry.attempts);
   }
 
-  private synchronized void notified(Entry entry, Throwable failure) {
-    if (entries.get(entry.id) != entry) {
+  private synchronized void notified(Entry entry, Serial serial, Throwable failure) {
+    if (entries.get(entry.id) != entry || entry.copy.state() == State.CURRENT) {
       return;
     }
     if (failure != null) {
-      entry.problem = SecondaryClient.reason(failure);
+      entry.copy.notifyFailed(SecondaryClient.reason(failure), System.nanoTime());
       entry.notify = true;
-    } else if (!entry.notify) {
+      return;
+    }
+    entry.copy.notified(serial);
+    if (!entry.notify) {
       schedule(entry, System.nanoTime() + FIRST_PAUSE_NANOS);
     }
   }
@@ -218,38 +238,61 @@ public final class SecondaryNotifier implements AutoCloseable {
     if (entries.get(entry.id) != entry) {
       return;
     }
+    long now = System.nanoTime();
+    Optional<Serial> limit = catalogLimit.apply(entry.copy.zone().name());
     if (failure != null) {
-      entry.problem = SecondaryClient.reason(failure);
+      boolean refusedCatalog = limit.isPresent() && SecondaryClient.isRefusal(failure);
+      entry.copy.queryFailed(SecondaryClient.reason(failure), refusedCatalog, now);
+      // Knot may acknowledge a NOTIFY and ignore it, and here no serial would reveal that.
+      entry.notify |= refusedCatalog;
       return;
     }
-    entry.problem = "";
-    entry.seen = Optional.of(soa.serial());
-    entry.signers = soa.signers();
-    if (!entry.isCurrent()) {
-      entry.notify = true;
-    } else if (!entry.notify) {
+    entry.copy.answered(soa, limit, now);
+    entry.notify = entry.copy.state() == State.BEHIND;
+    if (entry.copy.state() == State.CURRENT) {
       entry.attempts = 0;
-      long idle = Math.max(MAX_PAUSE_NANOS, IDLE_NANOS_PER_ENTRY * entries.size());
-      schedule(entry, System.nanoTime() + idle);
+      schedule(entry, now + Math.max(MAX_PAUSE_NANOS, IDLE_NANOS_PER_ENTRY * entries.size()));
     }
   }
 
   /// All zones at all secondaries; none while this node is not the one that notifies.
   public synchronized List<Secondary> secondaries() {
     long now = System.nanoTime();
+    Map<DomainName, Serial> raised = raisedSerials();
     List<Secondary> all = new ArrayList<>(entries.size());
     for (Entry entry : entries.values()) {
+      ZoneCopy copy = entry.copy;
+      State state = copy.state();
       all.add(
           new Secondary(
-              entry.zone.name(),
+              copy.zone().name(),
               entry.address.address(),
-              entry.zone.serial(),
-              entry.seen,
-              Duration.ofNanos(entry.isCurrent() ? 0 : now - entry.behindSince),
-              entry.problem.isEmpty() && entry.isForeign() ? FOREIGN : entry.problem,
-              entry.isForeign()));
+              copy.zone().serial(),
+              copy.serial(),
+              state,
+              copy.delay(now),
+              copy.problem(),
+              Optional.ofNullable(state.isStuck() ? raised.get(copy.zone().name()) : null)));
     }
     return all;
+  }
+
+  /// For each zone with stuck copies, the first serial after all of them. The serial of the catalog
+  /// cannot be set, nor that of a zone whose SOA record was signed elsewhere.
+  private Map<DomainName, Serial> raisedSerials() {
+    Map<DomainName, Serial> raised = new HashMap<>();
+    for (Entry entry : entries.values()) {
+      Zone zone = entry.copy.zone();
+      if (entry.copy.state().isStuck()
+          && catalogLimit.apply(zone.name()).isEmpty()
+          && !SignedZones.hasSignatures(zone)) {
+        Serial next = entry.copy.serial().orElseThrow().next();
+        if (next.isAfter(zone.serial())) {
+          raised.merge(zone.name(), next, (one, other) -> one.isAfter(other) ? one : other);
+        }
+      }
+    }
+    return raised;
   }
 
   @Override

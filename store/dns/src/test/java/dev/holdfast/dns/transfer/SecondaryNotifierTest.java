@@ -13,6 +13,7 @@ import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.signing.Stage;
 import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.net.InetAddress;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,17 +35,20 @@ import org.xbill.DNS.Section;
 class SecondaryNotifierTest {
 
   private final AtomicReference<Zones> zones = new AtomicReference<>(atSerial(1));
+  private final AtomicReference<List<SecondaryAddress>> listed = new AtomicReference<>();
   private RecordingSecondary secondary;
   private SecondaryNotifier notifier;
 
   @BeforeEach
   void start() throws Exception {
     secondary = new RecordingSecondary(1);
+    list(secondary);
     notifier =
         new SecondaryNotifier(
                 zones::get,
                 () -> true,
-                _ -> List.of(new SecondaryAddress(secondary.address(), Optional.empty())),
+                _ -> listed.get(),
+                _ -> Optional.empty(),
                 new SecondaryClient(List.of(InetAddress.getLoopbackAddress()), TsigKeys.NONE))
             .start();
     await()
@@ -55,6 +60,11 @@ class SecondaryNotifierTest {
   void close() {
     notifier.close();
     secondary.close();
+  }
+
+  private void list(RecordingSecondary... all) {
+    listed.set(
+        Stream.of(all).map(it -> new SecondaryAddress(it.address(), Optional.empty())).toList());
   }
 
   private static Zones atSerial(int serial) {
@@ -93,6 +103,41 @@ class SecondaryNotifierTest {
         .until(() -> notifier.secondaries().getFirst().behind().isZero());
   }
 
+  @Test
+  void followsAChangedListOfSecondaries() throws Exception {
+    try (RecordingSecondary added = new RecordingSecondary(1)) {
+      list(secondary, added);
+      notifier.reconfigure();
+      assertThat(notifier.secondaries())
+          .hasSize(2)
+          .filteredOn(it -> it.address().equals(secondary.address()))
+          .extracting(Secondary::state)
+          .containsExactly(Secondary.State.CURRENT);
+
+      list(added);
+      notifier.reconfigure();
+      assertThat(notifier.secondaries())
+          .extracting(Secondary::address)
+          .containsExactly(added.address());
+    }
+  }
+
+  @Test
+  void proposesOneSerialThatIsAfterThoseOfAllSecondaries() throws Exception {
+    try (RecordingSecondary near = new RecordingSecondary(50);
+        RecordingSecondary far = new RecordingSecondary(2026120100)) {
+      list(near, far);
+      notifier.reconfigure();
+
+      await()
+          .atMost(TestTimeouts.WAIT)
+          .untilAsserted(() ->
+              assertThat(notifier.secondaries())
+                  .extracting(Secondary::raiseTo)
+                  .containsOnly(Optional.of(Serial.of(2026120101))));
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {2, 2026010100})
   void aSecondaryWithoutTheSignaturesIsNotCurrentWhateverItsSerial(int serial) {
@@ -110,7 +155,7 @@ class SecondaryNotifierTest {
     Secondary copy =
         await()
             .atMost(TestTimeouts.WAIT)
-            .until(() -> notifier.secondaries().getFirst(), Secondary::foreign);
+            .until(() -> notifier.secondaries().getFirst(), it -> it.state().isStuck());
     assertThat(copy.behind()).isPositive();
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.holdfast.access.Area;
 import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.dns.signer.ClusterSecret;
+import dev.holdfast.dns.transfer.Secondary;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.controls.Permissions;
@@ -28,6 +29,7 @@ import dev.holdfast.server.journal.JournalCopy;
 import dev.holdfast.server.privatezone.PrivateZoneMonitor;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.translation.control.FreezeMessages;
+import dev.holdfast.server.translation.zone.SecondaryMessages;
 import dev.holdfast.server.update.UpdateReports;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.ConfirmRequest;
@@ -59,6 +61,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
       JournalCopy journalCopy,
       PrivateZoneMonitor privateZones,
       UpdateReports updates,
+      Supplier<List<Secondary>> secondaries,
       Supplier<Map<String, Long>> dnsReplies,
       ExpiryMonitor expiries,
       DriftMonitor drift,
@@ -118,6 +121,7 @@ public final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplB
     if (CallerInterceptor.identity() instanceof Identity.Node
         || Permissions.mayRead(state, CallerInterceptor.name(), Area.store())) {
       node.privateZones().addTo(status);
+      status.addAllSecondaryDifferences(SecondaryMessages.lasting(node.secondaries().get()));
     }
     replica
         .failedEntry()

@@ -1,5 +1,6 @@
 package dev.holdfast.server.metrics;
 
+import dev.holdfast.dns.transfer.Secondary.State;
 import dev.holdfast.dns.transfer.SecondaryNotifier;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,8 +19,16 @@ public final class SecondaryMeter {
     Gauge.builder(
             "holdfast.secondary.zones.behind",
             notifier,
-            it -> it.secondaries().stream().filter(one -> !one.behind().isZero()).count())
+            it -> it.secondaries().stream().filter(one -> !one.state().isFine()).count())
         .description("Copies of zones at secondaries that are not known to have the current serial")
+        .register(registry);
+    Gauge.builder(
+            "holdfast.secondary.zones.ahead",
+            notifier,
+            it -> it.secondaries().stream().filter(one -> one.state() == State.AHEAD).count())
+        .description(
+            "Copies of zones at secondaries whose serial is ahead of the zone's, so that they get no"
+                + " changes. They also count as behind")
         .register(registry);
     Gauge.builder(
             "holdfast.secondary.delay.max",
@@ -30,7 +39,8 @@ public final class SecondaryMeter {
                     .max()
                     .orElse(0))
         .baseUnit("seconds")
-        .description("Longest time for which the copy of a zone at a secondary has been behind")
+        .description(
+            "Longest time for which the copy of a zone at a secondary has been behind, ahead or unknown")
         .register(registry);
   }
 }

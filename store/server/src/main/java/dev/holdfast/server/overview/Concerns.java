@@ -65,6 +65,7 @@ final class Concerns {
       case CONCERN_KIND_ROLL_OUT -> "rollout show";
       case CONCERN_KIND_SIGNING -> "zone signing ZONE";
       case CONCERN_KIND_UPDATES -> "status --output json";
+      case CONCERN_KIND_SECONDARY -> "zone secondaries";
       case CONCERN_KIND_EXPIRY -> "status --expiries";
       case CONCERN_KIND_PLAN -> "plan list --state sealed";
       case CONCERN_KIND_DRAIN -> "drains";

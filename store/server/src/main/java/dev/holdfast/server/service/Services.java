@@ -226,6 +226,7 @@ public final class Services {
         node.journalCopy(),
         node.privateZones(),
         node.updates(),
+        node.secondaries(),
         node.dnsReplies(),
         node.expiries(),
         node.drift(),

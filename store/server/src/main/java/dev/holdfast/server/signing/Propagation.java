@@ -82,7 +82,8 @@ final class Propagation {
     return copies.get().getOrDefault(zone.name(), List.of()).stream()
         .filter(copy -> copy.address().equals(address))
         .filter(copy ->
-            zone.signing().isEmpty() || (!copy.foreign() && !serial.isAfter(copy.current())))
+            zone.signing().isEmpty()
+                || (!copy.state().isStuck() && !serial.isAfter(copy.current())))
         .anyMatch(copy -> copy.serial().filter(held -> !serial.isAfter(held)).isPresent());
   }
 

@@ -26,7 +26,7 @@ import org.pcollections.TreePSet;
 ///
 /// Its serial is the store's revision at which this node saw the list change, or at which the node
 /// started. Two nodes can have different serials for the same list, but a higher serial never has
-/// an older list.
+/// an older list. A store that has never had a zone has an empty catalog.
 public final class CatalogZone {
 
   private static final RecordType PTR = new RecordType(12);
@@ -48,7 +48,7 @@ public final class CatalogZone {
   /// The newest revision that was seen: another thread may come late with an older state.
   private long seen;
 
-  private volatile View view = new View(Zones.NONE, Zones.NONE);
+  private volatile View view;
 
   /// @param with the zones of the store together with the catalog
   private record View(Zones store, Zones with) {}
@@ -60,6 +60,7 @@ public final class CatalogZone {
         SortedTable.<DomainName, Endpoint>empty()
             .plus(name, endpoint(RecordType.NS, INVALID.toWire()))
             .plus(below("version"), endpoint(TXT, new byte[] {1, '2'}));
+    this.view = view(Zones.NONE);
   }
 
   /// All zones of `state` together with the catalog, unless the store has a zone of that name.
@@ -75,13 +76,18 @@ public final class CatalogZone {
     }
     seen = state.revision();
     long step = state.revision() >> REVISIONS_PER_STEP_BITS << REVISIONS_PER_STEP_BITS;
-    if (zones.apexes() != listed.apexes()) {
+    if (listed == Zones.NONE || zones.apexes() != listed.apexes()) {
       listed.byName().differences(zones.byName(), this::changed);
       apexes = zones.apexes().plus(name);
       revision = state.revision();
     }
     revision = Math.max(revision, step);
     listed = zones;
+    view = view(zones);
+    return view.with();
+  }
+
+  private View view(Zones zones) {
     Zones with =
         zones.find(name).isPresent()
             ? zones
@@ -91,8 +97,13 @@ public final class CatalogZone {
                 zones.aliases(),
                 zones.hosts(),
                 zones.deleted());
-    view = new View(zones, with);
-    return with;
+    return new View(zones, with);
+  }
+
+  /// The serial that a node gives the catalog at `revision`. No serial is 0, so revision 0 gets the
+  /// serial before 1, and secondaries notice a zone that is created at revision 1.
+  static Serial serialAt(long revision) {
+    return Serial.of(revision == 0 ? 0xffff_ffffL : revision & 0xffff_ffffL);
   }
 
   private void changed(DomainName apex, Optional<Zone> before, Optional<Zone> after) {
@@ -107,13 +118,7 @@ public final class CatalogZone {
 
   private Zone zone() {
     return Zone.of(
-        name,
-        SOA,
-        Serial.of(revision & 0xffff_ffffL),
-        0,
-        FloorsBelow.NONE,
-        ZoneSettings.DEFAULT,
-        members);
+        name, SOA, serialAt(revision), 0, FloorsBelow.NONE, ZoneSettings.DEFAULT, members);
   }
 
   private DomainName member(DomainName apex) {

@@ -5,15 +5,18 @@ import dev.holdfast.dns.transfer.SecondaryClient;
 import dev.holdfast.dns.transfer.SecondaryNotifier;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.view.PrivateZones;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.ReplicaStatus;
 import dev.holdfast.server.config.ForZone;
 import dev.holdfast.server.config.KeyedAddress;
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zones;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -41,8 +44,19 @@ public final class Secondaries {
             zones,
             () -> replica.standing().role() == ReplicaStatus.Role.LEADER,
             secondaries::of,
+            zone -> catalogLimit(config, replica.applied().state(), zone),
             new SecondaryClient(own.stream().map(InetSocketAddress::getAddress).toList(), keys));
     return secondaries.addresses.isEmpty() ? notifier : notifier.start();
+  }
+
+  /// A zone of the store takes the place of a catalog of the same name.
+  private static Optional<Serial> catalogLimit(NodeConfig config, State state, DomainName zone) {
+    return config
+        .dns()
+        .transfers()
+        .catalog()
+        .filter(catalog -> catalog.equals(zone) && state.zones().find(zone).isEmpty())
+        .map(_ -> CatalogZone.serialAt(state.revision()));
   }
 
   /// The zones that this node answers for: those of the store, and the catalog if there is one.

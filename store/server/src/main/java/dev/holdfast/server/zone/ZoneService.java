@@ -22,6 +22,7 @@ import dev.holdfast.server.read.Pagination;
 import dev.holdfast.server.read.ReadState;
 import dev.holdfast.server.read.Reads;
 import dev.holdfast.server.read.ResponseHeaders;
+import dev.holdfast.server.translation.zone.SecondaryMessages;
 import dev.holdfast.server.translation.zone.ZoneMessages;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.CreateZoneResponse;
@@ -214,7 +215,7 @@ public final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
   }
 
   private dev.holdfast.v1.Secondary message(Secondary one) {
-    dev.holdfast.v1.Secondary message = ZoneMessages.secondary(one);
+    dev.holdfast.v1.Secondary message = SecondaryMessages.message(one);
     return message.hasBehind() && message.getProblem().isEmpty()
         ? message.toBuilder().setProblem(SecondaryLimits.cause(one, changes.state())).build()
         : message;

@@ -33,9 +33,10 @@ class SecondaryLimitsTest {
           new InetSocketAddress("127.0.0.1", 53),
           new Serial(2),
           Optional.of(new Serial(1)),
+          Secondary.State.BEHIND,
           Duration.ofSeconds(9),
           "",
-          false);
+          Optional.empty());
 
   private State state = State.EMPTY;
 

@@ -47,9 +47,10 @@ class PropagationTest {
             address,
             Serial.of(notified),
             Optional.of(Serial.of(held)),
+            foreign ? Secondary.State.AHEAD : Secondary.State.CURRENT,
             Duration.ZERO,
             "",
-            foreign);
+            Optional.empty());
     Propagation propagation = new Propagation(_ -> List.of(address), () -> List.of(copy));
 
     assertThat(

@@ -57,6 +57,16 @@ class CatalogZoneTest {
   }
 
   @Test
+  void anEmptyStoreHasAnEmptyCatalogThatTheFirstZoneReplaces() {
+    assertThat(members(catalog.with(state))).isEmpty();
+    Serial empty = serial();
+
+    create("a.test.");
+
+    assertThat(serial().isAfter(empty)).isTrue();
+  }
+
+  @Test
   void listsCreatedAndDeletedZones() {
     create("a.test.");
     create("b.test.");

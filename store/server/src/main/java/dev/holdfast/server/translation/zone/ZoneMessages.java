@@ -1,11 +1,8 @@
 package dev.holdfast.server.translation.zone;
 
-import dev.holdfast.contract.TimeMessages;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.mapping.SoaMessages;
-import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.translation.control.FreezeMessages;
-import dev.holdfast.v1.Secondary;
 import dev.holdfast.v1.Zone;
 import java.util.Optional;
 
@@ -26,20 +23,6 @@ public final class ZoneMessages {
             .setSigned(zone.signing().isPresent());
     Optional.ofNullable(freezes.zones().get(zone.name()))
         .ifPresent(freeze -> message.setFreeze(FreezeMessages.zone(zone.name(), freeze)));
-    return message.build();
-  }
-
-  public static Secondary secondary(dev.holdfast.dns.transfer.Secondary one) {
-    Secondary.Builder message =
-        Secondary.newBuilder()
-            .setZone(one.zone().toString())
-            .setAddress(HostPort.of(one.address()).toString())
-            .setCurrentSerial(one.current().bits())
-            .setProblem(one.problem());
-    one.serial().ifPresent(serial -> message.setSerial(serial.bits()));
-    if (!one.behind().isZero()) {
-      message.setBehind(TimeMessages.message(one.behind()));
-    }
     return message.build();
   }
 }
