@@ -28,6 +28,10 @@ public final class ResponseWriter {
   private final NameWriter names;
   private DomainName lastOwner = DomainName.ROOT;
   private int lastOwnerAt = -1;
+
+  /// The class of the question, which all records of the response have too.
+  private int dnsClass;
+
   private boolean truncated;
   private boolean whole;
 
@@ -118,7 +122,8 @@ public final class ResponseWriter {
     }
     names.question(question.wire());
     message.u16(question.type());
-    message.u16(question.dnsClass());
+    dnsClass = question.dnsClass();
+    message.u16(dnsClass);
   }
 
   private void sections(Answer answer) {
@@ -152,7 +157,7 @@ public final class ResponseWriter {
     for (Rdata rdata : owned.rdata()) {
       owner(owned.owner());
       message.u16(set.type().code());
-      message.u16(Wire.CLASS_IN);
+      message.u16(dnsClass);
       message.u32(set.ttlSeconds());
       rdata(set.type().code(), rdata);
       if (message.overflowed()) {

@@ -50,6 +50,18 @@ public final class Responder {
   private final ResponseOptions options;
   private final RateLimit limit;
   private final SignedAnswers signed;
+  private final ServerIdentity identity;
+
+  /// For a server that hides its identity.
+  public Responder(
+      AnswerPolicy policy,
+      TsigVerifier tsig,
+      SignedAnswers signed,
+      RandomSource random,
+      ResponseOptions options,
+      RateLimit limit) {
+    this(policy, tsig, signed, random, options, limit, ServerIdentity.HIDDEN);
+  }
 
   /// @param random selects the address of a weighted set, and the first address of any other
   public Responder(
@@ -58,7 +70,9 @@ public final class Responder {
       SignedAnswers signed,
       RandomSource random,
       ResponseOptions options,
-      RateLimit limit) {
+      RateLimit limit,
+      ServerIdentity identity) {
+    this.identity = identity;
     this.policy = policy;
     this.tsig = tsig;
     this.signed = signed;
@@ -110,7 +124,9 @@ public final class Responder {
     Function<Answer, Reply.Message> message =
         answer -> reply(write(query, answer, cookies, choice, client, limit));
     Optional<SignedAnswers.Query> dnssecQuery = dnssecQuery(zones, query, choice);
-    if (dnssecQuery.isEmpty() || client.transport() != Transport.UDP || error(query).isPresent()) {
+    if (dnssecQuery.isEmpty()
+        || client.transport() != Transport.UDP
+        || withoutLookup(query).isPresent()) {
       return message.apply(answer(zones, query, choice));
     }
     Optional<Answer> ready = signed.cachedAnswer(dnssecQuery.get(), draw);
@@ -159,7 +175,8 @@ public final class Responder {
             RateLimit.group(
                 zones,
                 query.question().name(),
-                error(query).orElseGet(() -> unsigned(zones, query, RecordSet::flattened))));
+                withoutLookup(query)
+                    .orElseGet(() -> unsigned(zones, query, RecordSet::flattened))));
   }
 
   private Reply truncated(
@@ -195,15 +212,15 @@ public final class Responder {
   }
 
   private Answer answer(Zones zones, Request.Query query, ClientChoice choice) {
-    return error(query)
+    return withoutLookup(query)
         .or(() ->
             dnssecQuery(zones, query, choice).map(dnssecQuery -> signed.answer(dnssecQuery, draw)))
         .orElseGet(() -> draw.from(unsigned(zones, query, choice)));
   }
 
-  /// Returns the error for a query that is rejected before the lookup, or empty for any other
-  /// query.
-  private Optional<Answer> error(Request.Query query) {
+  /// Returns the answer that needs no zone, which is an error or the server's identity. It is empty
+  /// for any other query.
+  private Optional<Answer> withoutLookup(Request.Query query) {
     if (query.edns() instanceof Edns.Offered offered && offered.version() != EDNS_VERSION) {
       return Optional.of(Answer.bare(Rcode.BADVERS));
     }
@@ -212,7 +229,7 @@ public final class Responder {
       return Optional.of(Answer.bare(Rcode.FORMERR));
     }
     if (!question.isInternet()) {
-      return Optional.of(Answer.bare(Rcode.REFUSED));
+      return Optional.of(identity.answer(question));
     }
     if (question.type() == Lookup.NXNAME.code()) {
       return Optional.of(NO_RECORD_TYPE);

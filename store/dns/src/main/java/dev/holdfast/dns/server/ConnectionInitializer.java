@@ -4,6 +4,7 @@ import dev.holdfast.connection.OpenConnections;
 import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Transport;
+import dev.holdfast.record.Network;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -17,7 +18,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -39,8 +42,12 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
   private final Optional<Encryption> encryption;
   private final ConnectionLimits limits;
   private final OpenConnections open;
-  private final Proxies proxies;
   private final LogInterval refusals = new LogInterval();
+
+  /// The sender of each open connection.
+  private final Map<Channel, InetAddress> senders = new ConcurrentHashMap<>();
+
+  private volatile Proxies proxies;
 
   /// @param encryption empty for plain TCP
   ConnectionInitializer(
@@ -72,11 +79,27 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
     if (connection.isEmpty()) {
       return;
     }
+    // The sender is noted first, so that a concurrent change of the proxies cannot miss it.
+    senders.put(channel, address);
+    channel.closeFuture().addListener(_ -> senders.remove(channel));
     if (proxies.contains(address.getAddress())) {
       channel.pipeline().addLast(new ProxyHeaderDecoder(address, connection.get(), false));
     } else {
       serve(channel, client(channel, address, remote.getPort()), connection.get());
     }
+  }
+
+  /// Replaces the proxies, and closes the connections of each sender that has become a proxy or has
+  /// ceased to be one. Such a connection would otherwise keep the rights of the wrong address.
+  void useProxies(List<Network> networks) {
+    Proxies before = proxies;
+    Proxies after = new Proxies(networks, handler.listener());
+    proxies = after;
+    senders.forEach((channel, sender) -> {
+      if (before.contains(sender.getAddress()) != after.contains(sender.getAddress())) {
+        channel.eventLoop().execute(() -> closeAtOnce(channel));
+      }
+    });
   }
 
   /// Counts the connection for `address`, or closes it if there are too many.
@@ -163,31 +186,54 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
       int start = in.readerIndex();
       if (!context.channel().isOpen()) {
         in.skipBytes(in.readableBytes());
+      } else if (ProxyLine.mayBeginWith(in.getByte(start))) {
+        decodeVersion1(context, in);
       } else if (encryption.isPresent()
           && !isInsideTls
           && !ProxyHeader.mayBeginWith(in.getByte(start))) {
         encryption.get().addTo(context.channel(), proxy, 0);
         context.pipeline().addLast(new ProxyHeaderDecoder(proxy, ofProxy, true)).remove(this);
       } else if (in.readableBytes() >= ProxyHeader.FIXED_OCTETS) {
-        int length = ProxyHeader.length(ByteBufUtil.getBytes(in, start, ProxyHeader.FIXED_OCTETS));
-        if (length <= in.readableBytes()) {
-          accept(
-              context,
-              ByteBufUtil.getBytes(in.readSlice(length < 0 ? in.readableBytes() : length)));
-        }
+        decodeVersion2(context, in);
       }
     }
 
-    private void accept(ChannelHandlerContext context, byte[] octets) throws UnknownHostException {
-      Channel channel = context.channel();
-      ProxyHeader header = new ProxyHeader();
-      if (header.read(octets, octets.length, proxy.getAddress()) < 0) {
-        proxies.rejected(
-            encryption.isPresent() ? Transport.TLS : Transport.TCP, proxy.getAddress());
-        closeAtOnce(channel);
+    private void decodeVersion1(ChannelHandlerContext context, ByteBuf in) {
+      int end = in.bytesBefore(Math.min(in.readableBytes(), ProxyLine.MAX_OCTETS), (byte) '\n');
+      if (end >= 0) {
+        ProxyLine.client(ByteBufUtil.getBytes(in.readSlice(end + 1)))
+            .ifPresentOrElse(
+                client -> accept(context, client.getAddress(), client.getPort()),
+                () -> reject(context));
+      } else if (in.readableBytes() >= ProxyLine.MAX_OCTETS) {
+        in.skipBytes(in.readableBytes());
+        reject(context);
+      }
+    }
+
+    private void decodeVersion2(ChannelHandlerContext context, ByteBuf in)
+        throws UnknownHostException {
+      int length =
+          ProxyHeader.length(ByteBufUtil.getBytes(in, in.readerIndex(), ProxyHeader.FIXED_OCTETS));
+      if (length > in.readableBytes()) {
         return;
       }
-      InetAddress address = InetAddress.getByAddress(header.client());
+      byte[] octets = ByteBufUtil.getBytes(in.readSlice(length < 0 ? in.readableBytes() : length));
+      ProxyHeader header = new ProxyHeader();
+      if (header.read(octets, octets.length, proxy.getAddress()) < 0) {
+        reject(context);
+      } else {
+        accept(context, InetAddress.getByAddress(header.client()), header.port());
+      }
+    }
+
+    private void reject(ChannelHandlerContext context) {
+      proxies.rejected(encryption.isPresent() ? Transport.TLS : Transport.TCP, proxy.getAddress());
+      closeAtOnce(context.channel());
+    }
+
+    private void accept(ChannelHandlerContext context, InetAddress address, int port) {
+      Channel channel = context.channel();
       ofProxy.closed();
       admit(channel, address)
           .ifPresent(connection -> {
@@ -195,8 +241,8 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
             serve(
                 channel,
                 isInsideTls
-                    ? new Client(Transport.TLS, address, header.port())
-                    : client(channel, address, header.port()),
+                    ? new Client(Transport.TLS, address, port)
+                    : client(channel, address, port),
                 connection);
             context.pipeline().remove(this);
           });

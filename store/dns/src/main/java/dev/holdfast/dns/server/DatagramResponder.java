@@ -26,31 +26,32 @@ final class DatagramResponder {
   private final byte[] request = new byte[MAX_REQUEST_OCTETS];
   private final byte[] response = new byte[Transport.UDP_PAYLOAD_OCTETS];
   private final RequestHandler handler;
-  private final ZoneViews views;
-  private final CachedResponder[] cachedByView;
-  private final Proxies proxies;
   private final ProxyHeader proxyHeader = new ProxyHeader();
-
-  /// The responder for the view of the current client.
-  private CachedResponder cached;
-
+  private volatile Clients clients;
   private ReplyCounts counts;
   private TrafficSampler sampler;
   private Optional<CompletableFuture<Reply.Message>> pendingResponse = Optional.empty();
   private long lastNanos;
   private int clientPort;
 
-  /// @param cachedByView one for each of the `views`
-  DatagramResponder(
-      RequestHandler handler,
-      ZoneViews views,
-      List<CachedResponder> cachedByView,
-      Proxies proxies) {
+  DatagramResponder(RequestHandler handler, Clients clients) {
     this.handler = handler;
-    this.views = views;
-    this.cachedByView = cachedByView.toArray(CachedResponder[]::new);
-    this.cached = cachedByView.getFirst();
-    this.proxies = proxies;
+    this.clients = clients;
+  }
+
+  /// How the clients of one socket are told apart. A reload replaces all of it at once, so that no
+  /// request combines the views of one configuration with the caches of another.
+  ///
+  /// @param cachedByView one for each of the `views`
+  record Clients(ZoneViews views, List<CachedResponder> cachedByView, Proxies proxies) {
+    CachedResponder cached(byte[] client) {
+      return cachedByView.get(cachedByView.size() == 1 ? 0 : views.of(client).number());
+    }
+  }
+
+  /// May be called on any thread.
+  void use(Clients next) {
+    clients = next;
   }
 
   /// The buffer into which the socket copies the next request.
@@ -81,32 +82,33 @@ final class DatagramResponder {
   /// @param sender the client's address in 4 or 16 octets
   int respond(int length, byte[] sender, int port) {
     clientPort = port;
+    Clients known = clients;
     try {
-      return proxies.contains(sender) ? answerProxied(length, sender) : answer(length, sender);
+      return known.proxies().contains(sender)
+          ? answerProxied(known, length, sender)
+          : answer(known, length, sender);
     } catch (RuntimeException | Error bug) {
       handler.failed(Transport.UDP, bug);
       return 0;
     }
   }
 
-  private int answerProxied(int length, byte[] proxy) {
+  private int answerProxied(Clients known, int length, byte[] proxy) {
     int header = proxyHeader.read(request, length, proxy);
     if (header < 0) {
-      proxies.rejected(Transport.UDP, proxy);
+      known.proxies().rejected(Transport.UDP, proxy);
       return 0;
     }
     System.arraycopy(request, header, request, 0, length - header);
     clientPort = proxyHeader.port();
-    return answer(length - header, proxyHeader.client());
+    return answer(known, length - header, proxyHeader.client());
   }
 
-  private int answer(int length, byte[] sender) {
-    if (cachedByView.length > 1) {
-      cached = cachedByView[views.of(sender).number()];
-    }
+  private int answer(Clients known, int length, byte[] sender) {
+    CachedResponder cached = known.cached(sender);
     int octets = cached.respond(request, length, sender, response);
     if (octets != 0 && sampler.isDue()) {
-      sample(length, sender, octets);
+      sample(cached, length, sender, octets);
     }
     if (octets == CachedResponder.LIMITED) {
       return 0;
@@ -125,7 +127,7 @@ final class DatagramResponder {
   }
 
   /// Samples a request that the cache has answered. The handler samples all other requests.
-  private void sample(int length, byte[] sender, int octets) {
+  private void sample(CachedResponder cached, int length, byte[] sender, int octets) {
     Reply reply =
         octets == CachedResponder.LIMITED
             ? Reply.LIMITED

@@ -13,6 +13,7 @@ import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.view.ZoneViews;
+import dev.holdfast.record.Network;
 import dev.holdfast.zone.Zones;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
@@ -37,10 +38,6 @@ import java.util.function.Supplier;
 public final class DnsServer implements AutoCloseable {
 
   private static final long CLOSE_SECONDS = 5;
-
-  /// Compiled answers may take one sixteenth of the heap. A heap of 512 MiB holds the answers for
-  /// about 300 000 names.
-  private static final int HEAP_PARTS_FOR_ANSWERS = 16;
 
   private final EventLoopGroup threads;
   private final ServerSockets listening;
@@ -87,7 +84,8 @@ public final class DnsServer implements AutoCloseable {
       Signer signer,
       DnsServerListener listener,
       SocketKind sockets) {
-    SignedAnswers signed = new SignedAnswers(signer, new SignedZones(_ -> views.store()));
+    Supplier<Zones> store = views.storeSource();
+    SignedAnswers signed = new SignedAnswers(signer, new SignedZones(_ -> store.get()));
     Responder responder =
         new Responder(
             policy,
@@ -95,10 +93,9 @@ public final class DnsServer implements AutoCloseable {
             signed,
             RandomSource.RANDOM,
             options.responses(),
-            options.rateLimit());
+            options.rateLimit(),
+            options.identity());
     CountedZones counted = new CountedZones();
-    List<AnswerCache> caches = caches(views, counted);
-    Proxies proxies = new Proxies(options.proxies(), listener);
     RequestHandler handler =
         new RequestHandler(
             views, responder, options.updates(), options.transfers(), listener, counted);
@@ -118,9 +115,7 @@ public final class DnsServer implements AutoCloseable {
         new ServerSockets(
             options,
             handler,
-            () ->
-                new DatagramResponder(
-                    handler, views, caches.stream().map(cached).toList(), proxies),
+            new DatagramResponders(handler, counted, cached, views, options.proxies()),
             sockets,
             threads);
     DnsServer server = new DnsServer(threads, listening);
@@ -134,15 +129,10 @@ public final class DnsServer implements AutoCloseable {
     }
   }
 
-  /// One cache for each view, so that no client gets an answer that was compiled for another view.
-  /// The public view has half of the memory, however many others there are.
-  private static List<AnswerCache> caches(ZoneViews views, CountedZones counted) {
-    int others = views.all().size() - 1;
-    long bytes = Runtime.getRuntime().maxMemory() / HEAP_PARTS_FOR_ANSWERS / (others == 0 ? 1 : 2);
-    return views.all().stream()
-        .map(view ->
-            new AnswerCache(view.zones(), view.number() == 0 ? bytes : bytes / others, counted))
-        .toList();
+  /// Answers all later requests with these views and proxies. The answer caches start empty.
+  /// `views` must have the same store as before.
+  public synchronized void reconfigure(ZoneViews views, List<Network> proxies) {
+    listening.reconfigure(views, proxies);
   }
 
   /// The bound addresses with their actual ports, in the order of the options.
@@ -180,7 +170,9 @@ public final class DnsServer implements AutoCloseable {
         new WriteBufferWaterMark(1 << 14, 1 << 16);
 
     private final SocketKind sockets;
-    private final Supplier<DatagramResponder> responders;
+    private final RequestHandler handler;
+    private final DatagramResponders responders;
+    private final List<ConnectionInitializer> initializers = new ArrayList<>();
     private final ServerBootstrap tcpListener;
     private final ExecutorService handshakes =
         Executors.newSingleThreadExecutor(
@@ -190,14 +182,14 @@ public final class DnsServer implements AutoCloseable {
     private final boolean mayComeLater;
     private final List<Runnable> closeActions = new ArrayList<>();
 
-    /// @param responders creates a responder for each UDP socket
     ServerSockets(
         DnsServerOptions options,
         RequestHandler handler,
-        Supplier<DatagramResponder> responders,
+        DatagramResponders responders,
         SocketKind sockets,
         EventLoopGroup threads) {
       this.sockets = sockets;
+      this.handler = handler;
       this.responders = responders;
       datagramSockets = sockets.datagramSockets(options.threads());
       tcpListener =
@@ -208,7 +200,7 @@ public final class DnsServer implements AutoCloseable {
               .option(ChannelOption.SO_BACKLOG, BACKLOG)
               .childOption(ChannelOption.TCP_NODELAY, true)
               .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, CONNECTION_WATER_MARK)
-              .childHandler(new ConnectionInitializer(handler, options, Optional.empty()));
+              .childHandler(initializer(options, Optional.empty()));
       mayComeLater = options.addressesMayComeLater();
       if (mayComeLater && sockets == SocketKind.EPOLL) {
         tcpListener.option(EpollChannelOption.IP_FREEBIND, true);
@@ -220,8 +212,20 @@ public final class DnsServer implements AutoCloseable {
                   tcpListener
                       .clone()
                       .childHandler(
-                          new ConnectionInitializer(
-                              handler, options, Optional.of(new Encryption(tls, handshakes)))));
+                          initializer(options, Optional.of(new Encryption(tls, handshakes)))));
+    }
+
+    private ConnectionInitializer initializer(
+        DnsServerOptions options, Optional<Encryption> encryption) {
+      ConnectionInitializer initializer = new ConnectionInitializer(handler, options, encryption);
+      initializers.add(initializer);
+      return initializer;
+    }
+
+    void reconfigure(ZoneViews views, List<Network> proxies) {
+      initializers.forEach(initializer -> initializer.useProxies(proxies));
+      handler.useViews(views);
+      responders.reconfigure(views, proxies);
     }
 
     /// Listens on `address` over UDP and TCP, and returns the address with its actual port.
@@ -266,7 +270,7 @@ public final class DnsServer implements AutoCloseable {
     private InetSocketAddress openDatagrams(InetSocketAddress address) {
       try {
         DatagramSocket socket =
-            sockets.datagrams(address, datagramSockets > 1, mayComeLater, responders.get());
+            sockets.datagrams(address, datagramSockets > 1, mayComeLater, responders.create());
         closeActions.add(socket::close);
         return socket.address();
       } catch (IOException failed) {

@@ -2,6 +2,7 @@ package dev.holdfast.dns.server;
 
 import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.ResponseOptions;
+import dev.holdfast.dns.responder.ServerIdentity;
 import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.update.UpdateHandler;
 import dev.holdfast.record.Network;
@@ -29,7 +30,8 @@ public record DnsServerOptions(
     Optional<TransferResponder> transfers,
     Optional<DnsServerTls> tls,
     boolean addressesMayComeLater,
-    List<Network> proxies) {
+    List<Network> proxies,
+    ServerIdentity identity) {
 
   public DnsServerOptions {
     addresses = List.copyOf(addresses);
@@ -60,6 +62,7 @@ public record DnsServerOptions(
     private Optional<DnsServerTls> tls = Optional.empty();
     private boolean addressesMayComeLater;
     private List<Network> proxies = List.of();
+    private ServerIdentity identity = ServerIdentity.HIDDEN;
 
     private Builder(List<InetSocketAddress> addresses) {
       this.addresses = addresses;
@@ -110,6 +113,11 @@ public record DnsServerOptions(
       return this;
     }
 
+    public Builder identity(ServerIdentity identity) {
+      this.identity = identity;
+      return this;
+    }
+
     public DnsServerOptions build() {
       return new DnsServerOptions(
           addresses,
@@ -121,7 +129,8 @@ public record DnsServerOptions(
           transfers,
           tls,
           addressesMayComeLater,
-          proxies);
+          proxies,
+          identity);
     }
   }
 }

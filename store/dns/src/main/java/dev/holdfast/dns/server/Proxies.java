@@ -8,7 +8,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The senders whose requests begin with a [ProxyHeader].
+/// The senders whose requests begin with a [ProxyHeader], or over a connection with a [ProxyLine].
 ///
 /// Their requests without a header get no response. A proxy usually stands in a trusted network, so
 /// one that omits the header by mistake would otherwise open the private zones to all its clients.
@@ -37,7 +37,7 @@ final class Proxies {
     listener.ignored(transport);
     if (rejections.permitsLine()) {
       LOG.warn(
-          "ignored a request over {} from {}, which is in dns.proxies, because it has no valid header of the PROXY protocol 2. Enable that protocol in the proxy.",
+          "ignored a request over {} from {}, which is in dns.proxies, because it has no valid header of the PROXY protocol. Enable version 2 in the proxy; over TCP and TLS, version 1 works too.",
           transport,
           Network.addressText(Rdata.of(proxy)));
     }

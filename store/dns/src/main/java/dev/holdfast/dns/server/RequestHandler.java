@@ -22,7 +22,6 @@ final class RequestHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
 
-  private final ZoneViews views;
   private final Responder responder;
   private final Optional<UpdateHandler> updates;
   private final Optional<TransferResponder> transfers;
@@ -34,6 +33,7 @@ final class RequestHandler {
   private final ReplyCounts lateCounts;
 
   private final LogInterval failureLog = new LogInterval();
+  private volatile ZoneViews views;
 
   RequestHandler(
       ZoneViews views,
@@ -56,6 +56,10 @@ final class RequestHandler {
           listener.counts(ofThread);
           return ofThread;
         });
+  }
+
+  void useViews(ZoneViews next) {
+    views = next;
   }
 
   /// The counts of this thread.

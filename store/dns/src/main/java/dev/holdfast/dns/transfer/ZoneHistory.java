@@ -14,6 +14,7 @@ import dev.holdfast.zone.Zones;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,10 @@ public final class ZoneHistory {
 
   private final Map<DomainName, ArrayDeque<Change>> changes = new HashMap<>();
   private final ArrayDeque<Change> oldestFirst = new ArrayDeque<>();
+
+  /// The zones whose next change is not remembered. See [#forget].
+  private final Set<DomainName> interrupted = new HashSet<>();
+
   private Zones last = Zones.NONE;
   private long entries;
 
@@ -52,6 +57,16 @@ public final class ZoneHistory {
   /// Remembers the changes that follow the version sent in a transfer.
   void begin(DomainName apex) {
     transferred.add(apex);
+  }
+
+  /// Forgets all versions up to and including the current one, so that the next transfer of each
+  /// zone is a full one. When the private zones change, a client's copy may differ from the version
+  /// that has its serial, and old changes may hold records that the client must not get.
+  public synchronized void forget() {
+    changes.clear();
+    oldestFirst.clear();
+    entries = 0;
+    interrupted.addAll(last.apexes());
   }
 
   /// One change of a zone, with the state before it.
@@ -116,6 +131,7 @@ public final class ZoneHistory {
     if (before.isEmpty() || after.isEmpty()) {
       changes.remove(apex);
       transferred.remove(apex);
+      interrupted.remove(apex);
       return;
     }
     if (!transferred.contains(apex) && !hasSecondaries.test(apex)) {
@@ -123,7 +139,7 @@ public final class ZoneHistory {
     }
     Zone from = before.get();
     Zone to = after.get();
-    if (from.serial().equals(to.serial())) {
+    if (from.serial().equals(to.serial()) || interrupted.remove(apex)) {
       return;
     }
     Names names = new Names();

@@ -44,6 +44,12 @@ public final class ZoneViews {
     return store.get();
   }
 
+  /// The source of [#store], for an owner that outlives these views and must not keep them in
+  /// memory.
+  public Supplier<Zones> storeSource() {
+    return store;
+  }
+
   /// The views in the order of their numbers. The first has only the public zones.
   public List<ZoneView> all() {
     return all;

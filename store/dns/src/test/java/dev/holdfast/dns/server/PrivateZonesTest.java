@@ -261,6 +261,32 @@ class PrivateZonesTest {
     assertThat(changesSince(3)).contains("192.0.2.8").doesNotContain("10.0.0.");
   }
 
+  @Test
+  void newViewsReplaceTheCachedAnswers() throws IOException {
+    server.reconfigure(ZoneViews.single(() -> zones), Proxied.LOOPBACK);
+    assertThat(addresses(outside, "db.lab.")).containsExactly("10.1.0.1");
+
+    server.reconfigure(new ZoneViews(() -> zones, PRIVATE, Optional.empty()), Proxied.LOOPBACK);
+
+    assertThat(addresses(inside, "db.lab.")).containsExactly("10.1.0.1");
+    assertThat(addresses(outside, "db.lab.")).isEmpty();
+    assertThat(outside.overTcp(Messages.query("db.lab. A")).getRcode()).isEqualTo(Rcode.REFUSED);
+  }
+
+  @Test
+  void aClientOfAForgottenVersionGetsTheWholeZoneOnce() throws IOException {
+    publish(zone("example.", PUBLIC));
+    put("www.example.", RecordType.A, "192.0.2.7");
+
+    history.forget();
+    assertThat(changesSince(1)).contains("stays");
+    put("www.example.", RecordType.A, "192.0.2.8");
+    put("www.example.", RecordType.A, "192.0.2.9");
+
+    assertThat(changesSince(2)).contains("stays");
+    assertThat(changesSince(3)).contains("192.0.2.9").doesNotContain("stays");
+  }
+
   private String changesSince(int serial) throws IOException {
     Message query = Messages.query("example. IXFR");
     query.addRecord(

@@ -11,7 +11,9 @@ import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.server.DnsClient.Connection;
 import dev.holdfast.dns.subnet.Varied;
 import dev.holdfast.dns.traffic.TrafficSampler;
+import dev.holdfast.dns.view.ZoneViews;
 import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zones;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -85,6 +88,82 @@ class ProxyProtocolTest {
         connection.send(query.toWire());
         assertThat(Varied.values(connection.receive())).containsExactly(address);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PROXY TCP4 10.0.0.1 127.0.0.1 12345 53, 192.0.2.1",
+    "PROXY TCP6 fd00::1 ::1 12345 53, 192.0.2.2",
+    "PROXY TCP6 ::ffff:10.0.0.1 ::ffff:127.0.0.1 12345 53, 192.0.2.1"
+  })
+  void aLineOfVersion1SelectsTheVariantOverTcp(String line, String address) throws IOException {
+    try (DnsServer server = start(options);
+        Connection whole = new Connection(server.addresses().getFirst());
+        Connection inPieces = new Connection(server.addresses().getFirst())) {
+      whole.sendRaw(Proxied.joined(line(line), Connection.framed(query.toWire())));
+      for (byte octet : line(line)) {
+        inPieces.sendRaw(new byte[] {octet});
+      }
+      inPieces.send(query.toWire());
+
+      assertThat(Varied.values(whole.receive())).containsExactly(address);
+      assertThat(Varied.values(inPieces.receive())).containsExactly(address);
+    }
+  }
+
+  @Test
+  void closesAConnectionWithAnInvalidLineOfVersion1() throws IOException {
+    List<String> invalid =
+        List.of(
+            "PROXY UNKNOWN",
+            "PROXY TCP4 fd00::1 ::1 12345 53",
+            "PROXY TCP4 10.1 127.0.0.1 12345 53",
+            "PROXY TCP4 10.0.0.256 127.0.0.1 12345 53",
+            "PROXY TCP6 face ::1 12345 53",
+            "PROXY TCP4 10.0.0.1 127.0.0.1 65536 53",
+            "PROXY TCP4 10.0.0.1 127.0.0.1 12345",
+            "PROXY TCP4 10.0.0.1 " + "1".repeat(ProxyLine.MAX_OCTETS) + " 12345 53");
+    try (DnsServer server = start(options)) {
+      for (String line : invalid) {
+        try (Connection connection = new Connection(server.addresses().getFirst())) {
+          connection.sendRaw(Proxied.joined(line(line), Connection.framed(query.toWire())));
+          assertThat(connection.isClosedByServer()).as(line).isTrue();
+        }
+      }
+      assertThat(counts.count("TCP ignored")).isEqualTo(invalid.size());
+      assertThat(counts.count("TCP A")).isZero();
+    }
+  }
+
+  private static byte[] line(String text) {
+    return (text + "\r\n").getBytes(StandardCharsets.US_ASCII);
+  }
+
+  @Test
+  void aChangeOfTheProxiesAppliesToUdpAndClosesTheAffectedConnections() throws IOException {
+    ZoneViews views = ZoneViews.single(() -> ZONES);
+    try (DnsServer server = start(options.proxies(List.of()));
+        Connection direct = new Connection(server.addresses().getFirst())) {
+      server.reconfigure(views, List.of(Network.of("10.0.0.9/32")));
+      direct.send(query.toWire());
+      assertThat(Varied.values(direct.receive())).containsExactly("192.0.2.3");
+
+      server.reconfigure(views, Proxied.LOOPBACK);
+      assertThat(direct.isClosedByServer()).isTrue();
+      assertThat(Varied.values(new Proxied(server, "10.0.0.1").overUdp(query)))
+          .containsExactly("192.0.2.1");
+
+      try (Connection ofProxy = new Connection(server.addresses().getFirst())) {
+        ofProxy.sendRaw(Proxied.header("10.0.0.1"));
+        ofProxy.send(query.toWire());
+        assertThat(Varied.values(ofProxy.receive())).containsExactly("192.0.2.1");
+
+        server.reconfigure(views, List.of());
+        assertThat(ofProxy.isClosedByServer()).isTrue();
+      }
+      byte[] datagram = DnsClient.overUdp(server.addresses().getFirst(), query.toWire());
+      assertThat(Varied.values(Messages.read(datagram))).containsExactly("192.0.2.3");
     }
   }
 
