@@ -1,5 +1,7 @@
 package dev.holdfast.agents.directory;
 
+import dev.holdfast.agents.planfile.layout.BindFile;
+import dev.holdfast.agents.planfile.layout.SkippedFile;
 import dev.holdfast.agents.planfile.layout.SplitZone;
 import dev.holdfast.record.DomainName;
 import java.nio.file.Files;
@@ -70,6 +72,7 @@ final class DirectoryLog {
     for (Path entry : entries) {
       if (Files.isRegularFile(entry)) {
         ignored.add(entry);
+        BindFile.remarkIfUnread(entry).ifPresent(remark -> log.warn("{}", remark));
       } else {
         warn(SplitZone.remarkIfMisnamed(entry).stream().toList());
       }
@@ -78,6 +81,14 @@ final class DirectoryLog {
       Collections.sort(ignored);
       log.info("Ignored, because they are not plan files: {}", shown(ignored));
     }
+  }
+
+  static void skipped(SkippedFile skipped) {
+    skipped
+        .warning()
+        .ifPresentOrElse(
+            warning -> log.warn("{}", warning),
+            () -> log.info("Ignored, because it is not a plan file: {}", skipped.file()));
   }
 
   static void empty() {

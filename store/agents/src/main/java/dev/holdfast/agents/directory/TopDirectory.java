@@ -5,6 +5,7 @@ import dev.holdfast.agents.planfile.layout.PlanLayout;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the zone paths in one directory, by their names alone. A zone path is a plan file or the
-/// directory of a split zone. The planner's path may itself be one zone path.
+/// Finds the zone paths in one directory, without reading any file. A zone path is a plan file or
+/// the directory of a split zone. The planner's path may itself be one zone path.
 final class TopDirectory implements AutoCloseable {
 
   record ZonePath(DomainName zone, Path path) {}
@@ -67,7 +68,11 @@ final class TopDirectory implements AutoCloseable {
         new Listing(
             path,
             context,
-            entry -> !layout.isNamedAsSplitZone(path) && layout.isNamedAsPlanFile(entry),
+            // A link to a directory of plan files may have the name of a BIND file.
+            entry ->
+                !layout.isNamedAsSplitZone(path)
+                    && layout.isNamedAsPlanFile(entry)
+                    && !layout.isNamedAsBindFile(entry),
             onEvent);
   }
 
@@ -128,6 +133,10 @@ final class TopDirectory implements AutoCloseable {
     List<String> misnamed = new ArrayList<>();
     for (Path entry : touched) {
       if (listing.entries().contains(entry)) {
+        if (layout.isNamedAsBindFile(entry) && !Files.isDirectory(entry)) {
+          // The file may have replaced a directory.
+          known.remove(entry, List.of());
+        }
         known.computeIfAbsent(entry, _ -> zonePath(entry, others, misnamed)).forEach(changed::add);
       } else if (known.containsKey(entry)) {
         known.remove(entry).forEach(changed::add);
@@ -145,7 +154,10 @@ final class TopDirectory implements AutoCloseable {
 
   private List<ZonePath> zonePath(Path entry, List<Path> others, List<String> misnamed) {
     try {
-      List<ZonePath> zonePath = zonePaths(entry);
+      List<ZonePath> zonePath =
+          layout.isNamedAsBindFile(entry) && Files.isDirectory(entry)
+              ? List.of()
+              : zonePaths(entry);
       if (zonePath.isEmpty() && !NumberFile.isNamedAsOne(entry)) {
         others.add(entry);
       }

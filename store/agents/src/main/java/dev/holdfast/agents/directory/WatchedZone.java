@@ -3,6 +3,7 @@ package dev.holdfast.agents.directory;
 import dev.holdfast.agents.planfile.ZoneReader;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
 import dev.holdfast.agents.planfile.layout.PlanLayout;
+import dev.holdfast.agents.planfile.layout.SkippedFile;
 import dev.holdfast.agents.planfile.layout.SplitZone;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
@@ -109,6 +110,9 @@ final class WatchedZone implements AutoCloseable {
   /// The files that the reader has not read in their present form.
   private Set<Path> changed = new HashSet<>();
 
+  /// All files of the zone while none of them is a plan file.
+  private List<SkippedFile> foreign = List.of();
+
   private boolean isReadDue;
   private Optional<PlannedContents> contents = Optional.empty();
   private Optional<ZoneSnapshot> snapshot = Optional.empty();
@@ -161,12 +165,34 @@ final class WatchedZone implements AutoCloseable {
     candidates().forEach(this::observe);
     boolean isRetryDue = retryAt.filter(at -> !context.clock().instant().isBefore(at)).isPresent();
     isReadDue |= isRetryDue || !changed.isEmpty();
+    if (isForeign()) {
+      return new Checked(State.NO_FILES, Optional.empty(), debouncer.files().size());
+    }
     if (isReadDue && debouncer.incomplete().isEmpty() && unusable.isEmpty()) {
       read(onLongRead);
     }
     long present =
         directories.values().stream().filter(one -> !one.stamp().equals(FileStamp.MISSING)).count();
     return new Checked(state(), again(), debouncer.files().size() + (int) present);
+  }
+
+  /// Whether the zone has only files that are not plan files, or has just lost the last of these.
+  /// Files that were read once never count as such, so any later damage to them is an error.
+  private boolean isForeign() {
+    if (!isReadDue || contents.isPresent()) {
+      return !foreign.isEmpty();
+    }
+    Set<Path> files = new TreeSet<>(planFiles);
+    files.addAll(unusable.keySet());
+    List<SkippedFile> before = foreign;
+    foreign = layout.skipped(files);
+    foreign.stream().filter(it -> !before.contains(it)).forEach(DirectoryLog::skipped);
+    if (foreign.isEmpty() && (before.isEmpty() || !files.isEmpty())) {
+      return false;
+    }
+    changed.clear();
+    finish(Optional.empty(), List.of(), Duration.ZERO);
+    return true;
   }
 
   private Set<Path> candidates() {

@@ -72,6 +72,7 @@ final class ContentsBuilder {
         }
         case PlannedRecord.Pooled(var set) -> addPooled(set);
         case PlannedRecord.Kept(var types) -> types.forEach(kept -> keep(owner, kept));
+        case PlannedRecord.KeptName _ -> skip(owner);
       }
     }
     if (entry.records().isEmpty() || !sets.isEmpty()) {
@@ -104,7 +105,8 @@ final class ContentsBuilder {
     shared.add(owner);
   }
 
-  /// The endpoints that appear in several files of one zone.
+  /// The endpoints whose contents do not follow from one entry alone, because they appear in
+  /// several files of one zone, or keep live record sets.
   Set<DomainName> shared() {
     return shared;
   }
@@ -119,6 +121,7 @@ final class ContentsBuilder {
   /// at `owner`, the endpoint is left out of the plan, and so stays as a whole.
   void keep(DomainName owner, RecordType type) {
     kept.computeIfAbsent(owner, _ -> new LinkedHashSet<>()).add(type);
+    shared.add(owner);
   }
 
   private RecordSets together(

@@ -2,10 +2,12 @@ package dev.holdfast.agents.planfile;
 
 import dev.holdfast.agents.planfile.contents.PlanSize;
 import dev.holdfast.agents.planfile.contents.PlannedContents;
+import dev.holdfast.agents.planfile.layout.BindFile;
 import dev.holdfast.agents.planfile.layout.NumberFile;
 import dev.holdfast.agents.planfile.layout.PlanFileName;
 import dev.holdfast.agents.planfile.layout.PlanLayout;
 import dev.holdfast.agents.planfile.layout.PlanSource;
+import dev.holdfast.agents.planfile.layout.SkippedFile;
 import dev.holdfast.agents.planfile.layout.SplitZone;
 import dev.holdfast.agents.planfile.problem.InvalidPlanException;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,6 +47,7 @@ public final class PlanDirectory {
   private final List<PlanProblem> remarks = new ArrayList<>();
   private final List<Path> included = new ArrayList<>();
   private final List<String> ignored = new ArrayList<>();
+  private final List<SkippedFile> skipped = new ArrayList<>();
 
   private final PlanSource source;
   private final Positions positions;
@@ -175,6 +179,7 @@ public final class PlanDirectory {
       readZone(zone.getKey(), zone.getValue())
           .ifPresent(contents -> combined.offer(zone.getKey(), Optional.of(contents)));
     }
+    noteSkipped();
     problems.throwIfAny();
     combined.combine();
     files.keySet().forEach(zone -> combined.conflict(zone).ifPresent(problems::add));
@@ -224,6 +229,20 @@ public final class PlanDirectory {
     for (Path top : layout.tops()) {
       list(top);
     }
+    files.values().removeIf(own -> skipped.addAll(layout.skipped(own)));
+  }
+
+  /// Leaves out the files that have proved to be included by others.
+  private void noteSkipped() {
+    Set<Path> read = new HashSet<>();
+    included.forEach(file -> read.add(file.normalize()));
+    skipped.stream()
+        .filter(it -> !read.contains(it.file().normalize()))
+        .forEach(it -> {
+          ignored.add(it.file().toString());
+          it.warning().ifPresent(remarks::add);
+        });
+    Collections.sort(ignored);
   }
 
   private void list(Path top) throws IOException {
@@ -257,7 +276,8 @@ public final class PlanDirectory {
                 .formatted(isDirectory ? "directory" : "file", noZone.getMessage()));
       }
     } else if (Files.isRegularFile(entry) && !NumberFile.isNamedAsOne(entry)) {
-      ignored.add(entry.toString());
+      skipped.add(
+          new SkippedFile(entry, isConfigured ? Optional.empty() : BindFile.remarkIfUnread(entry)));
     } else if (isDirectory && !isConfigured) {
       SplitZone.remarkIfMisnamed(entry)
           .ifPresent(remark -> {

@@ -47,7 +47,7 @@ final class ZoneFiles {
   }
 
   /// @param entries the entries of each YAML file
-  /// @param shared the endpoints that appear in several files
+  /// @param shared the endpoints whose contents do not follow from one entry alone
   record Read(PlannedContents contents, Map<String, YamlEntries> entries, Set<DomainName> shared) {}
 
   private ZoneFiles(DomainName zone, Observer observer) {
@@ -89,6 +89,7 @@ final class ZoneFiles {
     problems.throwIfAny();
     PlannedContents read =
         contents.build(files.stream().map(Path::toString).toList(), remarks.all());
+    read = read.keeping(rules.keptTypes(), read.endpoints().keySet());
     PlanSize.problem(read.endpoints()).ifPresent(reason -> problem(files.first(), reason));
     problems.throwIfAny();
     return new Read(

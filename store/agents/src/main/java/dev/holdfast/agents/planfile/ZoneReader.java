@@ -192,13 +192,14 @@ public final class ZoneReader {
         return Optional.empty();
       }
     }
-    return Optional.of(last.replaced(removedOwners, addedByOwner));
+    return Optional.of(
+        last.replaced(removedOwners, addedByOwner)
+            .withoutKept(removedOwners)
+            .keeping(rules.keptTypes(), addedByOwner.keySet()));
   }
 
   private boolean isPlain(PlannedEntry entry) {
-    return entry.isPlain()
-        && !entry.owner().equals(zone)
-        && !last.kept().containsKey(entry.owner());
+    return entry.isPlain() && !entry.owner().equals(zone);
   }
 
   private PlannedContents sharing(PlannedContents read) {

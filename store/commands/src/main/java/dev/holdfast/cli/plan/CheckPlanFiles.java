@@ -62,6 +62,7 @@ final class CheckPlanFiles implements Callable<Integer> {
 
   private final List<PlanProblem> errors = new ArrayList<>();
   private final List<PlanProblem> warnings = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
   private long errorCount;
   private long names;
   private long zones;
@@ -73,6 +74,7 @@ final class CheckPlanFiles implements Callable<Integer> {
       PlanCheck check = PlanCheck.of(fileOptions.source(place));
       errors.addAll(check.errors());
       warnings.addAll(check.warnings());
+      skipped.addAll(check.contents().ignored());
       errorCount += check.errorCount();
       names += check.contents().endpoints().size();
       zones += check.contents().zones().size();
@@ -90,6 +92,7 @@ final class CheckPlanFiles implements Callable<Integer> {
         .collect(Collectors.groupingBy(PlanProblem::group, LinkedHashMap::new, Collectors.toList()))
         .values()
         .forEach(group -> lines.addAll(lines(group)));
+    FileNotes.skipped(skipped).ifPresent(lines::add);
     // A value with a line break must not begin a line, where a CI system could read it as a
     // command.
     lines.replaceAll(line -> line.replaceAll("\\R", " "));
@@ -143,6 +146,7 @@ final class CheckPlanFiles implements Callable<Integer> {
     result.addProperty("errorCount", errorCount);
     result.add("errors", array(errors));
     result.add("warnings", array(warnings));
+    result.add("skipped", gson.toJsonTree(skipped));
     return gson.toJson(result);
   }
 }

@@ -125,7 +125,7 @@ final class ComparePlanAnswers implements Callable<Integer> {
     }
     Console console = Console.of(spec, OutputFormat.table);
     PlannedContents files = PlanDirectory.read(fileOptions.source(path));
-    files.remarks().forEach(remark -> console.note(remark.toString()));
+    FileNotes.print(files, console);
     SortedMap<DomainName, List<Question>> zones = questions(files);
     if (zones.isEmpty()) {
       throw CommandException.refused("%s contains no names to compare.".formatted(path));

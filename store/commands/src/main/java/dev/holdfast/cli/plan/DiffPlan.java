@@ -132,7 +132,7 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
           "The store has no source %s that you may read, so the files are shown as its first version. 'holdfast source list' lists the sources."
               .formatted(sourceName.get()));
     }
-    files.remarks().forEach(remark -> console.note(remark.toString()));
+    FileNotes.print(files, console);
     MissingZones.among(files.zones(), client)
         .forEach(zone ->
             console.note(

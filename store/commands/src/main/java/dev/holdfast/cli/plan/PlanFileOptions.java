@@ -58,6 +58,12 @@ public final class PlanFileOptions {
   private boolean keepsNameServers;
 
   @Option(
+      names = "--bind-names",
+      description =
+          "Also read the zone files of a directory that are named ZONE, db.ZONE or ZONE.db, if their SOA or $ORIGIN confirms the zone. Default: only those named ZONE.zone.")
+  private boolean readsBindNames;
+
+  @Option(
       names = "--files-number",
       paramLabel = "NUMBER",
       converter = FilesNumber.class,
@@ -89,6 +95,7 @@ public final class PlanFileOptions {
         defaultTtlSeconds == null ? OptionalInt.empty() : OptionalInt.of(defaultTtlSeconds),
         skipsInvalid,
         keepsNameServers,
-        filesNumber == null ? OptionalLong.empty() : OptionalLong.of(filesNumber));
+        filesNumber == null ? OptionalLong.empty() : OptionalLong.of(filesNumber),
+        readsBindNames);
   }
 }

@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Submits a plan file, or all plan files of a directory, as one sealed plan.",
       "Each file is named after its zone: eu.example.yaml is in the format of octoDNS,"
-          + " and eu.example.zone is a zone file. If any file is invalid, no plan is"
+          + " and eu.example.zone is a zone file, as is db.eu.example with --bind-names. If any file is invalid, no plan is"
           + " submitted.",
       "You can also name the configuration file of an octoDNS repository. The plan then has the zones that this file lists, read as octoDNS reads them.",
       "The plan replaces the records of the names that it contains, and leaves all other names as"
@@ -147,7 +147,7 @@ final class SubmitPlan extends ClusterCommand {
     PlanFileReader files = new PlanFileReader(client, source);
     PlannedContents contents = files.read();
     progress.clear();
-    contents.remarks().forEach(remark -> console.note(remark.toString()));
+    FileNotes.print(contents, console);
     refuseEmpty(contents);
     String why = reason.orElse("plan files in " + path.getFileName());
     if (!branch.isEmpty()) {

@@ -1,9 +1,11 @@
 package dev.holdfast.agents.planfile.check;
 
+import dev.holdfast.agents.planfile.layout.PlanFileName;
 import dev.holdfast.agents.planfile.layout.PlanLayout;
 import dev.holdfast.agents.planfile.layout.SplitZone;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.dns.textfile.FileEncoding;
+import dev.holdfast.dns.zonefile.ZoneFileHead;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,13 +32,6 @@ final class UnreadFiles {
   private static final Pattern ZONE_NAME =
       Pattern.compile("(?i)db\\..+\\..+|.+\\..+\\.db|.+\\.zone");
 
-  /// Hidden drafts, and the files that editors, merges and BIND leave behind.
-  private static final Pattern COPY =
-      Pattern.compile("[.#].*|.*(~|\\.(bak|old|orig|rej|jnl|jbk|signed))");
-
-  private static final Pattern ZONE_LINE =
-      Pattern.compile(
-          "\\$(?i:ORIGIN|TTL|INCLUDE|GENERATE)\\s|\\S*+\\s++(\\d\\w*+\\s++)?(IN\\s++[A-Z\\d]++\\s|((?i:in)\\s++)?(?i:SOA)\\s|A\\s++\\d++\\.|CNAME\\s++\\S++\\s*+$)");
   private static final Pattern YAML_LINE = Pattern.compile("---|\\? |\\{|\\S+:(\\s|$)");
   private static final Pattern YAML_RECORD =
       Pattern.compile("\\btype\"?: +[\"']?(A|AAAA|ALIAS|CAA|CNAME|MX|NS|PTR|SRV|TXT)\\b");
@@ -96,7 +91,7 @@ final class UnreadFiles {
         // The reading takes a directory of included files for a split zone with a wrong name.
         remarked.remove(entry.toString());
       }
-      if (COPY.matcher(name).matches()
+      if (PlanFileName.isCopy(entry)
           || read.contains(real)
           || remarked.contains(entry.toString())) {
         continue;
@@ -118,8 +113,15 @@ final class UnreadFiles {
     }
   }
 
-  /// The first line decides, because a README or a script may quote records further down.
+  /// The beginning decides, because a README or a script may quote records further down.
   private static boolean beginsWithRecords(Path file) {
+    ZoneFileHead.Kind kind = ZoneFileHead.of(file).kind();
+    return kind == ZoneFileHead.Kind.SOA
+        || kind == ZoneFileHead.Kind.RECORDS
+        || beginsWithYamlRecords(file);
+  }
+
+  private static boolean beginsWithYamlRecords(Path file) {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       Charset charset = FileEncoding.detect(in).charset();
       String text = new String(in.readNBytes(BYTES_READ), charset);
@@ -128,10 +130,9 @@ final class UnreadFiles {
               .filter(it -> !it.isBlank() && ";#".indexOf(it.strip().charAt(0)) < 0)
               .findFirst()
               .orElse("");
-      return ZONE_LINE.matcher(first).lookingAt()
-          || (!file.toString().endsWith(".md")
-              && YAML_LINE.matcher(first).lookingAt()
-              && YAML_RECORD.matcher(text).find());
+      return !file.toString().endsWith(".md")
+          && YAML_LINE.matcher(first).lookingAt()
+          && YAML_RECORD.matcher(text).find();
     } catch (IOException _) {
       // A file that only others may read, such as a key, is not meant for plans.
       return false;

@@ -106,6 +106,42 @@ public record PlannedContents(
         endpoints.plus(zone, apex.without(RecordType.NS)), kept.plus(zone, types), pools);
   }
 
+  /// These contents, in which each of `owners` also keeps its live record sets of these types. A
+  /// retired name keeps none, and an ALIAS provides the addresses of its name itself.
+  ///
+  /// @param owners endpoints of these contents, in canonical order
+  public PlannedContents keeping(List<RecordType> types, Collection<DomainName> owners) {
+    if (types.isEmpty()) {
+      return this;
+    }
+    SequencedSet<RecordType> usual = new LinkedHashSet<>(types);
+    List<DomainName> names = new ArrayList<>();
+    List<SequencedSet<RecordType>> values = new ArrayList<>();
+    for (DomainName owner : owners) {
+      RecordSets sets = endpoints.get(owner);
+      SequencedSet<RecordType> own = usual;
+      if (kept.containsKey(owner) || sets.has(DynamicRecord.ALIAS)) {
+        own = new LinkedHashSet<>(types);
+        own.removeIf(type -> type.isAddress() && sets.has(DynamicRecord.ALIAS));
+        own.addAll(kept.getOrDefault(owner, new LinkedHashSet<>()));
+      }
+      if (!sets.isEmpty() && !own.isEmpty()) {
+        names.add(owner);
+        values.add(own);
+      }
+    }
+    return withTables(endpoints, kept.plusAll(names, values), pools);
+  }
+
+  /// These contents, in which `owners` keep no live record sets.
+  public PlannedContents withoutKept(Set<DomainName> owners) {
+    SortedTable<DomainName, SequencedSet<RecordType>> rest = kept;
+    for (DomainName owner : owners) {
+      rest = rest.containsKey(owner) ? rest.minus(owner) : rest;
+    }
+    return withTables(endpoints, rest, pools);
+  }
+
   /// These contents, restricted to the endpoints `owners`.
   public PlannedContents only(Collection<DomainName> owners) {
     return new PlannedContents(

@@ -23,7 +23,9 @@ public record PlannedEntry(
   /// be applied without combining the zone's files anew.
   public boolean isPlain() {
     return remarks.isEmpty()
-        && records.stream().noneMatch(record -> record instanceof PlannedRecord.Kept);
+        && records.stream()
+            .noneMatch(record ->
+                record instanceof PlannedRecord.Kept || record instanceof PlannedRecord.KeptName);
   }
 
   /// The record sets that depend on health checks.

@@ -15,6 +15,9 @@ public sealed interface PlannedRecord {
 
   /// The file leaves the set out, so the live set stays.
   ///
-  /// @param types empty if the file names a type that Holdfast does not know
+  /// @param types empty if nothing stays, as when the file names a type that Holdfast does not know
   record Kept(List<RecordType> types) implements PlannedRecord {}
+
+  /// A filter leaves the whole name out, so all its live record sets stay.
+  record KeptName() implements PlannedRecord {}
 }

@@ -3,6 +3,8 @@ package dev.holdfast.agents.planfile.layout;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.record.DomainName;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,14 +12,16 @@ import java.util.SortedSet;
 
 /// The layout without a configuration: the [PlanFileName] of a file, or the name of a [SplitZone],
 /// gives its zone, and all files have the same options.
-final class DirectoryLayout extends PlanLayout implements PlanLayout.Rules {
+final class DirectoryLayout extends PlanLayout {
 
   private final Path top;
   private final YamlOptions options;
+  private final boolean readsBindNames;
 
   DirectoryLayout(PlanSource source) {
     this.top = source.path();
     this.options = source.options();
+    this.readsBindNames = source.readsBindNames();
   }
 
   @Override
@@ -29,17 +33,64 @@ final class DirectoryLayout extends PlanLayout implements PlanLayout.Rules {
   public List<DomainName> zonesOf(Path entry) {
     return SplitZone.isNamedAsOne(entry)
         ? List.of(PlanFileName.zone(entry.getFileName().toString()))
-        : PlanFileName.of(entry).map(PlanFileName::zone).stream().toList();
+        : name(entry).map(PlanFileName::zone).stream().toList();
+  }
+
+  /// A file that the user has named needs no `--bind-names`.
+  private Optional<PlanFileName> name(Path entry) {
+    return PlanFileName.of(entry)
+        .filter(name ->
+            !name.isOfBind()
+                || readsBindNames
+                || (entry.equals(top)
+                    && (name.form() == PlanFileName.Form.DB || BindFile.isPlausible(name))));
   }
 
   @Override
   public boolean isNamedAsPlanFile(Path entry) {
-    return PlanFileName.of(entry).isPresent();
+    return name(entry).isPresent();
+  }
+
+  @Override
+  public boolean isNamedAsBindFile(Path entry) {
+    return name(entry).filter(PlanFileName::isOfBind).isPresent();
   }
 
   @Override
   public boolean isNamedAsSplitZone(Path entry) {
     return SplitZone.isNamedAsOne(entry);
+  }
+
+  @Override
+  public List<SkippedFile> skipped(Collection<Path> files) {
+    List<SkippedFile> all = new ArrayList<>();
+    for (Path file : files) {
+      Optional<SkippedFile> skipped = skipped(file);
+      if (skipped.isEmpty()) {
+        return List.of();
+      }
+      all.add(skipped.get());
+    }
+    return all;
+  }
+
+  private Optional<SkippedFile> skipped(Path file) {
+    if (file.equals(top) || isInSplitZone(file)) {
+      return Optional.empty();
+    }
+    return name(file)
+        .flatMap(name ->
+            switch (name.form()) {
+              case YAML ->
+                  Optional.of(new SkippedFile(file, Optional.empty()))
+                      .filter(_ -> ForeignYaml.is(file, name));
+              case ZONE -> Optional.empty();
+              case DB, BARE -> new BindFile(file, name).skipped();
+            });
+  }
+
+  private static boolean isInSplitZone(Path file) {
+    return SplitZone.isNamedAsOne(file.toAbsolutePath().getParent());
   }
 
   @Override
@@ -54,25 +105,34 @@ final class DirectoryLayout extends PlanLayout implements PlanLayout.Rules {
 
   @Override
   public Rules rules(DomainName zone, SortedSet<Path> files) {
-    return this;
+    List<PlanProblem> problems = new ArrayList<>(0);
+    // Without the flag, the only file with such a name is one that the user has named.
+    if (readsBindNames || files.size() == 1) {
+      for (Path file : files) {
+        if (!isInSplitZone(file)) {
+          name(file)
+              .filter(PlanFileName::isOfBind)
+              .flatMap(name -> new BindFile(file, name).problem())
+              .ifPresent(problems::add);
+        }
+      }
+    }
+    return new SameOptions(options, problems);
   }
 
-  @Override
-  public List<PlanProblem> problems() {
-    return List.of();
-  }
+  private record SameOptions(YamlOptions all, List<PlanProblem> problems) implements Rules {
 
-  @Override
-  public List<Input> inputs(DomainName zone, SortedSet<Path> files) {
-    boolean isSplit =
-        files.stream().anyMatch(file -> SplitZone.isNamedAsOne(file.toAbsolutePath().getParent()));
-    return files.stream()
-        .map(file -> new Input(file, options, isSplit && !PlanFileName.isZoneFile(file), false))
-        .toList();
-  }
+    @Override
+    public List<Input> inputs(DomainName zone, SortedSet<Path> files) {
+      boolean isSplit = files.stream().anyMatch(DirectoryLayout::isInSplitZone);
+      return files.stream()
+          .map(file -> new Input(file, all, isSplit && !PlanFileName.isZoneFile(file), false))
+          .toList();
+    }
 
-  @Override
-  public Optional<YamlOptions> options(Path file) {
-    return Optional.of(options);
+    @Override
+    public Optional<YamlOptions> options(Path file) {
+      return Optional.of(all);
+    }
   }
 }

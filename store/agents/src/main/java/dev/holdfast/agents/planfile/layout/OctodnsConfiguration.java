@@ -20,11 +20,13 @@ import java.util.regex.Pattern;
 ///
 /// @param zones the zones that are listed by name
 /// @param aliases for each zone with the key `alias`, the zone whose files it shares
+/// @param aliasProcessors the processors that each of those zones adds
 /// @param wildcards the entries whose names begin with `*`, in the order of the file
 /// @param included the files that the configuration includes
 public record OctodnsConfiguration(
     Map<DomainName, Zone> zones,
     Map<DomainName, DomainName> aliases,
+    Map<DomainName, OctodnsProcessors> aliasProcessors,
     List<Wildcard> wildcards,
     List<PlanProblem> remarks,
     List<Path> included) {
@@ -41,7 +43,7 @@ public record OctodnsConfiguration(
   ///   none
   record Zone(
       List<Provider> sources,
-      boolean isLenient,
+      OctodnsProcessors processors,
       List<PlanProblem> problems,
       Map<Provider, PlanProblem> withoutFiles) {}
 
@@ -115,7 +117,7 @@ public record OctodnsConfiguration(
   /// same in either case.
   static boolean isFile(Path path) throws IOException {
     if (!Files.isRegularFile(path)
-        || PlanFileName.isZoneFile(path)
+        || PlanFileName.of(path).filter(name -> name.form() == PlanFileName.Form.ZONE).isPresent()
         || Files.size(path) > MAX_BYTES
         || !PROVIDERS
             .matcher(

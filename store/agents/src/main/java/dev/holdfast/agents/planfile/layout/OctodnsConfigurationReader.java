@@ -36,7 +36,6 @@ final class OctodnsConfigurationReader {
 
   private static final String YAML_PROVIDER = "octodns.provider.yaml.YamlProvider";
   private static final String SPLIT_PROVIDER = "octodns.provider.yaml.SplitYamlProvider";
-  private static final String TRAILING_DOTS = "octodns.processor.trailing_dots.EnsureTrailingDots";
 
   /// Processors that only check the records, or only protect records that the files lack.
   private static final Set<String> HARMLESS_PROCESSORS =
@@ -79,6 +78,7 @@ final class OctodnsConfigurationReader {
   private final PlanRemarks remarks = new PlanRemarks();
   private final Map<DomainName, Zone> zones = new LinkedHashMap<>();
   private final Map<DomainName, DomainName> aliases = new LinkedHashMap<>();
+  private final Map<DomainName, OctodnsProcessors> aliasProcessors = new LinkedHashMap<>();
   private final List<Wildcard> wildcards = new ArrayList<>();
 
   private OctodnsConfigurationReader(PlanSource source, Fields root) {
@@ -109,14 +109,14 @@ final class OctodnsConfigurationReader {
               .problem("include_meta", "Holdfast does not add the record octodns-meta")
               .in(file));
     }
-    boolean addsDots = checkProcessors(manager, "processors");
-    addsDots |= checkProcessors(manager, "post_processors");
+    OctodnsProcessors global =
+        processors(manager, "processors").and(processors(manager, "post_processors"));
     Fields all = Fields.of(root.required("zones"), "zones");
     Set<DomainName> names = new HashSet<>();
     for (String name : all.mapping().entries().keySet()) {
       Fields entry = all.child(name);
       if (name.startsWith("*")) {
-        wildcards.add(new Wildcard(regex(entry), wildcard(entry, addsDots)));
+        wildcards.add(new Wildcard(regex(entry), wildcard(entry, global)));
         continue;
       }
       DomainName zone = zoneName(name, all, name);
@@ -126,11 +126,12 @@ final class OctodnsConfigurationReader {
       if (entry.has("alias")) {
         alias(zone, entry);
       } else {
-        zones.put(zone, zone(entry, addsDots));
+        zones.put(zone, zone(entry, global));
       }
     }
     checkAliases(all);
-    return new OctodnsConfiguration(zones, aliases, wildcards, remarks.all(), included);
+    return new OctodnsConfiguration(
+        zones, aliases, aliasProcessors, wildcards, remarks.all(), included);
   }
 
   private static DomainName zoneName(String text, Fields parent, String key) {
@@ -142,11 +143,11 @@ final class OctodnsConfigurationReader {
   }
 
   private void alias(DomainName zone, Fields entry) {
-    checkProcessors(entry, "processors");
+    aliasProcessors.put(zone, processors(entry, "processors"));
     if (!isDryRun(entry)) {
       aliases.put(zone, zoneName(entry.text(List.of("alias")), entry, "alias"));
     } else {
-      zones.put(zone, new Zone(List.of(), false, List.of(), Map.of()));
+      zones.put(zone, new Zone(List.of(), OctodnsProcessors.NONE, List.of(), Map.of()));
     }
   }
 
@@ -163,21 +164,21 @@ final class OctodnsConfigurationReader {
   }
 
   /// The problem of a wildcard belongs to no single zone, because its zones may be unknown.
-  private Zone wildcard(Fields entry, boolean addsDots) {
-    Zone zone = zone(entry, addsDots);
+  private Zone wildcard(Fields entry, OctodnsProcessors global) {
+    Zone zone = zone(entry, global);
     if (!zone.problems().isEmpty()) {
       throw new InvalidPlanException(zone.problems(), zone.problems().size());
     }
     return zone;
   }
 
-  private Zone zone(Fields entry, boolean addsDots) {
+  private Zone zone(Fields entry, OctodnsProcessors global) {
     List<Provider> sources = new ArrayList<>();
     List<PlanProblem> problems = new ArrayList<>();
-    boolean isLenient = addsDots;
+    OctodnsProcessors processors = global;
     try {
       if (isDryRun(entry)) {
-        return new Zone(List.of(), false, List.of(), Map.of());
+        return new Zone(List.of(), OctodnsProcessors.NONE, List.of(), Map.of());
       }
       entry.required("sources");
       for (String name : names(entry, "sources")) {
@@ -187,13 +188,18 @@ final class OctodnsConfigurationReader {
           problems.add(problem.in(file));
         }
       }
-      isLenient |= entry.flag("lenient");
-      isLenient |= checkProcessors(entry, "processors");
+      if (entry.flag("lenient")) {
+        processors = processors.and(OctodnsProcessors.LENIENT);
+      }
+      processors = processors.and(processors(entry, "processors"));
     } catch (YamlProblem problem) {
       problems.add(problem.in(file));
     }
     return new Zone(
-        sources, isLenient, problems, problems.isEmpty() ? withoutFiles(entry, sources) : Map.of());
+        sources,
+        processors,
+        problems,
+        problems.isEmpty() ? withoutFiles(entry, sources) : Map.of());
   }
 
   private boolean isDryRun(Fields entry) {
@@ -259,7 +265,8 @@ final class OctodnsConfigurationReader {
             source.skipsInvalid(),
             provider.flag("populate_should_replace"),
             source.keepsNameServers(),
-            source.octodnsRoot()));
+            source.octodnsRoot(),
+            List.of()));
   }
 
   private static Optional<Path> path(Path base, Fields provider, String key) {
@@ -292,16 +299,16 @@ final class OctodnsConfigurationReader {
     return new Fields(provider.key(), new YamlTree.Mapping(provider.mapping().line(), values));
   }
 
-  /// Refuses the processors in the list `key` that Holdfast lacks.
-  ///
-  /// @return whether one of them adds missing final dots
-  private boolean checkProcessors(Fields user, String key) {
-    boolean addsDots = false;
+  /// Reads the processors in the list `key`, and refuses those that Holdfast lacks.
+  private OctodnsProcessors processors(Fields user, String key) {
+    OctodnsProcessors all = OctodnsProcessors.NONE;
     for (String name : names(user, key)) {
-      String type = root.child("processors").child(name).text("class", "it has no class");
+      Fields settings = root.child("processors").child(name);
+      String type = settings.text("class", "it has no class");
       String processor = "the processor '%s' (%s)".formatted(name, type);
-      if (type.equals(TRAILING_DOTS)) {
-        addsDots = true;
+      Optional<OctodnsProcessors> supported = OctodnsProcessors.of(name, type, settings);
+      if (supported.isPresent()) {
+        all = all.and(supported.get());
       } else if (HARMLESS_PROCESSORS.contains(type)) {
         remarks.add(user.problem(key, processor + " is not run").in(file));
       } else {
@@ -310,7 +317,7 @@ final class OctodnsConfigurationReader {
             processor + " is not supported; make its changes in the files, and remove it here");
       }
     }
-    return addsDots;
+    return all;
   }
 
   private static List<String> names(Fields fields, String name) {

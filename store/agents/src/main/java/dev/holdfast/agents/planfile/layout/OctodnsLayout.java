@@ -5,6 +5,7 @@ import dev.holdfast.agents.planfile.layout.OctodnsConfiguration.Wildcard;
 import dev.holdfast.agents.planfile.layout.OctodnsConfiguration.Zone;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -103,13 +104,16 @@ final class OctodnsLayout extends PlanLayout {
   /// Of several wildcards, the first one whose sources have a file of the zone applies.
   @Override
   public Rules rules(DomainName zone, SortedSet<Path> files) {
+    OctodnsProcessors own =
+        configuration.aliasProcessors().getOrDefault(zone, OctodnsProcessors.NONE);
     return candidates(configuration.aliases().getOrDefault(zone, zone))
         .filter(entry ->
             entry.sources().stream()
                 .anyMatch(source ->
                     files.stream().anyMatch(file -> source.has(file) || source.isShared(file))))
         .findFirst()
-        .map(entry -> new ZoneRules(entry, problems(zone, entry, files)))
+        .map(entry ->
+            new ZoneRules(entry, entry.processors().and(own), problems(zone, entry, files)))
         .orElseThrow();
   }
 
@@ -133,7 +137,8 @@ final class OctodnsLayout extends PlanLayout {
     return configuration.included();
   }
 
-  private record ZoneRules(Zone entry, List<PlanProblem> problems) implements Rules {
+  private record ZoneRules(Zone entry, OctodnsProcessors processors, List<PlanProblem> problems)
+      implements Rules {
 
     @Override
     public List<Input> inputs(DomainName zone, SortedSet<Path> files) {
@@ -157,8 +162,13 @@ final class OctodnsLayout extends PlanLayout {
           .map(this::options);
     }
 
+    @Override
+    public List<RecordType> keptTypes() {
+      return processors.filters().stream().flatMap(RecordFilter::keptTypes).sorted().toList();
+    }
+
     private YamlOptions options(Provider source) {
-      return entry.isLenient() ? source.options().lenient() : source.options();
+      return processors.appliedTo(source.options());
     }
   }
 

@@ -2,33 +2,79 @@ package dev.holdfast.agents.planfile.layout;
 
 import dev.holdfast.agents.planfile.yaml.Idn;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.InvalidRecordException;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The name of a plan file, which gives its zone: `eu.example.yaml` for octoDNS's layout, or
-/// `eu.example.zone` for a zone file. The name may be in Unicode, and may end in an additional
-/// `.txt`, which some mail programs append.
+/// The name of a plan file, which gives its zone. The name may be in Unicode.
 ///
-/// @param stem the part before the extension; it may have the final dot of the zone's name
-public record PlanFileName(String stem, boolean isZoneFile) {
+/// @param stem the zone's name; before an extension it may have the final dot
+public record PlanFileName(String stem, Form form) {
 
-  private static final Pattern FORM =
+  /// A name with an extension may end in an additional `.txt`, which some mail programs append.
+  enum Form {
+    /// `eu.example.yaml` or `eu.example.yml`, in octoDNS's layout.
+    YAML,
+
+    /// `eu.example.zone`.
+    ZONE,
+
+    /// `db.eu.example` or `eu.example.db`, a [BindFile].
+    DB,
+
+    /// `eu.example`, a [BindFile]. The names of most other files have this form too.
+    BARE
+  }
+
+  private static final Pattern WITH_EXTENSION =
       Pattern.compile("([^.].*?)\\.(yaml|yml|zone)(?:\\.txt)?", Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern WITH_DB =
+      Pattern.compile("db\\.(.+)|(.+)\\.db", Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern HOST_NAME = Pattern.compile("_?[\\p{L}\\p{N}][\\p{L}\\p{N}%._-]*");
+
+  /// Hidden drafts, and the files that editors, merges and BIND leave behind.
+  private static final Pattern COPY =
+      Pattern.compile("[.#].*|.*(~|\\.(bak|old|orig|rej|jnl|jbk|signed))");
 
   /// Returns empty if the file's name has another form.
   static Optional<PlanFileName> of(Path file) {
-    Matcher name = FORM.matcher(file.getFileName().toString());
-    return name.matches()
-        ? Optional.of(
-            new PlanFileName(name.group(1), name.group(2).toLowerCase(Locale.ROOT).equals("zone")))
-        : Optional.empty();
+    String name = String.valueOf(file.getFileName());
+    Matcher extended = WITH_EXTENSION.matcher(name);
+    if (extended.matches()) {
+      Form form = extended.group(2).equalsIgnoreCase("zone") ? Form.ZONE : Form.YAML;
+      return Optional.of(new PlanFileName(extended.group(1), form));
+    }
+    if (isCopy(file) || name.endsWith(".") || !HOST_NAME.matcher(name).matches()) {
+      return Optional.empty();
+    }
+    Matcher db = WITH_DB.matcher(name);
+    PlanFileName bind =
+        db.matches()
+            ? new PlanFileName(db.group(db.group(1) == null ? 2 : 1), Form.DB)
+            : new PlanFileName(name, Form.BARE);
+    try {
+      var _ = bind.zone();
+      return Optional.of(bind);
+    } catch (InvalidRecordException _) {
+      return Optional.empty();
+    }
   }
 
+  /// Whether a plan file of this name is read as a zone file, and not as YAML.
   public static boolean isZoneFile(Path file) {
-    return of(file).filter(name -> name.isZoneFile).isPresent();
+    return of(file).filter(name -> name.form != Form.YAML).isPresent();
+  }
+
+  public static boolean isCopy(Path file) {
+    return COPY.matcher(String.valueOf(file.getFileName())).matches();
+  }
+
+  boolean isOfBind() {
+    return form == Form.DB || form == Form.BARE;
   }
 
   /// @throws InvalidRecordException if it is not the name of a zone

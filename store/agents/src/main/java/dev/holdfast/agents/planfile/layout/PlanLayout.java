@@ -2,9 +2,11 @@ package dev.holdfast.agents.planfile.layout;
 
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +50,19 @@ public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
 
   public abstract boolean isNamedAsPlanFile(Path entry);
 
+  /// Whether the entry is a plan file only if its contents confirm that.
+  public boolean isNamedAsBindFile(Path entry) {
+    return false;
+  }
+
   public abstract boolean isNamedAsSplitZone(Path entry);
+
+  /// Returns all files of one zone if none of them is a plan file, so that there is no such zone.
+  /// Otherwise the list is empty, and each file has to be valid: skipping only some files would
+  /// make their names look removed, and the store might retire them. This accesses the disk.
+  public List<SkippedFile> skipped(Collection<Path> files) {
+    return List.of();
+  }
 
   /// Whether the path is a single plan file, a split zone or a configuration, and no directory of
   /// zones. This accesses the disk.
@@ -81,6 +95,11 @@ public abstract sealed class PlanLayout permits DirectoryLayout, OctodnsLayout {
 
     /// The options for one of the zone's own files; empty if the file is not read.
     Optional<YamlOptions> options(Path file);
+
+    /// The types whose live record sets stay at every name, because a filter leaves them to others.
+    default List<RecordType> keptTypes() {
+      return List.of();
+    }
   }
 
   /// One file to read.

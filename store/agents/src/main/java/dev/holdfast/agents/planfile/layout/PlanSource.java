@@ -1,6 +1,7 @@
 package dev.holdfast.agents.planfile.layout;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -14,13 +15,25 @@ import java.util.OptionalLong;
 /// @param keepsNameServers whether the NS records of an apex are left out, so that the live ones
 ///   stay
 /// @param number gives the files their order, in place of a [NumberFile] or a commit
+/// @param readsBindNames whether each [BindFile] of a directory is read
 public record PlanSource(
     Path path,
     Path octodnsRoot,
     OptionalInt defaultTtlSeconds,
     boolean skipsInvalid,
     boolean keepsNameServers,
-    OptionalLong number) {
+    OptionalLong number,
+    boolean readsBindNames) {
+
+  public PlanSource(
+      Path path,
+      Path octodnsRoot,
+      OptionalInt defaultTtlSeconds,
+      boolean skipsInvalid,
+      boolean keepsNameServers,
+      OptionalLong number) {
+    this(path, octodnsRoot, defaultTtlSeconds, skipsInvalid, keepsNameServers, number, false);
+  }
 
   public PlanSource(
       Path path, Path octodnsRoot, OptionalInt defaultTtlSeconds, boolean skipsInvalid) {
@@ -38,7 +51,13 @@ public record PlanSource(
         defaultTtlSeconds,
         skipsInvalid,
         keepsNameServers,
-        number);
+        number,
+        readsBindNames);
+  }
+
+  public PlanSource withBindNames() {
+    return new PlanSource(
+        path, octodnsRoot, defaultTtlSeconds, skipsInvalid, keepsNameServers, number, true);
   }
 
   public YamlOptions options() {
@@ -48,6 +67,7 @@ public record PlanSource(
         skipsInvalid,
         false,
         keepsNameServers,
-        path);
+        path,
+        List.of());
   }
 }

@@ -4,6 +4,6 @@
 /// Its [dev.holdfast.agents.planfile.layout.PlanLayout] finds the files by their names, or from a
 /// configuration file of octoDNS.
 ///
-/// Invariant: a layout reads no records, so an error in a record cannot change which zone a file
-/// belongs to.
+/// Invariant: only its name assigns a file to a zone. The contents of files can show that there is
+/// no such zone at all, but cannot take one file away from a zone that has others.
 package dev.holdfast.agents.planfile.layout;

@@ -106,7 +106,7 @@ final class RecordReader {
 
   private PlannedRecord read() {
     if (OctodnsOptions.leavesOut(fields, remarks)) {
-      return new PlannedRecord.Kept(typesIfKnown());
+      return new PlannedRecord.Kept(typesIfKnown(fields));
     }
     Unsupported.refuse(fields);
     HoldfastOptions.refuseWithoutPools(fields);
@@ -184,7 +184,7 @@ final class RecordReader {
     }
   }
 
-  private List<RecordType> typesIfKnown() {
+  static List<RecordType> typesIfKnown(Fields fields) {
     if (AliasReader.Kind.of(fields).isPresent()) {
       return TargetResolver.FAMILIES;
     }

@@ -2,9 +2,11 @@ package dev.holdfast.agents.planfile.record;
 
 import dev.holdfast.agents.planfile.contents.PlannedEntry;
 import dev.holdfast.agents.planfile.contents.PlannedRecord;
+import dev.holdfast.agents.planfile.layout.RecordFilter;
 import dev.holdfast.agents.planfile.layout.YamlOptions;
 import dev.holdfast.agents.planfile.problem.PlanProblem;
 import dev.holdfast.agents.planfile.problem.PlanRemarks;
+import dev.holdfast.agents.planfile.yaml.Fields;
 import dev.holdfast.agents.planfile.yaml.Idn;
 import dev.holdfast.agents.planfile.yaml.YamlPath;
 import dev.holdfast.agents.planfile.yaml.YamlProblem;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Reads one entry of a YAML plan file: a name with its record sets.
 public final class YamlEntryReader {
@@ -46,7 +49,10 @@ public final class YamlEntryReader {
     try {
       DomainName owner = owner(name);
       remarkDoubledZone(owner, name, tree.line(), key);
-      List<PlannedRecord> records = records(owner, key, tree);
+      List<PlannedRecord> records =
+          filtered(filter -> filter.leavesOutName(relative(owner)), key, tree)
+              .map(List::of)
+              .orElseGet(() -> records(owner, key, tree));
       return new PlannedEntry(
           owner, tree.line(), List.copyOf(records), sets(owner, records), List.copyOf(found));
     } catch (InvalidRecordException problem) {
@@ -65,10 +71,12 @@ public final class YamlEntryReader {
 
   /// The key under which the file has this endpoint.
   public String key(DomainName owner) {
-    String name = owner.toString();
+    return YamlPath.below("", relative(owner));
+  }
 
-    return YamlPath.below(
-        "", owner.equals(zone) ? "" : name.substring(0, name.length() - end.length()));
+  private String relative(DomainName owner) {
+    String name = owner.toString();
+    return owner.equals(zone) ? "" : name.substring(0, name.length() - end.length());
   }
 
   private RecordSets sets(DomainName owner, List<PlannedRecord> records) {
@@ -77,7 +85,7 @@ public final class YamlEntryReader {
       switch (record) {
         case PlannedRecord.Stated(RecordSet set) -> stated.add(set);
         case PlannedRecord.Pooled(var set) -> stated.add(set.stated());
-        case PlannedRecord.Kept _ -> {
+        case PlannedRecord.Kept _, PlannedRecord.KeptName _ -> {
           // It is not in the file.
         }
       }
@@ -147,7 +155,46 @@ public final class YamlEntryReader {
   }
 
   private PlannedRecord record(DomainName owner, String key, YamlTree tree) {
+    if (tree instanceof YamlTree.Mapping mapping
+        && mapping.entries().get("type") instanceof YamlTree.Text type) {
+      Optional<PlannedRecord> leftOut =
+          filtered(filter -> filter.leavesOutType(type.text()), key, tree);
+      if (leftOut.isPresent()) {
+        return leftOut.get();
+      }
+    }
     YamlOptions own = OctodnsOptions.isLenient(key, tree) ? options.lenient() : options;
     return RecordReader.read(zone, owner, key, tree, remarks, own);
+  }
+
+  /// Returns what takes the place of the record sets in `tree` if a filter leaves them out. Their
+  /// values are not read, so they may be of a kind that Holdfast lacks.
+  private Optional<PlannedRecord> filtered(
+      Predicate<RecordFilter> leavesOut, String key, YamlTree tree) {
+    if (options.filters().isEmpty()) {
+      return Optional.empty();
+    }
+    List<RecordFilter> filters = options.filters().stream().filter(leavesOut).toList();
+    Optional<RecordFilter> keeping = filters.stream().filter(RecordFilter::keepsLive).findFirst();
+    if (keeping.isPresent()) {
+      remarks.add(
+          tree.line(),
+          key,
+          "the processor '%s' leaves it out, and the live records stay"
+              .formatted(keeping.get().processor()));
+      return Optional.of(
+          keeping.get().isByType()
+              ? new PlannedRecord.Kept(RecordReader.typesIfKnown(Fields.of(tree, key)))
+              : new PlannedRecord.KeptName());
+    }
+    if (filters.isEmpty()) {
+      return Optional.empty();
+    }
+    remarks.add(
+        tree.line(),
+        key,
+        "the processor '%s' leaves it out, as if it were not in the file"
+            .formatted(filters.getFirst().processor()));
+    return Optional.of(new PlannedRecord.Kept(List.of()));
   }
 }
