@@ -151,6 +151,7 @@ final class RequestSweep {
   /// A message with the usual value of each field, and of the first field of a `oneof`.
   private static String everyField(Descriptor type) {
     return fields(type)
+        .filter(field -> !Samples.isSentOnlyForItself(field))
         .filter(field ->
             field.getRealContainingOneof() == null
                 || field.getRealContainingOneof().getField(0) == field)

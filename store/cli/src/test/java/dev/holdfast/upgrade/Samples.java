@@ -129,6 +129,8 @@ final class Samples {
           entry("BackendCheck.interval_millis", List.of("1000")),
           entry("BranchCheck.compared_with", List.of("'%s'".formatted("b".repeat(16)))),
           entry("CancelRolloverRequest.zone", List.of("'$signed'")),
+          entry("CheckAddress.address", List.of("'127.0.0.6'")),
+          entry("CheckAddress.backend", List.of("'127.0.0.5'")),
           entry("Comparison.type", List.of("'A'", "'DS'")),
           entry("ConfirmDsRequest.zone", List.of("'$signed'")),
           entry("CreateZoneRequest.name", List.of("'$zone'")),
@@ -136,11 +138,16 @@ final class Samples {
           entry("FoundAddresses.addresses", List.of("'192.0.2.5'")),
           entry("GrantOverrideRequest.plan", GENERATIONS),
           entry("GitCommit.id", List.of("'%s'".formatted("a".repeat(40)))),
+          entry("HttpStatusRange.first", List.of("200")),
+          entry("HttpStatusRange.last", List.of("299")),
           entry("OrphanList.names", NAMES),
           entry("ParentServers.addresses", List.of("'$dns'")),
           entry("PoolMember.value", List.of("'127.0.0.5'")),
           entry("PoolRule.places", List.of("'EU'")),
           entry("PoolRule.subnets", List.of("'192.0.2.0/24'")),
+          entry("ProbeHeader.name", List.of("'X-Token'")),
+          entry("ProbeHeader.value", List.of("'HEALTHCHECK_TOKEN'")),
+          entry("ProbeOptions.timeout_millis", List.of("1000")),
           entry("RecordSet.name", List.of("'new.$zone'")),
           entry("RecordSetKey.type", List.of("'A'", "'DS'")),
           entry("RollKeyRequest.zone", List.of("'$signed'")),
@@ -182,6 +189,12 @@ final class Samples {
   /// The requests whose fields are varied; none for a method that has no entry.
   static List<String> requests(String method) {
     return REQUESTS.getOrDefault(method, List.of());
+  }
+
+  /// Whether `field` is left out of the requests that vary other fields. A mixed cluster refuses
+  /// it, so those other fields would never reach the state machine.
+  static boolean isSentOnlyForItself(FieldDescriptor field) {
+    return field.getFullName().equals("holdfast.v1.BackendCheck.probe");
   }
 
   /// Whether [#values] has values for `field`, which is no message or only a wrapper.

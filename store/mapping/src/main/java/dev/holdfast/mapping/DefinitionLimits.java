@@ -14,6 +14,17 @@ public final class DefinitionLimits {
   /// The greatest `rise` and `fall` of a check.
   public static final int MAX_RESULTS = 100;
 
+  public static final Duration MIN_TIMEOUT = Duration.ofMillis(10);
+
+  /// A check holds one of the planner's sockets for this long.
+  public static final Duration MAX_TIMEOUT = Duration.ofMinutes(2);
+
+  public static final int MAX_STATUS_RANGES = 32;
+  public static final int MAX_HEADERS = 32;
+
+  /// The expected text is a part of the key of each backend's check.
+  public static final int MAX_EXPECTED_BODY = 255;
+
   public static final int HIGHEST_PORT = 0xffff;
   public static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+");
   public static final Pattern PATH = Pattern.compile("/[!-~]*");

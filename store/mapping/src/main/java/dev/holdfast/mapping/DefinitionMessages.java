@@ -4,6 +4,8 @@ import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.Clients;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.AliasRecordSet;
@@ -21,6 +23,7 @@ import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.ProbeOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +58,7 @@ public final class DefinitionMessages {
             .addAllWeights(set.lastResort().weights())
             .setMinHealthyPercent(set.policy().minHealthyPercent())
             .setPolicy(PooledRecordSet.Policy.valueOf("POLICY_" + set.policy().action()))
-            .setCheck(message(set.check()));
+            .setCheck(message(type, set.check()));
     set.lastResort().rdata().forEach(value -> message.addValues(RdataText.print(type, value)));
     set.pools().forEach(pool -> message.addPools(message(type, pool)));
     for (PooledSet.Rule rule : set.rules()) {
@@ -79,7 +82,7 @@ public final class DefinitionMessages {
     return message;
   }
 
-  private static BackendCheck.Builder message(HealthCheck.Options check) {
+  private static BackendCheck.Builder message(RecordType type, HealthCheck.Options check) {
     BackendCheck.Builder message =
         BackendCheck.newBuilder()
             .setProtocol(BackendCheck.Protocol.valueOf("PROTOCOL_" + check.protocol()))
@@ -98,6 +101,33 @@ public final class DefinitionMessages {
                 .setPort(it.port())
                 .setPath(it.path())
                 .setPointer(it.pointer()));
+    check.probe().ifPresent(it -> message.setProbe(message(type, it)));
+    return message;
+  }
+
+  private static dev.holdfast.v1.ProbeOptions.Builder message(
+      RecordType type, ProbeOptions options) {
+    var message =
+        dev.holdfast.v1.ProbeOptions.newBuilder()
+            .setBody(options.body())
+            .setTimeoutMillis(Math.toIntExact(options.timeout().orElse(Duration.ZERO).toMillis()))
+            .setSkipTlsVerification(options.skipsTlsVerification());
+    for (ProbeOptions.StatusRange range : options.statuses()) {
+      message.addStatusesBuilder().setFirst(range.first()).setLast(range.last());
+    }
+    for (ProbeOptions.Header header : options.headers()) {
+      message
+          .addHeadersBuilder()
+          .setName(header.name())
+          .setValue(header.value())
+          .setIsVariable(header.isVariable());
+    }
+    for (ProbeOptions.CheckAddress one : options.addresses()) {
+      message
+          .addAddressesBuilder()
+          .setBackend(RdataText.print(type, one.backend()))
+          .setAddress(Network.addressText(one.address()));
+    }
     return message;
   }
 
@@ -147,7 +177,7 @@ public final class DefinitionMessages {
             0,
             RecordSet.MAX_VARIANTS,
             (at, rule) -> rule(at, own.type(), rule)),
-        check(field.child("check"), message.getCheck()));
+        check(field.child("check"), own.type(), message.getCheck()));
   }
 
   private static PooledSet.Rule rule(Field field, RecordType type, PoolRule message) {
@@ -172,7 +202,7 @@ public final class DefinitionMessages {
         .child("name")
         .count(message.getName().length(), 0, DefinitionLimits.MAX_POOL_NAME, "characters");
     return new Pool(
-        text(field.child("name"), message.getName(), DefinitionLimits.LINE, "one line of text"),
+        line(field.child("name"), message.getName()),
         each(
             field.child("members"),
             message.getMembersList(),
@@ -185,7 +215,7 @@ public final class DefinitionMessages {
                     constant(at.child("status"), member.getStatus(), Pool.Status.values()))));
   }
 
-  private static HealthCheck.Options check(Field field, BackendCheck message) {
+  private static HealthCheck.Options check(Field field, RecordType type, BackendCheck message) {
     Protocol protocol = constant(field.child("protocol"), message.getProtocol(), Protocol.values());
     String host =
         message.getHost().isEmpty()
@@ -196,31 +226,84 @@ public final class DefinitionMessages {
                 DefinitionLimits.HOST,
                 "the name of a host");
     Optional<Duration> interval =
-        Optional.of(message.getIntervalMillis())
-            .filter(millis -> millis != 0)
-            .map(millis ->
-                field
-                    .child("interval_millis")
-                    .number(
-                        Integer.toUnsignedLong(millis),
-                        DefinitionLimits.MIN_INTERVAL.toMillis(),
-                        DefinitionLimits.MAX_INTERVAL.toMillis()))
-            .map(Duration::ofMillis);
+        duration(
+            field.child("interval_millis"),
+            message.getIntervalMillis(),
+            DefinitionLimits.MIN_INTERVAL,
+            DefinitionLimits.MAX_INTERVAL);
     return new HealthCheck.Options(
         protocol,
         port(field, message.getPort()),
         host,
         protocol == Protocol.HTTP || protocol == Protocol.HTTPS
             ? path(field, message.getPath())
-            : text(
-                field.child("path"), message.getPath(), DefinitionLimits.LINE, "one line of text"),
+            : line(field.child("path"), message.getPath()),
         new HealthCheck.Schedule(
             interval,
             field.child("rise").number(message.getRise(), 1, DefinitionLimits.MAX_RESULTS),
             field.child("fall").number(message.getFall(), 1, DefinitionLimits.MAX_RESULTS)),
         message.hasCapacity()
             ? Optional.of(capacity(field.child("capacity"), message.getCapacity(), protocol, host))
+            : Optional.empty(),
+        message.hasProbe()
+            ? Optional.of(probe(field.child("probe"), type, message.getProbe()))
             : Optional.empty());
+  }
+
+  /// @return empty for 0
+  private static Optional<Duration> duration(
+      Field field, int millis, Duration least, Duration most) {
+    return millis == 0
+        ? Optional.empty()
+        : Optional.of(
+            Duration.ofMillis(
+                field.number(Integer.toUnsignedLong(millis), least.toMillis(), most.toMillis())));
+  }
+
+  private static ProbeOptions probe(
+      Field field, RecordType type, dev.holdfast.v1.ProbeOptions message) {
+    field
+        .child("body")
+        .count(message.getBody().length(), 0, DefinitionLimits.MAX_EXPECTED_BODY, "characters");
+    return new ProbeOptions(
+        each(
+            field.child("statuses"),
+            message.getStatusesList(),
+            0,
+            DefinitionLimits.MAX_STATUS_RANGES,
+            (_, range) -> new ProbeOptions.StatusRange(range.getFirst(), range.getLast())),
+        line(field.child("body"), message.getBody()),
+        each(
+            field.child("headers"),
+            message.getHeadersList(),
+            0,
+            DefinitionLimits.MAX_HEADERS,
+            (at, header) ->
+                new ProbeOptions.Header(
+                    line(at.child("name"), header.getName()),
+                    line(at.child("value"), header.getValue()),
+                    header.getIsVariable())),
+        duration(
+            field.child("timeout_millis"),
+            message.getTimeoutMillis(),
+            DefinitionLimits.MIN_TIMEOUT,
+            DefinitionLimits.MAX_TIMEOUT),
+        message.getSkipTlsVerification(),
+        each(
+            field.child("addresses"),
+            message.getAddressesList(),
+            0,
+            DefinitionLimits.MAX_POOLS * Limits.VALUES_PER_RECORD_SET,
+            (_, one) ->
+                new ProbeOptions.CheckAddress(
+                    RdataText.parse(type, one.getBackend()), address(one.getAddress()))));
+  }
+
+  /// Reads an address of either family.
+  ///
+  /// @throws dev.holdfast.record.InvalidRecordException if `text` is none
+  public static Rdata address(String text) {
+    return RdataText.parse(text.contains(":") ? RecordType.AAAA : RecordType.A, text);
   }
 
   private static Capacity capacity(
@@ -247,6 +330,10 @@ public final class DefinitionMessages {
         path,
         DefinitionLimits.PATH,
         "a path of ASCII characters without spaces, such as /health");
+  }
+
+  private static String line(Field field, String text) {
+    return text(field, text, DefinitionLimits.LINE, "one line of text");
   }
 
   private static String text(Field field, String text, Pattern form, String expected) {

@@ -42,6 +42,7 @@ import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.ProbeOptions;
 import dev.holdfast.zone.Soa;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,7 +123,18 @@ record Samples(int n) {
         host,
         "/health",
         new HealthCheck.Schedule(Optional.of(Duration.ofMillis(1500)).filter(_ -> flag(1)), 2, 4),
-        Optional.of(new Capacity(isSecure, host, 9090, "/load", "/free")).filter(_ -> flag(2)));
+        Optional.of(new Capacity(isSecure, host, 9090, "/load", "/free")).filter(_ -> flag(2)),
+        Optional.of(probe()).filter(_ -> flag(0)));
+  }
+
+  private ProbeOptions probe() {
+    return new ProbeOptions(
+        List.of(new ProbeOptions.StatusRange(301, 302)),
+        "ready",
+        List.of(new ProbeOptions.Header("X-Token", "HEALTHCHECK_TOKEN", flag(1))),
+        Optional.of(Duration.ofMillis(700)).filter(_ -> flag(2)),
+        flag(1),
+        List.of(new ProbeOptions.CheckAddress(address(9), address(19))));
   }
 
   Command.Desired desired() {

@@ -168,7 +168,11 @@ public enum Feature {
 
   /// A name that a revert removes from the files is deleted at once if a wildcard answers for it
   /// again.
-  REVERTED_NAMES(9);
+  REVERTED_NAMES(9),
+
+  /// A health check can have expected statuses and text, headers, a timeout and other addresses,
+  /// and can skip the verification of TLS.
+  PROBE_OPTIONS(9);
 
   private final int format;
 

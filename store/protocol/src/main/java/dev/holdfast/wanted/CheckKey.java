@@ -2,9 +2,12 @@ package dev.holdfast.wanted;
 
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 
 /// The key under which planners report a [HealthCheck], and under which the store keeps its votes.
@@ -20,6 +23,10 @@ import java.util.Set;
 /// That text is in the API, the log, snapshots and checksums, and planners of all releases must
 /// compute the same one. So neither [#of] nor [#parse] may ever give another result. Reports carry
 /// only the text, which is why the store has to parse it.
+///
+/// Each of the [ProbeOptions] that is set extends the probe, as in `, at 10.0.0.1, status 204`. A
+/// planner that does not know an option therefore cannot vote on a check that has it. Keys appear
+/// in logs, so they have only a digest of the values of headers.
 ///
 /// @param probe the protocol, the backend and the request
 /// @param schedule empty for the standard schedule
@@ -41,24 +48,59 @@ public record CheckKey(String probe, String schedule, String capacity) {
   public static CheckKey of(HealthCheck check) {
     return switch (check.target()) {
       case HealthCheck.Target.Address(InetAddress address) ->
-          ofBackend(address.getHostAddress(), check.options());
-      case HealthCheck.Target.Name(DomainName name) -> ofBackend(name.toString(), check.options());
+          ofBackend(address.getHostAddress(), check);
+      case HealthCheck.Target.Name(DomainName name) -> ofBackend(name.toString(), check);
       case HealthCheck.Target.Lookup(DomainName name, RecordType type) ->
           new CheckKey("lookup of " + name + " " + type, "", "");
     };
   }
 
-  private static CheckKey ofBackend(String backend, HealthCheck.Options options) {
+  private static CheckKey ofBackend(String backend, HealthCheck check) {
+    HealthCheck.Options options = check.options();
     String request =
         switch (options.protocol()) {
           case TCP, DNS -> "";
           case HTTP, HTTPS -> ", " + options.host() + options.path();
           case GRPC, GRPCS -> ", " + options.host() + ", service '" + options.path() + "'";
         };
+    String more = options.probe().isEmpty() ? "" : probeOptionsText(check);
     return new CheckKey(
-        options.protocol().name() + " " + backend + " port " + options.port() + request,
+        options.protocol().name() + " " + backend + " port " + options.port() + request + more,
         scheduleText(options.schedule()),
         options.capacity().map(CheckKey::capacityText).orElse(""));
+  }
+
+  private static String probeOptionsText(HealthCheck check) {
+    ProbeOptions options = check.options().probeOptions();
+    StringBuilder text = new StringBuilder();
+    check.checkAddress().ifPresent(it -> text.append(", at ").append(Network.addressText(it)));
+    if (!options.statuses().isEmpty()) {
+      text.append(", status");
+      options.statuses().forEach(range -> text.append(' ').append(range));
+    }
+    if (!options.body().isEmpty()) {
+      text.append(", body \"").append(escaped(options.body())).append('"');
+    }
+    if (!options.headers().isEmpty()) {
+      text.append(", headers");
+      options.headers().forEach(header -> text.append(' ').append(header.name()));
+      text.append(" #").append(digest(options.headers()));
+    }
+    options.timeout().ifPresent(it -> text.append(", timeout " + it.toMillis() + MILLISECONDS));
+    return text.append(options.skipsTlsVerification() ? ", TLS not verified" : "").toString();
+  }
+
+  /// Without commas and quotes, the text cannot pass for another part of the key.
+  private static String escaped(String text) {
+    return text.replace("%", "%25").replace(",", "%2C").replace("\"", "%22");
+  }
+
+  private static String digest(List<ProbeOptions.Header> headers) {
+    StringBuilder values = new StringBuilder();
+    headers.forEach(
+        it -> values.append(it.isVariable() ? '$' : '=').append(it.value()).append('\n'));
+    Digest digest = Digest.ofContent(values.toString().getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(digest.toBytes(), 0, Long.BYTES);
   }
 
   private static String scheduleText(HealthCheck.Schedule schedule) {

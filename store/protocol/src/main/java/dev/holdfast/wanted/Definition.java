@@ -173,7 +173,8 @@ public record Definition(List<PooledSet> pooled, List<Alias> aliases) {
       octets +=
           octets(set.lastResort().rdata())
               + set.check().host().length()
-              + set.check().path().length();
+              + set.check().path().length()
+              + set.check().probeOptions().octets();
       for (int variant = 0; variant <= set.rules().size(); variant++) {
         for (Pool pool : set.poolsOf(variant)) {
           octets += pool.name().length() + octets(Pool.valuesOf(pool.members()));

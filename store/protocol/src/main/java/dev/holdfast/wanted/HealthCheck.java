@@ -1,5 +1,7 @@
 package dev.holdfast.wanted;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
@@ -8,6 +10,7 @@ import dev.holdfast.record.RecordType;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// The health check of one backend. Names with equal checks share one probe and one health state.
@@ -27,7 +30,7 @@ public record HealthCheck(Target target, Options options) {
 
   /// How a backend is checked.
   public enum Protocol {
-    /// A GET request must return a status of 200 to 299.
+    /// A GET request must return an expected status, by default one of 200 to 299.
     HTTP,
     /// As HTTP, over TLS with a valid certificate for the host.
     HTTPS,
@@ -72,13 +75,15 @@ public record HealthCheck(Target target, Options options) {
   ///   [#HOST_OF_BACKEND]
   /// @param path of the URL; with gRPC the name of the service; empty with TCP
   /// @param capacity where backends report their weights, if they do
+  /// @param probe empty instead of [ProbeOptions#NONE]
   public record Options(
       Protocol protocol,
       int port,
       String host,
       String path,
       Schedule schedule,
-      Optional<Capacity> capacity) {
+      Optional<Capacity> capacity,
+      @Since(Feature.PROBE_OPTIONS) Optional<ProbeOptions> probe) {
 
     /// Stands for the address or name of each backend.
     public static final String HOST_OF_BACKEND = "";
@@ -92,17 +97,46 @@ public record HealthCheck(Target target, Options options) {
             new Schedule(Optional.empty(), 1, Schedule.FALL),
             Optional.empty());
 
+    public Options {
+      probe = probe.filter(it -> !it.equals(ProbeOptions.NONE));
+    }
+
+    public Options(
+        Protocol protocol,
+        int port,
+        String host,
+        String path,
+        Schedule schedule,
+        Optional<Capacity> capacity) {
+      this(protocol, port, host, path, schedule, capacity, Optional.empty());
+    }
+
     public Options(Protocol protocol, int port, String host, String path) {
       this(protocol, port, host, path, Schedule.STANDARD, Optional.empty());
     }
 
+    public ProbeOptions probeOptions() {
+      return probe.orElse(ProbeOptions.NONE);
+    }
+
+    public Options with(ProbeOptions other) {
+      return new Options(protocol, port, host, path, schedule, capacity, Optional.of(other));
+    }
+
     public HealthCheck at(Rdata address) {
-      return new HealthCheck(inetAddress(address), isForBackend() ? withHost(host(address)) : this);
+      Options own = onlyFor(address);
+      return new HealthCheck(
+          inetAddress(address), isForBackend() ? own.withHost(host(address)) : own);
     }
 
     public HealthCheck at(DomainName name) {
       String host = name.toString().replaceFirst("\\.$", "");
-      return new HealthCheck(new Target.Name(name), isForBackend() ? withHost(host) : this);
+      Options own = probe.isEmpty() ? this : onlyFor(Rdata.of(name.toWire()));
+      return new HealthCheck(new Target.Name(name), isForBackend() ? own.withHost(host) : own);
+    }
+
+    private Options onlyFor(Rdata backend) {
+      return probeOptions().addresses().isEmpty() ? this : with(probeOptions().onlyFor(backend));
     }
 
     private boolean isForBackend() {
@@ -122,7 +156,28 @@ public record HealthCheck(Target target, Options options) {
           own,
           path,
           schedule,
-          capacity.map(it -> new Capacity(it.isSecure(), own, it.port(), it.path(), it.pointer())));
+          capacity.map(it -> new Capacity(it.isSecure(), own, it.port(), it.path(), it.pointer())),
+          probe);
+    }
+
+    /// The version of plan files is a digest of this text, which planners of all releases must
+    /// agree on. So the text mentions a later component only if that is set.
+    @Override
+    public String toString() {
+      return "Options[protocol="
+          + protocol
+          + ", port="
+          + port
+          + ", host="
+          + host
+          + ", path="
+          + path
+          + ", schedule="
+          + schedule
+          + ", capacity="
+          + capacity
+          + probe.map(it -> ", probe=" + it).orElse("")
+          + "]";
     }
   }
 
@@ -136,8 +191,20 @@ public record HealthCheck(Target target, Options options) {
     this(new Target.Address(address), options);
   }
 
+  /// The address that is checked in place of the backend's own.
+  public Optional<Rdata> checkAddress() {
+    List<ProbeOptions.CheckAddress> own = options.probeOptions().addresses();
+    return own.isEmpty() ? Optional.empty() : Optional.of(own.getFirst().address());
+  }
+
+  /// The address to which the check connects.
+  ///
   /// @throws IllegalStateException if the backend is a name, which has to be resolved first
   public InetAddress address() {
+    Optional<Rdata> other = checkAddress();
+    if (other.isPresent()) {
+      return inetAddress(other.get());
+    }
     if (target instanceof Target.Address(InetAddress address)) {
       return address;
     }

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.HealthCheck.Schedule;
+import dev.holdfast.wanted.ProbeOptions.CheckAddress;
+import dev.holdfast.wanted.ProbeOptions.Header;
+import dev.holdfast.wanted.ProbeOptions.StatusRange;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -65,6 +69,59 @@ class CheckKeyTest {
         tcp(timed, load),
         "TCP 192.0.2.1 port 80, every 2000 ms, rise 5, fall 3,"
             + " capacity at port 9100, www/load, /free");
+  }
+
+  @Test
+  void probeOptionsExtendTheProbeAndShowNoValueOfAHeader() {
+    ProbeOptions all =
+        new ProbeOptions(
+            List.of(new StatusRange(301, 302), new StatusRange(204, 204)),
+            "\"ok\" 100%, rise 1, fall 1, capacity at port ",
+            List.of(new Header("X-Token", "secret", false), new Header("a", "HEALTHCHECK_A", true)),
+            Optional.of(Duration.ofSeconds(5)),
+            true,
+            List.of(new CheckAddress(address(1), address(7))));
+
+    assertKey(
+        new Options(Protocol.HTTPS, 80, "www", "/up").with(all).at(address(1)),
+        "HTTPS 192.0.2.1 port 80, www/up, at 192.0.2.7, status 204 301-302,"
+            + " body \"%22ok%22 100%25%2C rise 1%2C fall 1%2C capacity at port \","
+            + " headers a X-Token #e02d8512e88f472c, timeout 5000 ms, TLS not verified");
+  }
+
+  @Test
+  void theAddressOfOneBackendChangesNoCheckOfAnother() {
+    Options plain = new Options(Protocol.TCP, 80, "", "");
+    Options options =
+        plain.with(
+            ProbeOptions.NONE.withAddresses(
+                List.of(
+                    new CheckAddress(Rdata.of(CDN.toWire()), address(9)),
+                    new CheckAddress(address(3), address(8)),
+                    new CheckAddress(address(1), address(7)))));
+
+    assertKey(options.at(address(3)), "TCP 192.0.2.3 port 80, at 192.0.2.8");
+    assertThat(options.at(address(3)).address()).isEqualTo(InetAddress.ofLiteral("192.0.2.8"));
+    assertKey(options.at(CDN), "TCP cdn.example. port 80, at 192.0.2.9");
+    assertThat(options.at(address(2))).isEqualTo(plain.at(address(2)));
+  }
+
+  /// The version of plan files is a digest of this text.
+  @Test
+  void optionsHaveTheirReleasedTextUnlessTheyHaveProbeOptions() {
+    Options plain = new Options(Protocol.HTTP, 80, "www", "/up");
+    List<CheckAddress> other = List.of(new CheckAddress(address(1), address(7)));
+
+    assertThat(plain)
+        .hasToString(
+            "Options[protocol=HTTP, port=80, host=www, path=/up, schedule=rise 5, fall 3,"
+                + " capacity=Optional.empty]");
+    assertThat(plain.with(ProbeOptions.NONE.withAddresses(other)).toString())
+        .isNotEqualTo(plain.toString());
+  }
+
+  private static Rdata address(int last) {
+    return Rdata.of(new byte[] {(byte) 192, 0, 2, (byte) last});
   }
 
   @Test

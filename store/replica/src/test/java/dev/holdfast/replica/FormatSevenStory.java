@@ -6,6 +6,7 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Backend;
@@ -29,6 +30,7 @@ import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.ProbeOptions;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.time.Duration;
@@ -86,12 +88,30 @@ final class FormatSevenStory {
             ZONE,
             Optional.of(new RollOutPolicy(List.of(50, 100), Duration.ofDays(7), Gate.APPROVAL))));
     enact(olderThanTheFailOver);
+    if (story.has(Feature.PROBE_OPTIONS)) {
+      probeOptions();
+    }
     long unchecked = plan(pooled(WWW, 5));
     story.refused(FormatStory.enactment(unchecked), "unchecked");
     story.refused(
         new Command.EnactPlan(unchecked, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()),
         "unchecked");
     story.submit(new Command.Freeze(new Command.Held.WholeStore()));
+  }
+
+  /// The votes on the check without these options do not count, so the plan waits.
+  private void probeOptions() {
+    List<Rdata> addresses = FormatStory.addresses(60, 3, 13).rdata();
+    ProbeOptions options =
+        new ProbeOptions(
+            List.of(new ProbeOptions.StatusRange(301, 302)),
+            "ready",
+            List.of(new ProbeOptions.Header("Authorization", "HEALTHCHECK_TOKEN", true)),
+            Optional.of(Duration.ofSeconds(5)),
+            true,
+            List.of(new ProbeOptions.CheckAddress(addresses.getFirst(), addresses.getLast())));
+    long plan = plan(pooled(DomainName.of("shop." + ZONE), CHECK.with(options), 3));
+    story.refused(FormatStory.enactment(plan), "unchecked");
   }
 
   private void failOverAndDrain() {
@@ -185,12 +205,16 @@ final class FormatSevenStory {
   }
 
   private static Command.Desired pooled(DomainName owner, int... last) {
+    return pooled(owner, CHECK, last);
+  }
+
+  private static Command.Desired pooled(DomainName owner, HealthCheck.Options check, int... last) {
     RecordSet all = FormatStory.addresses(60, last);
     Pool pool =
         new Pool(
             "main",
             all.rdata().stream().map(it -> new Pool.Member(it, 1, Pool.Status.OBEY)).toList());
-    PooledSet set = new PooledSet(all, List.of(pool), FailurePolicy.STANDARD, List.of(), CHECK);
+    PooledSet set = new PooledSet(all, List.of(pool), FailurePolicy.STANDARD, List.of(), check);
     return new Command.Desired(
         owner,
         RecordSets.of(all),

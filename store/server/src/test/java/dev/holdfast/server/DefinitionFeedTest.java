@@ -10,15 +10,21 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.mapping.DefinitionMessages;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.planner.DefinitionFeed;
 import dev.holdfast.testing.TestSize;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.ProbeOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -118,6 +124,34 @@ class DefinitionFeedTest {
 
     store.apply(new Command.GrantRole(grant("pat", Role.PLANNER, zone("example."))));
     assertThat(reader.readAll().size()).isEqualTo(8_000);
+  }
+
+  @Test
+  void aPlannerThatWouldIgnoreProbeOptionsGetsNoCheckThatHasThem() {
+    Command.Desired plain = PooledNames.pooled("a.example.", "192.0.2.1");
+    PooledSet set = plain.intent().orElseThrow().definition().pooled().getFirst();
+    ProbeOptions timeout =
+        new ProbeOptions(
+            List.of(), "", List.of(), Optional.of(Duration.ofSeconds(5)), false, List.of());
+    PooledSet patient =
+        new PooledSet(
+            set.lastResort(), set.pools(), set.policy(), set.rules(), set.check().with(timeout));
+    store.seal(
+        List.of(
+            plain,
+            new Command.Desired(
+                DomainName.of("b.example."),
+                plain.contents(),
+                Intent.of(new Definition(List.of(patient), List.of())))));
+
+    DefinitionFeed.Page page = new Reader().readPage();
+
+    assertThat(page.message(true).getDefinitionsList())
+        .flatMap(it -> DefinitionMessages.definition(it).pooled())
+        .containsExactly(set, patient);
+    assertThat(page.message(false).getDefinitionsList())
+        .flatMap(it -> DefinitionMessages.definition(it).pooled())
+        .containsExactly(set);
   }
 
   static IntStream seeds() {

@@ -166,7 +166,11 @@ public final class ClusterStore implements PlannerStore {
   @Override
   public Definitions definitions(String planner, String position) {
     var request =
-        FollowDefinitionsRequest.newBuilder().setPlanner(planner).setPosition(position).build();
+        FollowDefinitionsRequest.newBuilder()
+            .setPlanner(planner)
+            .setPosition(position)
+            .setKnowsProbeOptions(true)
+            .build();
     try {
       return definitions(accepted(() -> client.planners().definitions(request)));
     } catch (BrokenException failure) {

@@ -17,6 +17,7 @@ import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.ProbeOptions;
 import java.util.List;
 import java.util.Optional;
 
@@ -152,6 +153,17 @@ final class HeapSizes {
     return bytes;
   }
 
+  private static long of(ProbeOptions options) {
+    long bytes = POOLED_SET + of(options.body()) + (long) POOL * options.statuses().size();
+    for (ProbeOptions.Header header : options.headers()) {
+      bytes += POOL + of(header.name()) + of(header.value());
+    }
+    for (ProbeOptions.CheckAddress one : options.addresses()) {
+      bytes += POOL + of(List.of(one.backend(), one.address()), List.of());
+    }
+    return bytes;
+  }
+
   /// A definition, with what a node keeps beside the state to find its names.
   static long of(Definition definition) {
     long bytes = DEFINITION;
@@ -163,7 +175,8 @@ final class HeapSizes {
           POOLED_SET
               + of(set.lastResort().rdata(), List.of())
               + of(set.check().host())
-              + of(set.check().path());
+              + of(set.check().path())
+              + set.check().probe().map(HeapSizes::of).orElse(0L);
       for (PooledSet.Rule rule : set.rules()) {
         bytes += SMALL_OBJECT + list(rule.pools().size()) + of(rule.clients());
       }

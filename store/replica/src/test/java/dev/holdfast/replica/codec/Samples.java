@@ -33,6 +33,7 @@ import dev.holdfast.wanted.FailurePolicy;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.ProbeOptions;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.ZoneSettings;
 import java.lang.reflect.Constructor;
@@ -192,6 +193,16 @@ final class Samples {
     }
     if (type == Definition.class) {
       return definition();
+    }
+    if (type == ProbeOptions.class) {
+      Rdata address = addresses().rdata().getFirst();
+      return new ProbeOptions(
+          List.of(new ProbeOptions.StatusRange(200, random.nextInt(200, 600))),
+          (String) of(String.class),
+          List.of(new ProbeOptions.Header("X-Token", "HEALTHCHECK_TOKEN", random.nextBoolean())),
+          Optional.of((Duration) of(Duration.class)),
+          random.nextBoolean(),
+          List.of(new ProbeOptions.CheckAddress(address, Rdata.of(octets(16)))));
     }
     if (type == Backend.class) {
       return new Backend(

@@ -64,7 +64,10 @@ public final class DefinitionFeed {
       String position,
       boolean isFromStart,
       boolean hasMore) {
-    FollowDefinitionsResponse.Builder message() {
+
+    /// @param knowsProbeOptions false for a planner that would ignore them. It must not run those
+    ///   checks, because it would send other requests, and perhaps to other addresses
+    public FollowDefinitionsResponse.Builder message(boolean knowsProbeOptions) {
       var message =
           FollowDefinitionsResponse.newBuilder()
               .setPosition(position)
@@ -79,13 +82,21 @@ public final class DefinitionFeed {
                 .setZoneLabelCount(name.zone().labelCount());
         for (Definition definition : name.definitions()) {
           if (indexes.putIfAbsent(definition, indexes.size()) == null) {
-            message.addDefinitions(DefinitionMessages.message(definition));
+            message.addDefinitions(
+                DefinitionMessages.message(
+                    knowsProbeOptions ? definition : withoutProbeOptions(definition)));
           }
           one.addDefinitions(indexes.get(definition));
         }
         message.addNames(one);
       }
       return message;
+    }
+
+    private static Definition withoutProbeOptions(Definition definition) {
+      return new Definition(
+          definition.pooled().stream().filter(set -> set.check().probe().isEmpty()).toList(),
+          definition.aliases());
     }
   }
 

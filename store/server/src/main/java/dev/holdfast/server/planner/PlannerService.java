@@ -113,7 +113,8 @@ public final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplB
     DefinitionFeed.Page page =
         feed.read(
             moment.state(), CallerInterceptor.name(), reporter.planner(), request.getPosition());
-    observer.onNext(page.message().setHeader(headers.of(moment)).build());
+    observer.onNext(
+        page.message(request.getKnowsProbeOptions()).setHeader(headers.of(moment)).build());
     observer.onCompleted();
   }
 

@@ -16,6 +16,7 @@ import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Protocol;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.ProbeOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -106,7 +107,7 @@ public final class DefinitionText {
     for (Pool pool : set.pools()) {
       texts.add(
           (texts.isEmpty() ? "values: " : "fallback: ")
-              + list(pool.members(), member -> shortMember(set.type(), member)));
+              + list(pool.members(), member -> shortMember(set, member)));
     }
     HealthCheck.Options check = set.check();
     texts.add(
@@ -169,7 +170,7 @@ public final class DefinitionText {
       for (int i = 0; i < chain.size(); i++) {
         Pool pool = chain.get(i);
         List<String> entries = new ArrayList<>();
-        entries.add("values: " + list(pool.members(), it -> mapping(member(set.type(), it))));
+        entries.add("values: " + list(pool.members(), it -> mapping(member(set, it))));
         if (i + 1 < chain.size()) {
           entries.add("fallback: " + scalar(chain.get(i + 1).name()));
         }
@@ -236,7 +237,33 @@ public final class DefinitionText {
       entries.add("policy: " + word(policy.action()));
     }
     set.check().capacity().ifPresent(it -> entries.add("capacity: " + capacity(it)));
+    entries.addAll(probeOptions(set.check().probeOptions()));
     return entries;
+  }
+
+  private static List<String> probeOptions(ProbeOptions options) {
+    List<String> entries = new ArrayList<>();
+    if (!options.statuses().isEmpty()) {
+      entries.add("expect_status: " + list(options.statuses(), String::valueOf));
+    }
+    if (!options.body().isEmpty()) {
+      entries.add("expect_body: " + scalar(options.body()));
+    }
+    if (!options.headers().isEmpty()) {
+      entries.add(
+          "headers: " + mapping(options.headers().stream().map(DefinitionText::header).toList()));
+    }
+    options.timeout().ifPresent(it -> entries.add("timeout: " + duration(it)));
+    if (options.skipsTlsVerification()) {
+      entries.add("tls_skip_verify: true");
+    }
+    return entries;
+  }
+
+  private static String header(ProbeOptions.Header header) {
+    return header.name()
+        + ": "
+        + (header.isVariable() ? "{env: " + header.value() + "}" : scalar(header.value()));
   }
 
   private static void addOptions(List<String> texts, List<String> options) {
@@ -253,20 +280,24 @@ public final class DefinitionText {
             "pointer: " + scalar(source.pointer())));
   }
 
-  private static String shortMember(RecordType type, Pool.Member member) {
-    List<String> entries = member(type, member);
-    return entries.size() == 1 ? value(type, member.value()) : mapping(entries);
+  private static String shortMember(PooledSet set, Pool.Member member) {
+    List<String> entries = member(set, member);
+    return entries.size() == 1 ? value(set.type(), member.value()) : mapping(entries);
   }
 
-  private static List<String> member(RecordType type, Pool.Member member) {
+  private static List<String> member(PooledSet set, Pool.Member member) {
     List<String> entries = new ArrayList<>();
-    entries.add("value: " + value(type, member.value()));
+    entries.add("value: " + value(set.type(), member.value()));
     if (member.weight() != 1) {
       entries.add("weight: " + member.weight());
     }
     if (member.status() != Pool.Status.OBEY) {
       entries.add("status: " + word(member.status()));
     }
+    set.check()
+        .probeOptions()
+        .addressOf(member.value())
+        .ifPresent(it -> entries.add("check_address: " + scalar(Network.addressText(it))));
     return entries;
   }
 

@@ -34,6 +34,27 @@ class DefinitionTextTest {
   }
 
   @Test
+  void probeOptionsHaveTheKeysOfAPlanFile() throws ParseException {
+    assertThat(
+            lines(
+                "values: '192.0.2.1'",
+                pool("main", "192.0.2.1"),
+                POLICY,
+                "check {protocol: PROTOCOL_HTTPS port: 443 host: 'www' path: '/' rise: 5 fall: 3",
+                "probe {statuses {first: 301 last: 302} statuses {first: 200 last: 200}",
+                "body: 'all up' timeout_millis: 5000 skip_tls_verification: true",
+                "headers {name: 'X-Token' value: 'HEALTHCHECK_TOKEN' is_variable: true}",
+                "headers {name: 'Accept' value: 'text/plain'}",
+                "addresses {backend: '192.0.2.1' address: '2001:db8::1'}}}"))
+        .containsExactly(
+            "values: [{value: 192.0.2.1, check_address: '2001:db8::1'}]",
+            "healthcheck: https://www:443/",
+            "holdfast: {expect_status: [200, 301-302], expect_body: 'all up',"
+                + " headers: {Accept: text/plain, X-Token: {env: HEALTHCHECK_TOKEN}},"
+                + " timeout: 5s, tls_skip_verify: true}");
+  }
+
+  @Test
   void defaultsAreLeftOut() throws ParseException {
     assertThat(lines("values: '192.0.2.1'", pool("main", "192.0.2.1"), POLICY, TCP))
         .containsExactly("values: [192.0.2.1]", "healthcheck: tcp://:443");
