@@ -12,5 +12,5 @@
   <artifactId>holdfast-process</artifactId>
 
   <name>Holdfast store/process</name>
-  <description>Starts, watches and stops other programs, and deletes trees of files.</description>
+  <description>Starts, watches and stops other programs, replaces files atomically, and deletes trees of files.</description>
 </project>

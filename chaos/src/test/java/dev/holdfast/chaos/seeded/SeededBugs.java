@@ -21,16 +21,17 @@ final class SeededBugs {
       List.of(
           edit(
               REPLICA + "storage/SmallFile.java",
-              "FileSync.replace(path, out -> out.write(bytes));",
+              "AtomicFile.replaceOwn(path, out -> out.write(bytes));",
               """
               if (exists()) {
                 Path part = Files.write(path.resolveSibling("bug.part"), bytes);
                 Files.move(part, path, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
               } else {
-                FileSync.replace(path, out -> out.write(bytes));
+                AtomicFile.replaceOwn(path, out -> out.write(bytes));
               }
               """),
-          edit(REPLICA + "ratis/LogDirectorySync.java", "FileSync.directory(directory);", ""));
+          edit(
+              REPLICA + "ratis/LogDirectorySync.java", "AtomicFile.syncDirectory(directory);", ""));
 
   /// Reads are answered without asking the voters.
   static final List<Edit> STOCK_READS =

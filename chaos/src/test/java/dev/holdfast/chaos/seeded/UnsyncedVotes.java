@@ -18,7 +18,7 @@ final class UnsyncedVotes {
   static final List<Edit> EDITS =
       List.of(
           SeededBug.edit(
-              "replica/src/main/java/dev/holdfast/replica/storage/FileSync.java",
+              "process/src/main/java/dev/holdfast/file/AtomicFile.java",
               """
                   try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                     channel.force(true);

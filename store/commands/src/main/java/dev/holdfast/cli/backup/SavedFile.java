@@ -4,6 +4,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.client.BackupDownload;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.replica.backup.Backup;
 import dev.holdfast.replica.backup.BackupReader;
@@ -18,7 +19,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.function.Function;
@@ -74,10 +74,7 @@ final class SavedFile {
       Received received = fetch(client, read, part, progress);
       Path target = naming.apply(received.backup()).toAbsolutePath();
       refuseExisting(target);
-      Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel directory = FileChannel.open(target.getParent(), StandardOpenOption.READ)) {
-        directory.force(true);
-      }
+      AtomicFile.publish(part, target);
       return received;
     } finally {
       Files.deleteIfExists(part);

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.config;
 
-import dev.holdfast.cli.console.AtomicFile;
 import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.signer.ClusterSecret;
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.server.certificate.CertificateAuthority;
 import dev.holdfast.server.certificate.IssuedCertificate;
 import java.io.IOException;
@@ -47,7 +47,8 @@ record ClusterFiles(
   void write() throws IOException {
     CertificateAuthority authority = CertificateAuthority.create(cluster, AUTHORITY_VALIDITY);
     authority.write(Files.createDirectories(directory.resolve(CertificateAuthority.NAME)));
-    AtomicFile.write(secret(), out -> out.write(ClusterSecret.randomLine()));
+    AtomicFile.replaceSecret(
+        secret(), AtomicFile.utf8(out -> out.write(ClusterSecret.randomLine())));
     for (Map.Entry<String, String> node : hosts.entrySet()) {
       write(authority, node.getKey(), node.getValue());
     }

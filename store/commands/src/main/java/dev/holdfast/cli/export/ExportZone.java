@@ -2,7 +2,6 @@ package dev.holdfast.cli.export;
 
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ConsistencyOptions;
-import dev.holdfast.cli.console.AtomicFile;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
@@ -10,10 +9,13 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.ZoneExport;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileWriter;
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.v1.ExportChunk;
 import dev.holdfast.v1.ExportZoneRequest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +47,8 @@ public final class ExportZone extends ClusterCommand {
       paramLabel = "FILE",
       description =
           "Write the zone to this file instead of printing it. If anything fails, the file"
-              + " is not changed.")
+              + " is not changed. An existing file keeps its mode and, if possible, its owner and"
+              + " group. Symbolic links are followed.")
   private Optional<Path> file = Optional.empty();
 
   @Mixin private ConsistencyOptions reading = new ConsistencyOptions();
@@ -85,13 +88,28 @@ public final class ExportZone extends ClusterCommand {
       LostWeights.in(exported).ifPresent(console::note);
       return;
     }
-    AtomicFile.write(file.get(), out -> write(exported, isSigned, out));
+    Optional<String> before = ownership(file.get());
+    AtomicFile.replace(file.get(), AtomicFile.utf8(out -> write(exported, isSigned, out)));
     console.note(
         "Wrote %s with %s to %s."
             .formatted(
                 Texts.counted(exported.endpoints().size(), "name"),
                 Texts.counted(exported.recordSets(), "record set"),
                 file.get()));
+    if (before.isPresent() && !before.equals(ownership(file.get()))) {
+      console.note(
+          "The file belonged to %1$s, which this user cannot assign. If its readers lack access, run chown %1$s %2$s as root, and check the mode."
+              .formatted(before.get(), file.get()));
+    }
     LostWeights.in(exported).ifPresent(console::note);
+  }
+
+  /// The owner and group as `chown` takes them, if the file exists.
+  private static Optional<String> ownership(Path path) throws IOException {
+    if (!Files.exists(path)) {
+      return Optional.empty();
+    }
+    PosixFileAttributes attributes = Files.readAttributes(path, PosixFileAttributes.class);
+    return Optional.of(attributes.owner().getName() + ":" + attributes.group().getName());
   }
 }

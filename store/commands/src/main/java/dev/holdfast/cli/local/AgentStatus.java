@@ -1,7 +1,7 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.console.AtomicFile;
 import dev.holdfast.cli.running.DataDirectory;
+import dev.holdfast.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -75,7 +75,7 @@ record AgentStatus(DataDirectory directory) {
 
   private void write(String name, String text) throws IOException {
     Files.createDirectories(file(name).getParent());
-    AtomicFile.write(file(name), out -> out.write(text));
+    AtomicFile.replace(file(name), AtomicFile.utf8(out -> out.write(text)));
   }
 
   private Path file(String name) {

@@ -1,9 +1,9 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.console.AtomicFile;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.running.DataDirectory;
 import dev.holdfast.dns.signer.ClusterSecret;
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.file.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
@@ -125,7 +125,8 @@ final class DataDirectorySetup {
   void writeConfigs(Marker marker) throws IOException {
     Path secret = directory.path().resolve("secret");
     if (!Files.exists(secret)) {
-      AtomicFile.write(secret, out -> out.write(ClusterSecret.randomLine()));
+      AtomicFile.replaceSecret(
+          secret, AtomicFile.utf8(out -> out.write(ClusterSecret.randomLine())));
     }
     Ports ports = new Ports(marker.basePort());
     for (int node = 1; node <= Ports.NODES; node++) {

@@ -1,10 +1,10 @@
 package dev.holdfast.cli.running;
 
+import dev.holdfast.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,15 +83,13 @@ public record StateFile(Path file) {
                 servers)
             .flatMap(lines -> lines)
             .collect(Collectors.joining("\n", "", "\n"));
-    Path next = file.resolveSibling(file.getFileName() + ".new");
-    Files.writeString(next, text);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    AtomicFile.replaceOwn(file, AtomicFile.utf8(out -> out.write(text)));
   }
 
   /// Records that the cluster is being stopped on purpose, for the `up` that supervises it.
   public void markEnding() throws IOException {
     if (Files.exists(file)) {
-      Files.move(file, file.resolveSibling(ENDING), StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.rename(file, file.resolveSibling(ENDING));
     }
   }
 

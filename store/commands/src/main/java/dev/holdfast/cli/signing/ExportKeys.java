@@ -5,13 +5,13 @@ import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ConsistencyOptions;
-import dev.holdfast.cli.console.AtomicFile;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.signer.Algorithm;
 import dev.holdfast.dns.signer.KeyFile;
 import dev.holdfast.dns.signer.PrivateKey;
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.v1.ExportKeysRequest;
@@ -79,10 +79,12 @@ public final class ExportKeys extends ClusterCommand {
     if (earlier.contains(directory.resolve(name + ".private").toString())) {
       name += "-" + earlier.size();
     }
-    AtomicFile.write(
-        directory.resolve(name + ".key"), out -> out.write(KeyFile.publicText(apex, dnskey)));
+    AtomicFile.replaceSecret(
+        directory.resolve(name + ".key"),
+        AtomicFile.utf8(out -> out.write(KeyFile.publicText(apex, dnskey))));
     Path file = directory.resolve(name + ".private");
-    AtomicFile.write(file, out -> out.write(KeyFile.privateText(key, Instant.now())));
+    AtomicFile.replaceSecret(
+        file, AtomicFile.utf8(out -> out.write(KeyFile.privateText(key, Instant.now()))));
     return file;
   }
 }

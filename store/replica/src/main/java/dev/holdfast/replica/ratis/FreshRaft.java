@@ -1,12 +1,13 @@
 package dev.holdfast.replica.ratis;
 
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.file.FileTrees;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.storage.DirectoryOwner;
-import dev.holdfast.replica.storage.FileSync;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.NodeDirectory;
+import dev.holdfast.replica.storage.OwnerOnly;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.replica.storage.VoteFile;
@@ -14,7 +15,6 @@ import dev.holdfast.replica.storage.WritePace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class FreshRaft {
   public static void begin(ReplicaConfig config, int formatVersion, long index, State state)
       throws IOException {
     Path directory = config.dataDirectory().toAbsolutePath();
-    FileSync.createDirectories(directory);
+    OwnerOnly.createDirectories(directory);
     if (isUnfinished(directory)) {
       for (Path file : files(directory)) {
         FileTrees.delete(file);
@@ -80,8 +80,7 @@ public final class FreshRaft {
   private static void moveUp(Path part, Path directory) throws IOException {
     for (Path file :
         files(part).stream().sorted(Comparator.comparingInt(FreshRaft::order)).toList()) {
-      Files.move(file, directory.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
-      FileSync.directory(directory);
+      AtomicFile.publish(file, directory.resolve(file.getFileName()));
     }
     Files.delete(part);
   }
@@ -112,6 +111,6 @@ public final class FreshRaft {
       made.votes().write(new VoteFile.Vote(FIRST_TERM, config.node()));
       made.markInitialised();
     }
-    FileSync.directory(part);
+    AtomicFile.syncDirectory(part);
   }
 }

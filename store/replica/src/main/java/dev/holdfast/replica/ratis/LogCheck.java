@@ -1,6 +1,6 @@
 package dev.holdfast.replica.ratis;
 
-import dev.holdfast.replica.storage.FileSync;
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.StorageException;
 import java.io.IOException;
@@ -120,7 +120,7 @@ public final class LogCheck {
     try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.WRITE)) {
       channel.force(true);
     }
-    FileSync.directory(segment.file().getParent());
+    AtomicFile.syncDirectory(segment.file().getParent());
     return scan.last();
   }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.replica.ratis;
 
-import dev.holdfast.replica.storage.FileSync;
+import dev.holdfast.file.AtomicFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ final class LogDirectorySync {
         force(closed.file());
       }
     }
-    FileSync.directory(directory);
+    AtomicFile.syncDirectory(directory);
     durable = names;
     open = newest(segments.open());
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.storage;
 
+import dev.holdfast.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ public final class KnownNodeIds {
     TreeSet<String> all = new TreeSet<>(ids);
     if (all.addAll(nodes)) {
       byte[] text = (String.join("\n", all) + "\n").getBytes(StandardCharsets.UTF_8);
-      FileSync.replace(file, out -> out.write(text));
+      AtomicFile.replaceOwn(file, out -> out.write(text));
       ids.addAll(all);
     }
   }

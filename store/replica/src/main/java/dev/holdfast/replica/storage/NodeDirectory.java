@@ -1,5 +1,6 @@
 package dev.holdfast.replica.storage;
 
+import dev.holdfast.file.AtomicFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -53,12 +54,12 @@ public final class NodeDirectory implements AutoCloseable {
   public static NodeDirectory open(
       Path directory, UUID group, DirectoryOwner membership, boolean mayInitialise) {
     try {
-      FileSync.createDirectories(directory);
+      OwnerOnly.createDirectories(directory);
       OwnerOnly.close(directory);
       NodeDirectory opened = new NodeDirectory(directory, group, membership, lock(directory));
       try {
         opened.check(mayInitialise);
-        FileSync.createDirectories(opened.raft());
+        OwnerOnly.createDirectories(opened.raft());
       } catch (StorageException | IOException e) {
         opened.close();
         throw e;
@@ -145,7 +146,7 @@ public final class NodeDirectory implements AutoCloseable {
     byte[] text =
         "# The cluster has removed this node. Its data is of no more use to it.\n"
             .getBytes(StandardCharsets.UTF_8);
-    FileSync.replace(removedNote(), out -> out.write(text));
+    AtomicFile.replaceOwn(removedNote(), out -> out.write(text));
   }
 
   private Path removedNote() {
@@ -217,8 +218,8 @@ public final class NodeDirectory implements AutoCloseable {
   /// the node has voted or acknowledged anything.
   public void markInitialised() throws IOException {
     syncRaft();
-    FileSync.directory(raftCurrent().getParent());
-    FileSync.directory(raft());
+    AtomicFile.syncDirectory(raftCurrent().getParent());
+    AtomicFile.syncDirectory(raft());
     if (!marker().exists()) {
       marker().write(membership.toText());
     }
@@ -234,7 +235,7 @@ public final class NodeDirectory implements AutoCloseable {
   /// @param end the end of the log
   public void prepareVotes(Optional<LogPosition> end) throws IOException {
     if (isNew()) {
-      FileSync.createDirectories(raftCurrent());
+      OwnerOnly.createDirectories(raftCurrent());
       votes().write(VoteFile.Vote.NONE);
     } else {
       votes().repair(membership.node(), end);
@@ -243,7 +244,7 @@ public final class NodeDirectory implements AutoCloseable {
 
   /// Makes the names of Raft's own files durable, which Ratis leaves to the operating system.
   public void syncRaft() throws IOException {
-    FileSync.directory(raftCurrent());
+    AtomicFile.syncDirectory(raftCurrent());
   }
 
   /// Takes this node out of service for good: it does not start from this directory again.
@@ -251,7 +252,7 @@ public final class NodeDirectory implements AutoCloseable {
   /// @param reason the finding, as the end of "because"
   public void markOutOfService(String reason) throws IOException {
     byte[] text = (reason + "\n").getBytes(StandardCharsets.UTF_8);
-    FileSync.replace(outOfServiceMarker(), out -> out.write(text));
+    AtomicFile.replaceOwn(outOfServiceMarker(), out -> out.write(text));
   }
 
   private void requireInService() throws IOException {

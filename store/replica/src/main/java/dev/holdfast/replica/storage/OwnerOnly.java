@@ -1,5 +1,6 @@
 package dev.holdfast.replica.storage;
 
+import dev.holdfast.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps other users of the machine out of a node's directory, which holds TSIG keys. The
 /// launcher's umask does the same for each file in it.
-final class OwnerOnly {
+public final class OwnerOnly {
 
   private static final Logger LOG = LoggerFactory.getLogger(OwnerOnly.class);
 
@@ -21,8 +22,20 @@ final class OwnerOnly {
 
   private OwnerOnly() {}
 
+  /// Creates a directory for this user alone, its missing parents included, so that all their names
+  /// survive a power cut.
+  public static void createDirectories(Path directory) throws IOException {
+    if (Files.isDirectory(directory)) {
+      return;
+    }
+    Path parent = directory.toAbsolutePath().getParent();
+    createDirectories(parent);
+    Files.createDirectory(directory, permissions(directory));
+    AtomicFile.syncDirectory(parent);
+  }
+
   /// The permissions of a new directory; none where the file system has no such thing.
-  static FileAttribute<?>[] directory(Path directory) {
+  private static FileAttribute<?>[] permissions(Path directory) {
     return hasPermissions(directory)
         ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(OWNER)}
         : new FileAttribute<?>[0];

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.storage;
 
+import dev.holdfast.file.AtomicFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ final class SmallFile {
   /// Replaces the content; when this returns the new one is on the disk under the file's name.
   void write(String text) throws IOException {
     byte[] bytes = (CHECKSUM + checksum(text) + "\n" + text).getBytes(StandardCharsets.UTF_8);
-    FileSync.replace(path, out -> out.write(bytes));
+    AtomicFile.replaceOwn(path, out -> out.write(bytes));
   }
 
   /// The text without its checksum.

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.storage;
 
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.protocol.state.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ public final class SnapshotDirectory {
   /// Opens the directory, creates it where it is missing, and removes unfinished files.
   public static SnapshotDirectory open(Path directory, String cluster) {
     try {
-      FileSync.createDirectories(directory);
+      OwnerOnly.createDirectories(directory);
       try (Stream<Path> files = Files.list(directory)) {
         for (Path part : files.filter(file -> file.toString().endsWith(".part")).toList()) {
           Files.delete(part);
@@ -99,7 +100,7 @@ public final class SnapshotDirectory {
       throw refused;
     }
     Path file = path(at);
-    FileSync.publish(part, file);
+    AtomicFile.publish(part, file);
     return new Snapshot(file, at);
   }
 
@@ -132,7 +133,7 @@ public final class SnapshotDirectory {
     Path aside = snapshot.file().resolveSibling(snapshot.file().getFileName() + ".damaged");
     try {
       Files.move(snapshot.file(), aside);
-      FileSync.directory(directory);
+      AtomicFile.syncDirectory(directory);
     } catch (IOException e) {
       throw new StorageException(
           "the damaged snapshot %s cannot be moved aside: %s".formatted(snapshot.file(), e), e);

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.storage;
 
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.protocol.state.State;
@@ -41,7 +42,7 @@ final class SnapshotFile {
 
   static void write(Path file, SnapshotHeader header, State state, WritePace pace)
       throws IOException {
-    FileSync.replace(file, out -> write(pace.over(out), header, state));
+    AtomicFile.replaceOwn(file, out -> write(pace.over(out), header, state));
   }
 
   private static void write(OutputStream file, SnapshotHeader header, State state)

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.storage;
 
+import dev.holdfast.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -18,7 +19,7 @@ public final class FailingDisk implements AutoCloseable {
   private final AtomicInteger failures = new AtomicInteger();
 
   private FailingDisk(Path file, String step, boolean powerCut) {
-    FileSync.use((at, target) -> {
+    AtomicFile.use((at, target) -> {
       if (at.name().equals(step) && target.endsWith(file)) {
         failures.incrementAndGet();
         if (powerCut) {
@@ -39,7 +40,7 @@ public final class FailingDisk implements AutoCloseable {
   }
 
   static List<String> steps() {
-    return Arrays.stream(FileSync.Step.values()).map(Enum::name).toList();
+    return Arrays.stream(AtomicFile.Step.values()).map(Enum::name).toList();
   }
 
   public int failures() {
@@ -48,6 +49,6 @@ public final class FailingDisk implements AutoCloseable {
 
   @Override
   public void close() {
-    FileSync.use((_, _) -> {});
+    AtomicFile.use((_, _) -> {});
   }
 }

@@ -1,10 +1,9 @@
 package dev.holdfast.server.certificate;
 
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.tls.Pem;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
@@ -14,6 +13,8 @@ public record IssuedCertificate(X509Certificate certificate, PrivateKey key) {
 
   public static final String CERTIFICATE = ".crt";
   public static final String KEY = ".key";
+
+  private static final String LABEL = "CERTIFICATE";
 
   /// Reads `NAME.crt` and `NAME.key` in `directory`.
   ///
@@ -27,11 +28,9 @@ public record IssuedCertificate(X509Certificate certificate, PrivateKey key) {
   /// Replaces `NAME.crt` in `directory` atomically. The key file stays, so this certificate must be
   /// for the same key.
   public void replace(Path directory, String name) throws IOException {
-    Path file = directory.resolve(name + CERTIFICATE);
-    Path next = directory.resolve(name + CERTIFICATE + ".new");
-    Files.deleteIfExists(next);
-    writeCertificate(next);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    String text = PemFiles.text(LABEL, encoded());
+    AtomicFile.replace(
+        directory.resolve(name + CERTIFICATE), AtomicFile.utf8(out -> out.write(text)));
   }
 
   /// Writes both into `directory`, as `NAME.crt` and `NAME.key`.
@@ -39,12 +38,12 @@ public record IssuedCertificate(X509Certificate certificate, PrivateKey key) {
   /// @throws java.nio.file.FileAlreadyExistsException if one of them is there
   public void write(Path directory, String name) throws IOException {
     PemFiles.writeNew(directory.resolve(name + KEY), "PRIVATE KEY", key.getEncoded(), true);
-    writeCertificate(directory.resolve(name + CERTIFICATE));
+    PemFiles.writeNew(directory.resolve(name + CERTIFICATE), LABEL, encoded(), false);
   }
 
-  private void writeCertificate(Path file) throws IOException {
+  private byte[] encoded() {
     try {
-      PemFiles.writeNew(file, "CERTIFICATE", certificate.getEncoded(), false);
+      return certificate.getEncoded();
     } catch (CertificateEncodingException impossible) {
       throw new IllegalStateException("a certificate that was read has an encoding", impossible);
     }

@@ -36,7 +36,7 @@ final class PemFiles {
     }
   }
 
-  private static String text(String label, byte[] content) {
+  static String text(String label, byte[] content) {
     return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
         .formatted(label, BASE64.encodeToString(content));
   }

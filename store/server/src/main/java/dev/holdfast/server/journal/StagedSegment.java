@@ -1,12 +1,12 @@
 package dev.holdfast.server.journal;
 
+import dev.holdfast.file.AtomicFile;
 import dev.holdfast.server.journal.Block.Position;
 import dev.holdfast.server.journal.BlockEncoder.Encoded;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /// A whole segment under temporary names, which readers ignore. It is synced, because no replay of
@@ -45,11 +45,11 @@ record StagedSegment(Path data, Path index, Position first, Position last)
   Segment publish() throws IOException {
     Segment segment = new Segment(data.getParent(), first);
     if (Files.exists(segment.data())) {
-      Files.move(data, segment.data(), StandardCopyOption.ATOMIC_MOVE);
-      Files.move(index, segment.index(), StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.rename(data, segment.data());
+      AtomicFile.rename(index, segment.index());
     } else {
-      Files.move(index, segment.index(), StandardCopyOption.ATOMIC_MOVE);
-      Files.move(data, segment.data(), StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.rename(index, segment.index());
+      AtomicFile.rename(data, segment.data());
     }
     return segment;
   }
